@@ -23,10 +23,14 @@ public record OperationDefinition(Duration timeout, OnFail onFail) {
 
   public OperationDefinition {
     Objects.requireNonNull(onFail, "onFail");
-    timeout = Durations.atMostTenYears(timeout);
+    timeout = checkedTimeout(timeout);
+  }
+
+  static Duration checkedTimeout(Duration timeout) {
     if (timeout.isNegative() || timeout.isZero()) {
       throw new IllegalArgumentException(
           "a timeout must be longer than zero, but it is " + Durations.format(timeout));
     }
+    return Durations.atMostTenYears(timeout);
   }
 }

@@ -134,6 +134,8 @@ public final class Resource {
     private final List<ColocationConstraint> colocations = new ArrayList<>();
     private final List<OrderConstraint> orders = new ArrayList<>();
     private final TreeMap<String, Integer> utilization = new TreeMap<>();
+    private final List<TicketConstraint> tickets = new ArrayList<>();
+    private ResourceHandling handling = ResourceHandling.DEFAULTS;
     private boolean allowUnhealthyNodes;
     private @Nullable GroupMembership group;
     private @Nullable ClonePolicy clone;
@@ -356,6 +358,46 @@ public final class Resource {
       return this;
     }
 
+    /** Lets the resource run only while the cluster is granted a ticket. */
+    public Builder ticket(String name, LossPolicy lossPolicy) {
+      return ticket(name, lossPolicy, Role.STARTED);
+    }
+
+    /** Like {@link #ticket(String, LossPolicy)}, for instances with this role. */
+    public Builder ticket(String name, LossPolicy lossPolicy, Role role) {
+      tickets.add(named("ticket", () -> new TicketConstraint(name, lossPolicy, role)));
+      return this;
+    }
+
+    /**
+     * Sets what happens if the resource is found active on several nodes. Default {@link
+     * MultipleActive#STOP_START}.
+     */
+    public Builder multipleActive(MultipleActive value) {
+      handling = handling.withMultipleActive(value);
+      return this;
+    }
+
+    /**
+     * Lets the resource take its state along when it moves. The agent must implement {@link
+     * ResourceAgent#migrateTo} and {@link ResourceAgent#migrateFrom}, which get these timeouts.
+     */
+    public Builder migratable(Duration toTimeout, Duration fromTimeout) {
+      handling =
+          handling.withMigration(
+              named("migratable", () -> new MigrationPolicy(toTimeout, fromTimeout)));
+      return this;
+    }
+
+    /**
+     * Tells the instances of a clone what happens to the others. The agent must implement {@link
+     * ResourceAgent#notified}, which gets this timeout.
+     */
+    public Builder notifications(Duration timeout) {
+      handling = named("notifications", () -> handling.withNotifyTimeout(timeout));
+      return this;
+    }
+
     /**
      * Returns the resource.
      *
@@ -379,8 +421,9 @@ public final class Resource {
               locations,
               group,
               clone,
-              new ResourceConstraints(colocations, orders),
-              new ResourceNeeds(utilization, allowUnhealthyNodes)),
+              new ResourceConstraints(colocations, orders, tickets),
+              new ResourceNeeds(utilization, allowUnhealthyNodes),
+              handling),
           agents);
     }
 

@@ -1,5 +1,7 @@
 package io.pacekeeper.api;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Starts, stops and monitors a resource on a node. See {@link Resource} for simpler ways to run
  * code.
@@ -54,4 +56,38 @@ public interface ResourceAgent {
   default boolean monitor() throws Exception {
     return true;
   }
+
+  /**
+   * Returns the state to take along to another node. Called before {@link #stop} when a healthy
+   * {@linkplain Resource.Builder#migratable migratable} resource moves. The state must not change
+   * after this call, so stop accepting work first.
+   *
+   * @return at most 64 KiB; or null, the default, for an ordinary start on the other node
+   * @throws Exception if there is no state to take along; this counts as a failure, and the
+   *     resource moves without its state
+   */
+  default byte @Nullable [] migrateTo() throws Exception {
+    return null;
+  }
+
+  /**
+   * Starts the resource with the state that its previous activation returned from {@link
+   * #migrateTo}. Called instead of {@link #start}, after the resource has stopped on the other
+   * node. By default it ignores the state and calls {@code start}.
+   *
+   * @throws Exception if the resource could not be started; it is then stopped, and started without
+   *     the state
+   */
+  default void migrateFrom(Activation activation, byte[] state) throws Exception {
+    start(activation);
+  }
+
+  /**
+   * Tells the active instance of a clone {@linkplain Resource.Builder#notifications with
+   * notifications} what happens to the clone's instances. An instance that has just started is
+   * first told of all that are started and promoted.
+   *
+   * @throws Exception for any reason; it is logged, and the cluster goes on
+   */
+  default void notified(Notification notification) throws Exception {}
 }

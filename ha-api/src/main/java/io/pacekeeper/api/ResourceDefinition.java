@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param cloning how the resource is cloned, or null if it is not
  * @param constraints the constraints between this resource and others
  * @param needs what the resource needs of a node
+ * @param handling live migration, notifications, and what happens if it is active twice
  */
 public record ResourceDefinition(
     String id,
@@ -46,7 +47,47 @@ public record ResourceDefinition(
     @Nullable GroupMembership group,
     @Nullable ClonePolicy cloning,
     ResourceConstraints constraints,
-    ResourceNeeds needs) {
+    ResourceNeeds needs,
+    ResourceHandling handling) {
+  /** Creates a definition with the default handling. */
+  public ResourceDefinition(
+      String id,
+      int priority,
+      int stickiness,
+      TargetRole targetRole,
+      boolean managed,
+      boolean maintenance,
+      Requires requires,
+      int migrationThreshold,
+      Duration failureTimeout,
+      OperationDefinition start,
+      OperationDefinition stop,
+      List<MonitorDefinition> monitors,
+      List<LocationConstraint> locations,
+      @Nullable GroupMembership group,
+      @Nullable ClonePolicy cloning,
+      ResourceConstraints constraints,
+      ResourceNeeds needs) {
+    this(
+        id,
+        priority,
+        stickiness,
+        targetRole,
+        managed,
+        maintenance,
+        requires,
+        migrationThreshold,
+        failureTimeout,
+        start,
+        stop,
+        monitors,
+        locations,
+        group,
+        cloning,
+        constraints,
+        needs,
+        ResourceHandling.DEFAULTS);
+  }
 
   /** Creates a definition without a group, clones, constraints on other resources, or needs. */
   public ResourceDefinition(
@@ -112,6 +153,7 @@ public record ResourceDefinition(
     requireConsistent(id, monitors, locations, group, cloning, constraints);
     requirePromotable(id, targetRole, cloning);
     requireDemotable(id, start, stop, monitors, cloning);
+    handling.requirePossible(id, cloning);
   }
 
   private static void requireConsistent(
@@ -123,17 +165,10 @@ public record ResourceDefinition(
       ResourceConstraints constraints) {
     String problem = null;
     boolean promotable = cloning != null && cloning.isPromotable();
-    if (group != null && promotable) {
+    if (!promotable && constraints.tickets().stream().anyMatch(one -> one.role() != Role.STARTED)) {
       problem =
-          "it is in group "
-              + group.name()
-              + " and promotable, which cannot be combined: remove one of them";
-    } else if (group != null && cloning != null && cloning.globallyUnique()) {
-      problem =
-          "it is in group "
-              + group.name()
-              + " and a globally unique clone, which cannot be combined: set globallyUnique to"
-              + " false";
+          "a ticket has the role promoted or the loss policy demote, but the resource is not"
+              + " promotable";
     } else if (group != null && group.name().equals(id)) {
       problem = "its group has the same name: give the group another one";
     } else if (!promotable

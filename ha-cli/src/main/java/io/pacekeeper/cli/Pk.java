@@ -6,12 +6,14 @@ import io.pacekeeper.cli.cluster.ClusterCommand;
 import io.pacekeeper.cli.config.ConfigCommand;
 import io.pacekeeper.cli.config.ConstraintCommand;
 import io.pacekeeper.cli.config.PropertyCommand;
+import io.pacekeeper.cli.config.TicketCommand;
 import io.pacekeeper.cli.demo.DemoCommand;
 import io.pacekeeper.cli.demo.ZooKeeperCommand;
 import io.pacekeeper.cli.fence.FenceCommand;
 import io.pacekeeper.cli.fence.TokenCommand;
 import io.pacekeeper.cli.node.MaintenanceCommand;
 import io.pacekeeper.cli.node.NodeCommand;
+import io.pacekeeper.cli.resource.RebalanceCommand;
 import io.pacekeeper.cli.resource.ResourceCommand;
 import io.pacekeeper.cli.shared.Interruption;
 import io.pacekeeper.cli.shared.Logging;
@@ -48,6 +50,8 @@ import picocli.CommandLine.ScopeType;
       ResourceCommand.class,
       PropertyCommand.class,
       ConstraintCommand.class,
+      TicketCommand.class,
+      RebalanceCommand.class,
       MaintenanceCommand.class,
       ConfigCommand.class,
       FenceCommand.class,

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 
 /** A cluster of three nodes, {@code shop}, whose services fail when they are told to. */
 final class ShopCluster implements AutoCloseable {
@@ -37,11 +38,16 @@ final class ShopCluster implements AutoCloseable {
   final List<String> monitored = java.util.Collections.synchronizedList(new ArrayList<>());
 
   ShopCluster(Path folder) {
+    this(folder, node -> node);
+  }
+
+  /** Starts one whose nodes declare more. */
+  ShopCluster(Path folder, UnaryOperator<ZooKeeperNode.Builder> more) {
     zooKeeper = new EmbeddedZooKeeper(folder);
     zooKeeper.start();
     for (String node : List.of("node1", "node2", "node3")) {
       nodes.add(
-          ZooKeeperNode.builder(zooKeeper.connectString())
+          more.apply(ZooKeeperNode.builder(zooKeeper.connectString()))
               .cluster("shop")
               .node(node)
               .companion(Companion.OFF)

@@ -136,13 +136,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
     String other = origins.putIfAbsent(added.id(), origin);
     if (other != null) {
       throw new IllegalArgumentException(
-          "two resources have the id "
-              + added.id()
-              + ", "
-              + other
-              + " and "
-              + origin
-              + ": give one of them another");
+          "two resources have the id %s, %s and %s: give one of them another"
+              .formatted(added.id(), other, origin));
     }
     resources.put(added.id(), added);
     return self();
@@ -287,6 +282,18 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
     return self();
   }
 
+  /**
+   * Declares a property of the cluster, such as {@code clusterProperty("placement-strategy",
+   * "balanced")}. A value that an administrator has set takes precedence. To change it later, raise
+   * the version of the {@link #application}.
+   *
+   * @throws IllegalArgumentException if the name or the value is not valid
+   */
+  public B clusterProperty(String name, String value) {
+    options = options.withClusterProperty(name, value);
+    return self();
+  }
+
   /** Adds a listener that receives all events. */
   public B listener(ClusterListener listener) {
     listeners.add(Objects.requireNonNull(listener, "listener"));
@@ -331,10 +338,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
   /** Sets how many fencing devices are called at the same time. Default 16. */
   public B fencingThreads(int count) {
-    if (count < 1) {
-      throw new IllegalArgumentException("fencingThreads must be 1 or more, but it is " + count);
-    }
-    fencingThreads = count;
+    fencingThreads = positive("fencingThreads", count);
     return self();
   }
 
@@ -346,10 +350,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
   /** Sets how many alert programs run at the same time. Default 4. */
   public B alertThreads(int count) {
-    if (count < 1) {
-      throw new IllegalArgumentException("alertThreads must be 1 or more, but it is " + count);
-    }
-    alertThreads = count;
+    alertThreads = positive("alertThreads", count);
     return self();
   }
 
@@ -368,11 +369,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * pe-input-series-max}. Default 100.
    */
   public B schedulerInputSeriesMax(int count) {
-    if (count < 1) {
-      throw new IllegalArgumentException(
-          "schedulerInputSeriesMax must be 1 or more, but it is " + count);
-    }
-    schedulerInputSeriesMax = count;
+    schedulerInputSeriesMax = positive("schedulerInputSeriesMax", count);
     return self();
   }
 
@@ -487,5 +484,12 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
           "the " + what + " has no name: call " + what + "(name) on the builder");
     }
     return name;
+  }
+
+  private static int positive(String setting, int count) {
+    if (count < 1) {
+      throw new IllegalArgumentException(setting + " must be 1 or more, but it is " + count);
+    }
+    return count;
   }
 }

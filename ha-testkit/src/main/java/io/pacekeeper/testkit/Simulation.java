@@ -34,6 +34,7 @@ public final class Simulation {
   private long servedAfterNanos;
   private int excused;
   private boolean anything;
+  private boolean allFeatures;
   private final List<Consumer<? super String>> listeners = new ArrayList<>();
   private final List<Invariant> invariants = new ArrayList<>();
 
@@ -48,6 +49,15 @@ public final class Simulation {
    */
   public Simulation declareAnything() {
     anything = true;
+    return this;
+  }
+
+  /**
+   * Lets resources migrate and get notifications, and makes cloned groups promotable or globally
+   * unique.
+   */
+  public Simulation useAllFeatures() {
+    allFeatures = true;
     return this;
   }
 
@@ -72,8 +82,9 @@ public final class Simulation {
   public long run() {
     SeededRandom random = new SeededRandom(seed);
     SimulationOptions options = SimulationOptions.draw(random);
-    SimulatedCluster cluster =
-        new SimulatedCluster(anything ? options.declaringAnything(random.fork()) : options, random);
+    options = anything ? options.declaringAnything(random.fork()) : options;
+    options = allFeatures ? options.withAllFeatures(random.fork()) : options;
+    SimulatedCluster cluster = new SimulatedCluster(options, random);
     listeners.forEach(cluster.history()::listen);
     invariants.forEach(cluster.history()::keep);
     try {
@@ -135,7 +146,9 @@ public final class Simulation {
     cluster.history().tail().forEach(line -> text.append(line).append('\n'));
     return text.append(
             "replay: mvn -q test -pl ha-testkit -am -Dtest="
-                + (anything ? "ContradictionsTest" : "SimulationTest")
+                + (allFeatures
+                    ? "AllFeaturesTest"
+                    : anything ? "ContradictionsTest" : "SimulationTest")
                 + " -Dpacekeeper.seed=")
         .append(seed)
         .append(" -Dsurefire.failIfNoSpecifiedTests=false")

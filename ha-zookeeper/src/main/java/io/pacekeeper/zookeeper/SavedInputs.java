@@ -77,7 +77,8 @@ public final class SavedInputs {
   private static ConfigDocument withoutFencing(ConfigDocument config) {
     SortedMap<String, Application> applications = new TreeMap<>(config.applications());
     applications.replaceAll(
-        (name, of) -> new Application(of.version(), of.resources(), FencingDefinition.NONE));
+        (name, of) ->
+            new Application(of.version(), of.resources(), FencingDefinition.NONE, of.properties()));
     return config.withApplications(applications);
   }
 
@@ -125,7 +126,8 @@ public final class SavedInputs {
     if (action instanceof ResourceAction it) {
       out.word("operation", it.operation())
           .text("resource", it.resource())
-          .flag("locks", it.locks(), false);
+          .flag("locks", it.locks(), false)
+          .flag("migrates", it.migrates(), false);
     } else {
       out.text("operation", FENCE);
     }
@@ -221,6 +223,7 @@ public final class SavedInputs {
             node,
             after,
             reason,
-            fields.flag("locks", false));
+            fields.flag("locks", false),
+            fields.flag("migrates", false));
   }
 }

@@ -1,5 +1,6 @@
 package io.pacekeeper.api.annotation;
 
+import io.pacekeeper.api.MultipleActive;
 import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.TargetRole;
 import java.lang.annotation.Documented;
@@ -63,4 +64,9 @@ public @interface HaResource {
 
   /** Whether the resource may run on a node with bad health. Default false. */
   boolean allowUnhealthyNodes() default false;
+
+  /**
+   * What happens if the resource is found active on several nodes. Default: it is restarted on one.
+   */
+  MultipleActive multipleActive() default MultipleActive.STOP_START;
 }

@@ -10,6 +10,7 @@ import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.api.TicketConstraint;
 import io.pacekeeper.cli.resource.MoveConstraints;
 import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.DisplayText;
@@ -48,7 +49,8 @@ record ConstraintEntry(
   enum Kind {
     LOCATION("Location"),
     COLOCATION("Colocation"),
-    ORDER("Order");
+    ORDER("Order"),
+    TICKET("Ticket");
 
     final String title;
 
@@ -132,6 +134,19 @@ record ConstraintEntry(
     for (OrderConstraint one : definition.constraints().orders()) {
       all.add(order(of, one, null, CODE, application));
     }
+    definition.constraints().tickets().forEach(one -> all.add(ticket(of, one, application)));
+  }
+
+  private static ConstraintEntry ticket(String of, TicketConstraint one, String application) {
+    String policy = AttributeValue.wordOf(one.lossPolicy());
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("ticket", one.ticket())
+        .put("lossPolicy", policy)
+        .put("role", AttributeValue.wordOf(one.role()));
+    String text =
+        "%sresource '%s' depends on ticket '%s' loss-policy=%s"
+            .formatted(role("", one.role(), " "), of, one.ticket(), policy);
+    return new ConstraintEntry(Kind.TICKET, null, of, CODE, application, null, text, json);
   }
 
   private static ConstraintEntry location(ResourceLocation of, String source) {

@@ -9,9 +9,12 @@ import io.pacekeeper.cli.shared.ConfigChecks;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.core.cib.ClusterProperty;
+import io.pacekeeper.core.cib.DeclaredProperties;
+import io.pacekeeper.core.cib.IneffectiveSettings;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.io.PrintWriter;
 import java.util.Collection;
@@ -62,7 +65,7 @@ public final class PropertyCommand extends CommandGroup {
               ConfigDocument.EMPTY,
               before -> {
                 seen[0] = before.options();
-                seen[1] = changed(before.options(), wanted);
+                seen[1] = changed(before.options(), orDeclared(wanted, before));
                 return seen[1].equals(seen[0])
                     ? before
                     : ConfigChecks.options(client, before.withOptions(seen[1]))
@@ -79,6 +82,14 @@ public final class PropertyCommand extends CommandGroup {
       }
     }
     return ExitStatus.DONE;
+  }
+
+  /** A property that is unset gets the value that code declares, if there is one. */
+  private static SortedMap<String, String> orDeclared(
+      SortedMap<String, String> wanted, ConfigDocument config) {
+    SortedMap<String, String> values = new TreeMap<>(wanted);
+    DeclaredProperties.of(config).forEach((name, value) -> values.replace(name, "", value));
+    return values;
   }
 
   static ClusterOptions changed(ClusterOptions options, SortedMap<String, String> wanted) {
@@ -123,7 +134,10 @@ public final class PropertyCommand extends CommandGroup {
     public Integer call() {
       Collection<ClusterProperty> named = named(names);
       try (ZooKeeperClusterClient client = parent.pk.connect()) {
-        ClusterOptions options = ClusterLookup.config(client.view()).options();
+        ClusterView view = client.view();
+        ConfigDocument config = ClusterLookup.config(view);
+        ClusterOptions options = config.options();
+        SortedMap<String, String> declared = DeclaredProperties.of(config);
         PrintWriter out = spec.commandLine().getOut();
         out.println("Cluster Properties:");
         if (!all && names == null && ClusterProperty.changed(options).isEmpty()) {
@@ -132,9 +146,21 @@ public final class PropertyCommand extends CommandGroup {
         for (ClusterProperty property : named) {
           String value = property.value(options);
           boolean isDefault = value.equals(property.defaultValue());
-          if (all || names != null || !isDefault) {
+          String inCode = declared.get(property.name());
+          if (inCode != null) {
+            out.println(
+                "  %s: %s (%s)"
+                    .formatted(
+                        property.name(),
+                        value,
+                        inCode.equals(value) ? "from code" : "code declares " + inCode));
+          } else if (all || names != null || !isDefault) {
             out.println("  " + property.name() + ": " + value + (isDefault ? " (default)" : ""));
           }
+        }
+        if (names == null) {
+          IneffectiveSettings.of(config, view.cib().resources().values())
+              .forEach(warning -> out.println("Warning: " + warning));
         }
         out.flush();
       }
@@ -167,7 +193,10 @@ public final class PropertyCommand extends CommandGroup {
   }
 
   /** {@code pk property unset}. */
-  @Command(name = "unset", sortOptions = false, description = "Restores the default of properties.")
+  @Command(
+      name = "unset",
+      sortOptions = false,
+      description = "Restores the value from code, or else the default.")
   static final class Unset implements Callable<Integer> {
     @Spec private CommandSpec spec;
     @ParentCommand private PropertyCommand parent;

@@ -1,6 +1,7 @@
 package io.pacekeeper.cli.resource;
 
 import io.pacekeeper.api.ClonePolicy;
+import io.pacekeeper.api.MigrationPolicy;
 import io.pacekeeper.api.MonitorDefinition;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.PromotionPolicy;
@@ -8,6 +9,7 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.AttributeValue;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -102,6 +104,8 @@ record DeclaredSettings(List<Setting> attributes, List<Operation> operations) {
     all.put("failure-timeout", AttributeValue.durationOf(of.failureTimeout()));
     all.put("requires", AttributeValue.wordOf(of.requires()));
     all.put("allow-unhealthy-nodes", String.valueOf(of.needs().allowUnhealthyNodes()));
+    all.put("multiple-active", AttributeValue.wordOf(of.handling().multipleActive()));
+    all.put("allow-migrate", String.valueOf(of.handling().migration() != null));
     ClonePolicy clone = of.cloning();
     if (clone != null) {
       addCloning(all, clone);
@@ -140,6 +144,15 @@ record DeclaredSettings(List<Setting> attributes, List<Operation> operations) {
       all.add(operation("promote", promotion.promote(), overrides));
       all.add(operation("demote", promotion.demote(), overrides));
     }
+    MigrationPolicy migration = of.handling().migration();
+    if (migration != null) {
+      all.add(timed("migrate-to", migration.toTimeout()));
+      all.add(timed("migrate-from", migration.fromTimeout()));
+    }
+    Duration notifyTimeout = of.handling().notifyTimeout();
+    if (notifyTimeout != null) {
+      all.add(timed("notify", notifyTimeout));
+    }
     for (MonitorDefinition monitor : of.monitors()) {
       String name = monitor.role() == Role.PROMOTED ? "promoted-monitor" : "monitor";
       Map<String, String> limits = new LinkedHashMap<>();
@@ -166,5 +179,9 @@ record DeclaredSettings(List<Setting> attributes, List<Operation> operations) {
         .filter(name -> name.startsWith(prefix))
         .forEach(name -> names.add(name.substring(prefix.length())));
     return names;
+  }
+
+  private static Operation timed(String name, Duration timeout) {
+    return new Operation(name, Map.of("timeout", AttributeValue.durationOf(timeout)), Set.of());
   }
 }

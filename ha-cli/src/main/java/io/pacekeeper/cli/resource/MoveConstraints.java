@@ -49,6 +49,15 @@ public final class MoveConstraints {
         until);
   }
 
+  /** Has an id of its own, so that it does not replace the constraint of a sticky move. */
+  static ResourceLocation rebalance(String resource, String node, Instant until) {
+    return new ResourceLocation(
+        shortened("cli-rebalance-" + resource),
+        resource,
+        LocationConstraint.onNode(node, Score.INFINITY),
+        until);
+  }
+
   static ResourceLocation ban(ResourceTarget target, String node, @Nullable Instant until) {
     return new ResourceLocation(
         banId(target.name(), node),
@@ -217,7 +226,7 @@ public final class MoveConstraints {
     DirectivesDocument during = with(directives(view), location, note);
     Cib moved = view.with(DocumentKey.DIRECTIVES, during).cib();
     Cib rest = ClusterSimulation.of(moved, List.of(), view.now()).revised();
-    return new Cib(without.options(), without.resources(), rest.nodes(), without.circles());
+    return without.withNodes(rest.nodes());
   }
 
   private static String inBrackets(String text) {

@@ -1,6 +1,5 @@
 package io.pacekeeper.cli.resource;
 
-import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandInput;
@@ -21,7 +20,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
@@ -37,9 +35,6 @@ import picocli.CommandLine.Spec;
 final class ResourceMove {
   /** How long to wait for a move by default. */
   static final String PATIENCE = "2m";
-
-  /** How much longer the constraint lasts if this command dies and cannot remove it. */
-  private static final Duration GRACE = Duration.ofMinutes(1);
 
   private ResourceMove() {}
 
@@ -96,12 +91,12 @@ final class ResourceMove {
         ClusterLookup.requireNode(view, to);
         ResourceTarget whole = target.whole(view);
         PrintWriter out = spec.commandLine().getOut();
-        if (!sticky && isOn(view, active(view, whole, target), to)) {
+        if (!sticky && AwaitedMove.isOn(view, active(view, whole, target), to)) {
           out.println(resource + " is already on " + to + "; nothing changed");
           return ExitStatus.DONE;
         }
         ChangeNote note = CommandAuthor.note(spec, "move of " + resource + " to " + to);
-        Instant until = sticky ? null : note.at().plus(limit).plus(GRACE);
+        Instant until = sticky ? null : note.at().plus(limit).plus(AwaitedMove.GRACE);
         ResourceLocation location = MoveConstraints.move(target, to, until);
         Forecast forecast = MoveConstraints.requirePossible(view, location, note);
         if (!sticky) {
@@ -117,6 +112,7 @@ final class ResourceMove {
         }
         ResourceProgress waiting = new ResourceProgress(client, out);
         waiting.begin(view, moving);
+        AwaitedMove move = new AwaitedMove(spec, resource);
         if (sticky) {
           MoveConstraints.put(client, location, note);
         }
@@ -130,10 +126,10 @@ final class ResourceMove {
         out.flush();
         if (!sticky) {
           try (Interruption interruption = new Interruption()) {
-            moveAndForget(client, waiting, location, moving, limit, note);
+            move.moveAndForget(client, waiting, location, moving, limit, note);
           }
-        } else if (patience != null && !arrives(waiting, moving, to, limit)) {
-          throw late(to, limit, "the move stays in force: " + location.id());
+        } else if (patience != null && !AwaitedMove.arrives(waiting, moving, to, limit)) {
+          throw move.late(to, limit, "the move stays in force: " + location.id());
         }
         if (!sticky || patience != null) {
           out.println(resource + " is on " + to);
@@ -150,75 +146,6 @@ final class ResourceMove {
               .filter(member -> !ResourceProgress.activities(view, member).isEmpty())
               .toList();
       return active.isEmpty() ? List.of(target.first().id()) : active;
-    }
-
-    private static boolean isOn(ClusterView view, List<String> members, String to) {
-      return members.stream().allMatch(member -> ResourceProgress.isOnlyOn(view, member, to));
-    }
-
-    private static boolean arrives(
-        ResourceProgress waiting, List<String> moving, String to, Duration limit)
-        throws InterruptedException {
-      return waiting.await(
-          moving,
-          limit,
-          view -> {
-            moving.forEach(member -> waiting.requireNoFailedStart(view, member, to));
-            return isOn(view, moving, to);
-          });
-    }
-
-    private void moveAndForget(
-        ZooKeeperClusterClient client,
-        ResourceProgress waiting,
-        ResourceLocation location,
-        List<String> moving,
-        Duration limit,
-        ChangeNote note)
-        throws InterruptedException {
-      String to = String.valueOf(location.location().node());
-      boolean arrived;
-      try {
-        MoveConstraints.put(client, location, note);
-        arrived = arrives(waiting, moving, to, limit);
-      } catch (InterruptedException | RuntimeException e) {
-        boolean interrupted = Interruption.isRequested();
-        undo(client, location, to, "taken back");
-        if (interrupted) {
-          throw new HaException(
-              "interrupted: the move of %s to %s was undone".formatted(resource, to), e);
-        }
-        throw e;
-      }
-      undo(client, location, to, arrived ? "done" : "taken back");
-      if (!arrived) {
-        throw late(to, limit, "the move was undone");
-      }
-    }
-
-    private void undo(
-        ZooKeeperClusterClient client, ResourceLocation location, String to, String how) {
-      try {
-        MoveConstraints.takeBack(
-            client,
-            location,
-            CommandAuthor.note(spec, "move of %s to %s: %s".formatted(resource, to, how)));
-      } catch (HaException e) {
-        throw new HaException(
-            "%s; the constraint %s stays until %s: remove it with pk resource clear %s"
-                .formatted(
-                    e.getMessage(),
-                    location.id(),
-                    DisplayText.time(Objects.requireNonNull(location.until())),
-                    resource),
-            e);
-      }
-    }
-
-    private HaException late(String to, Duration limit, String outcome) {
-      return new HaException(
-          "%s is not on %s after %d ms; %s; to see why, run pk resource explain %s"
-              .formatted(resource, to, limit.toMillis(), outcome, resource));
     }
   }
 

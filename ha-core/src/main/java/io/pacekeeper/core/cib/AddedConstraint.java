@@ -113,6 +113,6 @@ public record AddedConstraint(
     if (colocation != null) {
       colocations.add(colocation);
     }
-    return new ResourceConstraints(colocations, orders);
+    return new ResourceConstraints(colocations, orders, declared.tickets());
   }
 }

@@ -3,10 +3,12 @@ package io.pacekeeper.core.cib;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.document.ClusterOptions;
+import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.ResourceLocation;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster information base: the options, resources and nodes from which the scheduler decides.
@@ -15,16 +17,28 @@ import java.util.TreeMap;
  * @param resources what it is to run, with what an administrator changed applied, by id
  * @param nodes what is known of each node, by name
  * @param circles the resources that cannot start in any order, see {@link StartOrder#circles}
+ * @param tickets the tickets that were granted at some time, by name
  */
 public record Cib(
     ClusterOptions options,
     SortedMap<String, ResourceDefinition> resources,
     SortedMap<String, NodeState> nodes,
-    SortedMap<String, String> circles) {
+    SortedMap<String, String> circles,
+    SortedMap<String, TicketStatus> tickets) {
   public Cib {
     resources = ImmutableSortedMap.copyOfSorted(resources);
     nodes = ImmutableSortedMap.copyOfSorted(nodes);
     circles = ImmutableSortedMap.copyOfSorted(circles);
+    tickets = ImmutableSortedMap.copyOfSorted(tickets);
+  }
+
+  /** Creates one without tickets. */
+  public Cib(
+      ClusterOptions options,
+      SortedMap<String, ResourceDefinition> resources,
+      SortedMap<String, NodeState> nodes,
+      SortedMap<String, String> circles) {
+    this(options, resources, nodes, circles, ImmutableSortedMap.of());
   }
 
   /** Creates one in which constraints that contradict others are left out. */
@@ -50,7 +64,47 @@ public record Cib(
             return edited.build();
           });
     }
-    return new Cib(options, constrained, nodes, circles);
+    return withResources(constrained);
+  }
+
+  /** Returns a copy with other options. */
+  public Cib withOptions(ClusterOptions others) {
+    return new Cib(others, resources, nodes, circles, tickets);
+  }
+
+  /** Returns a copy with other definitions, which have the same order constraints. */
+  public Cib withResources(SortedMap<String, ResourceDefinition> others) {
+    return new Cib(options, others, nodes, circles, tickets);
+  }
+
+  /** Returns a copy with other nodes. */
+  public Cib withNodes(SortedMap<String, NodeState> others) {
+    return new Cib(options, resources, others, circles, tickets);
+  }
+
+  /** Returns a copy with another status of a ticket. */
+  public Cib withTicket(String name, TicketStatus status) {
+    SortedMap<String, TicketStatus> all = new TreeMap<>(tickets);
+    all.put(name, status);
+    return new Cib(options, resources, nodes, circles, all);
+  }
+
+  /** Returns whether the cluster may start and stop a resource. */
+  public boolean manages(ResourceDefinition definition) {
+    return definition.managed() && !definition.maintenance() && !options.maintenanceMode();
+  }
+
+  /** Returns why nothing may start if too few nodes are online, and otherwise null. */
+  public @Nullable String lackOfMembers() {
+    int wanted = options.transition().minMembers();
+    long online =
+        nodes.values().stream()
+            .filter(node -> node.membership() == NodeState.Membership.ONLINE && !node.leaving())
+            .count();
+    return online >= wanted
+        ? null
+        : "min-members is %d, and %d %s online"
+            .formatted(wanted, online, online == 1 ? "node is" : "nodes are");
   }
 
   private Cib(ClusterOptions options, StartOrder order, SortedMap<String, NodeState> nodes) {

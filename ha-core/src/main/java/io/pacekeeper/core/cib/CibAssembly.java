@@ -66,7 +66,11 @@ public final class CibAssembly {
     ImmutableSortedMap.Builder<String, NodeState> states = ImmutableSortedMap.naturalOrder();
     nodes.forEach((name, facts) -> states.put(name, state(name, facts, now)));
     return new Cib(
-        effective.options(), effective.definitions(), states.build(), effective.circles());
+        effective.options(),
+        effective.definitions(),
+        states.build(),
+        effective.circles(),
+        effective.tickets());
   }
 
   private static NodeState state(String name, NodeFacts facts, Instant now) {

@@ -2,6 +2,7 @@ package io.pacekeeper.core.cib;
 
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.GroupMembership;
+import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.ArrayList;
@@ -43,10 +44,39 @@ final class ClonedGroups {
         (name, members) -> {
           if (members.stream().anyMatch(member -> member.cloning() != null)) {
             members.sort(BY_POSITION);
+            if (members.stream().map(ClonedGroups::kind).distinct().count() > 1) {
+              leaveAlone(name, members, definitions, warnings);
+            }
             ClonePolicy all = cloning(name, members, featureSet, warnings);
             members.forEach(member -> definitions.put(member.id(), with(member, all)));
           }
         });
+  }
+
+  /** Returns what members cannot be made to share, because their code has to support it. */
+  private static List<Boolean> kind(ResourceDefinition member) {
+    return List.of(member.isPromotable(), member.isGloballyUnique());
+  }
+
+  /** Leaves all members alone, and takes those out of the group that are not like the first. */
+  private static void leaveAlone(
+      String group,
+      List<ResourceDefinition> members,
+      SortedMap<String, ResourceDefinition> definitions,
+      List<String> warnings) {
+    warnings.add(
+        "only some members of group %s are promotable or globally unique, so all are left alone: clone them in the same way"
+            .formatted(group));
+    List<Boolean> first = kind(members.get(0));
+    members.replaceAll(
+        member -> {
+          EditedDefinition edited = new EditedDefinition(member);
+          edited.managed = false;
+          edited.group = kind(member).equals(first) ? member.group() : null;
+          return edited.build();
+        });
+    members.forEach(member -> definitions.put(member.id(), member));
+    members.removeIf(member -> member.group() == null);
   }
 
   private static int position(ResourceDefinition member) {
@@ -56,13 +86,13 @@ final class ClonedGroups {
 
   private static @Nullable ClonePolicy cloning(
       String group, List<ResourceDefinition> members, int featureSet, List<String> warnings) {
-    if (featureSet < FeatureSet.CLONED_GROUPS) {
+    ResourceDefinition first = members.get(0);
+    if (featureSet < FeatureSet.CLONED_GROUPS && !kind(first).contains(true)) {
       warnings.add(
           "group %s is cloned, and is active once as long as the cluster works at feature set %d: bring every node to a version that knows feature set %d"
               .formatted(group, featureSet, FeatureSet.CLONED_GROUPS));
       return null;
     }
-    ResourceDefinition first = members.get(0);
     for (ResourceDefinition member : members) {
       if (member.cloning() == null) {
         warnings.add(
@@ -72,7 +102,7 @@ final class ClonedGroups {
       }
     }
     for (ResourceDefinition member : members) {
-      if (!Objects.equals(member.cloning(), first.cloning())) {
+      if (!with(member, first.cloning()).equals(member)) {
         warnings.add(
             "group %s has members that are cloned in different ways: what %s says holds, not what %s does; let them say the same"
                 .formatted(group, first.id(), member.id()));
@@ -88,6 +118,17 @@ final class ClonedGroups {
     }
     EditedDefinition edited = new EditedDefinition(member);
     edited.cloning = cloning;
+    ClonePolicy own = member.cloning();
+    PromotionPolicy operations = own == null ? null : own.promotion();
+    PromotionPolicy numbers = cloning == null ? null : cloning.promotion();
+    if (operations != null && numbers != null) {
+      edited.promoting(
+          new PromotionPolicy(
+              numbers.max(), numbers.nodeMax(), operations.promote(), operations.demote()));
+    }
+    if (cloning == null) {
+      edited.handling = edited.handling.withNotifyTimeout(null);
+    }
     return edited.build();
   }
 }

@@ -272,6 +272,19 @@ public final class ClusterProperty {
             + "for no limit.",
         options -> Integer.toString(options.transition().moveLimit()),
         (edited, value) -> edited.transition.moveLimit = AttributeValue.number(value));
+    add(
+        all,
+        "migration-limit",
+        "The maximum number of live migrations to or from one node at a time; 0 for no limit.",
+        options -> Integer.toString(options.transition().migrationLimit()),
+        (edited, value) -> edited.transition.migrationLimit = AttributeValue.number(value));
+    add(
+        all,
+        "min-members",
+        "How many nodes must be online for a resource to start, also after a failure. With "
+            + "fewer, active resources keep running.",
+        options -> Integer.toString(options.transition().minMembers()),
+        (edited, value) -> edited.transition.minMembers = AttributeValue.number(value));
   }
 
   private static Duration positive(String value) {

@@ -1,6 +1,7 @@
 package io.pacekeeper.core.cib;
 
 import io.pacekeeper.api.ClonePolicy;
+import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.MonitorDefinition;
 import io.pacekeeper.api.OnFail;
@@ -9,6 +10,7 @@ import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.ResourceHandling;
 import io.pacekeeper.api.ResourceNeeds;
 import io.pacekeeper.api.TargetRole;
 import java.time.Duration;
@@ -23,7 +25,6 @@ final class EditedDefinition {
   /** The role of a monitor in the name of an operation. */
   private static final String PROMOTED_MONITOR = "promoted-monitor";
 
-  private final ResourceDefinition from;
   private final String id;
   int priority;
   int stickiness;
@@ -41,9 +42,11 @@ final class EditedDefinition {
   final TreeMap<String, Integer> utilization;
   boolean allowUnhealthyNodes;
   ResourceConstraints constraints;
+  @Nullable GroupMembership group;
+  ResourceHandling handling;
 
   EditedDefinition(ResourceDefinition from) {
-    this.from = from;
+
     id = from.id();
     priority = from.priority();
     stickiness = from.stickiness();
@@ -61,6 +64,8 @@ final class EditedDefinition {
     utilization = new TreeMap<>(from.needs().utilization());
     allowUnhealthyNodes = from.needs().allowUnhealthyNodes();
     constraints = from.constraints();
+    group = from.group();
+    handling = from.handling();
   }
 
   /** Changes one limit of an operation: {@code timeout}, {@code on-fail} or {@code interval}. */
@@ -140,6 +145,15 @@ final class EditedDefinition {
             promotion.demote()));
   }
 
+  /** Switches the live migration off, or leaves it on. */
+  void allowMigration(boolean allowed) {
+    if (!allowed) {
+      handling = handling.withMigration(null);
+    } else if (handling.migration() == null) {
+      throw new IllegalArgumentException("the code of the resource declares no live migration");
+    }
+  }
+
   private PromotionPolicy promotion() {
     PromotionPolicy promotion = cloning == null ? null : cloning.promotion();
     if (promotion == null) {
@@ -148,7 +162,7 @@ final class EditedDefinition {
     return promotion;
   }
 
-  private void promoting(PromotionPolicy promotion) {
+  void promoting(PromotionPolicy promotion) {
     ClonePolicy clone = Objects.requireNonNull(cloning, "cloning");
     cloning =
         new ClonePolicy(
@@ -206,9 +220,10 @@ final class EditedDefinition {
         stop,
         monitors,
         locations,
-        from.group(),
+        group,
         cloning,
         constraints,
-        new ResourceNeeds(utilization, allowUnhealthyNodes));
+        new ResourceNeeds(utilization, allowUnhealthyNodes),
+        handling);
   }
 }

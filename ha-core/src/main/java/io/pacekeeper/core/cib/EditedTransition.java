@@ -10,6 +10,8 @@ final class EditedTransition {
   boolean shutdownLock;
   Duration shutdownLockLimit;
   int moveLimit;
+  int migrationLimit;
+  int minMembers;
 
   EditedTransition(TransitionOptions from) {
     batchLimit = from.batchLimit();
@@ -17,10 +19,18 @@ final class EditedTransition {
     shutdownLock = from.shutdownLock();
     shutdownLockLimit = from.shutdownLockLimit();
     moveLimit = from.moveLimit();
+    migrationLimit = from.migrationLimit();
+    minMembers = from.minMembers();
   }
 
   TransitionOptions build() {
     return new TransitionOptions(
-        batchLimit, nodeActionLimit, shutdownLock, shutdownLockLimit, moveLimit);
+        batchLimit,
+        nodeActionLimit,
+        shutdownLock,
+        shutdownLockLimit,
+        moveLimit,
+        migrationLimit,
+        minMembers);
   }
 }

@@ -3,11 +3,13 @@ package io.pacekeeper.core.cib;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.ResourceHandling;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.PlacementOptions;
 import io.pacekeeper.core.document.ResourceLocation;
@@ -32,18 +34,21 @@ import org.jspecify.annotations.Nullable;
  *     declare, an override that cannot be read
  * @param nextEnd when something of this ends by itself, so that it has to be made anew; null for
  *     never
+ * @param tickets the tickets that were granted at some time, by name
  */
 public record EffectiveResources(
     ClusterOptions options,
     SortedMap<String, ResourceDefinition> definitions,
     SortedMap<String, String> circles,
     List<String> warnings,
-    @Nullable Instant nextEnd) {
+    @Nullable Instant nextEnd,
+    SortedMap<String, TicketStatus> tickets) {
 
   public EffectiveResources {
     definitions = ImmutableSortedMap.copyOfSorted(definitions);
     circles = ImmutableSortedMap.copyOfSorted(circles);
     warnings = List.copyOf(warnings);
+    tickets = ImmutableSortedMap.copyOfSorted(tickets);
   }
 
   /** Returns the resources that the applications declared, without overrides. */
@@ -83,7 +88,8 @@ public record EffectiveResources(
         List.of(
             "config cannot be applied (%s), so all resources are left alone: undo its last change, and report this error"
                 .formatted(problem)),
-        null);
+        null,
+        config.tickets());
   }
 
   private static EffectiveResources assemble(
@@ -132,6 +138,9 @@ public record EffectiveResources(
     if (config.featureSet() < FeatureSet.CLONES) {
       definitions.replaceAll((id, definition) -> held(definition, config, warnings));
     }
+    if (config.featureSet() < FeatureSet.FULL_POLICY) {
+      definitions.replaceAll((id, definition) -> withoutFullPolicy(definition, config, warnings));
+    }
     InstanceLimit.apply(definitions, warnings);
     ConstraintCheck.of(definitions.values()).addTo(warnings);
     StartOrder order = StartOrder.of(definitions);
@@ -141,7 +150,8 @@ public record EffectiveResources(
         order.definitions(),
         order.circles(),
         warnings,
-        nextEnd);
+        nextEnd,
+        config.tickets());
   }
 
   /** A node without support for clones could not carry out orders for them. */
@@ -155,6 +165,28 @@ public record EffectiveResources(
             .formatted(definition.id(), config.featureSet(), FeatureSet.CLONES));
     EditedDefinition edited = new EditedDefinition(definition);
     edited.targetRole = TargetRole.STOPPED;
+    return edited.build();
+  }
+
+  /** Treats a resource as an older DC does, so that no DC undoes what another did. */
+  private static ResourceDefinition withoutFullPolicy(
+      ResourceDefinition definition, ConfigDocument config, List<String> warnings) {
+    boolean stopped = FeatureNeeds.needsFullPolicy(definition);
+    if (!stopped && definition.handling().equals(ResourceHandling.DEFAULTS)) {
+      return definition;
+    }
+    warnings.add(
+        "resource %s %s as long as the cluster works at feature set %d: bring every node to a version that knows feature set %d"
+            .formatted(
+                definition.id(),
+                stopped ? "is stopped" : "has no live migration, notifications or multiple-active",
+                config.featureSet(),
+                FeatureSet.FULL_POLICY));
+    EditedDefinition edited = new EditedDefinition(definition);
+    edited.handling = ResourceHandling.DEFAULTS;
+    if (stopped) {
+      edited.targetRole = TargetRole.STOPPED;
+    }
     return edited.build();
   }
 

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.cib;
 
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.protocol.FeatureSet;
@@ -28,6 +29,11 @@ public final class FeatureNeeds {
 
   /** Returns the lowest {@link FeatureSet} that supports everything in a configuration. */
   public static int of(ConfigDocument config) {
+    if (config.options().transition().minMembers() > 0
+        || config.overrides().values().stream()
+            .anyMatch(all -> all.containsKey("multiple-active"))) {
+      return FeatureSet.FULL_POLICY;
+    }
     boolean placement = !config.options().placement().equals(ClusterOptions.DEFAULTS.placement());
     boolean transition =
         !config.options().transition().equals(ClusterOptions.DEFAULTS.transition());
@@ -40,6 +46,16 @@ public final class FeatureNeeds {
     return Math.max(
         placement ? FeatureSet.PLACEMENT : FeatureSet.OLDEST,
         transition ? FeatureSet.TRANSITIONS : FeatureSet.OLDEST);
+  }
+
+  /**
+   * Returns whether nodes below {@link FeatureSet#FULL_POLICY} must not run a resource: they would
+   * start it without its ticket, or could not read its definition.
+   */
+  public static boolean needsFullPolicy(ResourceDefinition definition) {
+    return !definition.constraints().tickets().isEmpty()
+        || (definition.group() != null
+            && (definition.isPromotable() || definition.isGloballyUnique()));
   }
 
   private static boolean isOfPlacement(String name) {

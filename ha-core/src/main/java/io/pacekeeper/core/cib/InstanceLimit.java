@@ -1,11 +1,13 @@
 package io.pacekeeper.core.cib;
 
 import io.pacekeeper.api.ClonePolicy;
+import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Limits how many numbered instances a cluster has. Each takes a place in every decision and in
@@ -22,27 +24,41 @@ final class InstanceLimit {
    * lose theirs first, so that a mistake in one declaration does not stop what others run.
    */
   static void apply(SortedMap<String, ResourceDefinition> definitions, List<String> warnings) {
-    List<ResourceDefinition> clones = new ArrayList<>();
+    // The members of a group must keep the same number.
+    SortedMap<String, List<ResourceDefinition>> units = new TreeMap<>();
     for (ResourceDefinition definition : definitions.values()) {
       if (definition.isGloballyUnique()) {
-        clones.add(definition);
+        GroupMembership group = definition.group();
+        units
+            .computeIfAbsent(
+                group == null ? definition.id() : "group " + group.name(),
+                name -> new ArrayList<>())
+            .add(definition);
       }
     }
-    clones.sort(Comparator.comparingInt(InstanceLimit::instances));
+    List<List<ResourceDefinition>> clones = new ArrayList<>(units.values());
+    clones.sort(Comparator.comparingLong(InstanceLimit::total));
     int left = MOST;
     for (int i = 0; i < clones.size(); i++) {
-      ResourceDefinition clone = clones.get(i);
-      int most = instances(clone) <= left ? left : Math.max(1, left / (clones.size() - i));
-      if (instances(clone) > most) {
-        warnings.add(
-            "resource %s is to have %d instances, but a cluster has at most %d numbered ones, so it gets %d: lower its clone-max"
-                .formatted(clone.id(), instances(clone), MOST, most));
-        EditedDefinition edited = new EditedDefinition(clone);
-        edited.instances("clone-max", Integer.toString(most));
-        definitions.put(clone.id(), edited.build());
+      List<ResourceDefinition> members = clones.get(i);
+      int most =
+          total(members) <= left ? left : Math.max(1, left / (clones.size() - i) / members.size());
+      for (ResourceDefinition clone : members) {
+        if (instances(clone) > most) {
+          warnings.add(
+              "resource %s is to have %d instances, but a cluster has at most %d numbered ones, so it gets %d: lower its clone-max"
+                  .formatted(clone.id(), instances(clone), MOST, most));
+          EditedDefinition edited = new EditedDefinition(clone);
+          edited.instances("clone-max", Integer.toString(most));
+          definitions.put(clone.id(), edited.build());
+        }
+        left -= Math.min(instances(clone), most);
       }
-      left -= Math.min(instances(clone), most);
     }
+  }
+
+  private static long total(List<ResourceDefinition> members) {
+    return members.stream().mapToLong(InstanceLimit::instances).sum();
   }
 
   private static int instances(ResourceDefinition clone) {

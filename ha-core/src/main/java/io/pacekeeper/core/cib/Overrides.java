@@ -1,5 +1,6 @@
 package io.pacekeeper.core.cib;
 
+import io.pacekeeper.api.MultipleActive;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.ResourceNeeds;
 import io.pacekeeper.api.TargetRole;
@@ -56,6 +57,10 @@ public final class Overrides {
       case "allow-unhealthy-nodes" -> edited.allowUnhealthyNodes = AttributeValue.flag(value);
       case "clone-max", "clone-node-max", "clone-min", "interleave", "ordered" ->
           edited.instances(name, value);
+      case "multiple-active" ->
+          edited.handling =
+              edited.handling.withMultipleActive(AttributeValue.word(MultipleActive.class, value));
+      case "allow-migrate" -> edited.allowMigration(AttributeValue.flag(value));
       case "promoted-max", "promoted-node-max" -> edited.promotions(name, value);
       default -> {
         if (name.startsWith(UTILIZATION)) {
@@ -89,6 +94,7 @@ public final class Overrides {
           "it must be target-role, is-managed, maintenance, priority, resource-stickiness,"
               + " migration-threshold, failure-timeout, allow-unhealthy-nodes, clone-max,"
               + " clone-node-max, clone-min, interleave, ordered, promoted-max, promoted-node-max,"
+              + " multiple-active, allow-migrate,"
               + " a limit such as op.start.timeout, or what it takes, such as utilization.memory");
     }
     edited.operation(words[1], words[2], value);

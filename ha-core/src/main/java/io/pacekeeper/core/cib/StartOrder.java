@@ -188,7 +188,9 @@ public record StartOrder(
       EditedDefinition edited = new EditedDefinition(definition);
       List<OrderConstraint> kept = new ArrayList<>(definition.constraints().orders());
       kept.removeAll(orders);
-      edited.constraints = new ResourceConstraints(definition.constraints().colocations(), kept);
+      edited.constraints =
+          new ResourceConstraints(
+              definition.constraints().colocations(), kept, definition.constraints().tickets());
       return edited.build();
     }
   }

@@ -79,9 +79,21 @@ public sealed interface Effect {
    * @param right the right that is given by a start or a promotion, or the one under which the
    *     resource has been active until now
    * @param reason why
+   * @param callback what is called in place of the operation's usual method, or null
    */
-  record RunOperation(long id, Operation operation, String resource, Right right, String reason)
+  record RunOperation(
+      long id,
+      Operation operation,
+      String resource,
+      Right right,
+      String reason,
+      @Nullable Callback callback)
       implements Effect {
+    /** Creates an operation that calls its usual method. */
+    public RunOperation(long id, Operation operation, String resource, Right right, String reason) {
+      this(id, operation, resource, right, reason, null);
+    }
+
     /** Creates an operation of a resource that must not run twice. */
     public RunOperation(long id, Operation operation, String resource, long token, String reason) {
       this(id, operation, resource, new Right(token), reason);

@@ -67,8 +67,15 @@ public sealed interface Input {
    *
    * @param id the operation's id
    * @param failure null if it succeeded, else the error message
+   * @param state what {@link Callback.MigrateTo} returned, in Base64; or null
    */
-  record OperationReturned(long id, @Nullable String failure) implements Input {}
+  record OperationReturned(long id, @Nullable String failure, @Nullable String state)
+      implements Input {
+    /** Creates the result of an operation that returns no state. */
+    public OperationReturned(long id, @Nullable String failure) {
+      this(id, failure, null);
+    }
+  }
 
   /** An operation was not started, because the lease does not allow it any more. */
   record OperationRefused(long id) implements Input {}

@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.ResourceNeeds;
+import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.cib.NodeHealth;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -60,7 +61,7 @@ public record NodeOptions(
 
   /** Returns these options with another application. */
   public NodeOptions withApplication(String name, long version) {
-    ApplicationVersion other = new ApplicationVersion(name, version);
+    ApplicationVersion other = new ApplicationVersion(name, version, application.properties());
     return new NodeOptions(lease, other, timing, operationThreads, joining, attributes, capacity);
   }
 
@@ -93,5 +94,14 @@ public record NodeOptions(
     TreeMap<String, Integer> more = new TreeMap<>(capacity);
     more.put(name, amount);
     return new NodeOptions(lease, application, timing, operationThreads, joining, attributes, more);
+  }
+
+  /** Returns these options with one more declared cluster property, or another value of one. */
+  public NodeOptions withClusterProperty(String name, String value) {
+    TreeMap<String, String> more = new TreeMap<>(application.properties());
+    more.put(name, DeclaredProperties.checked(name, value));
+    ApplicationVersion other =
+        new ApplicationVersion(application.name(), application.version(), more);
+    return new NodeOptions(lease, other, timing, operationThreads, joining, attributes, capacity);
   }
 }

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *     op.start.timeout}, ...); they replace those of the definitions
  * @param constraints location constraints that an administrator made
  * @param changes who changed it, newest last, at most {@link ChangeNote#LIMIT} of them
+ * @param tickets the tickets that an administrator has granted at some time, by name
  */
 public record ConfigDocument(
     int featureSet,
@@ -32,8 +33,18 @@ public record ConfigDocument(
     SortedMap<String, Application> applications,
     SortedMap<String, SortedMap<String, String>> overrides,
     List<ResourceLocation> constraints,
-    List<ChangeNote> changes)
+    List<ChangeNote> changes,
+    SortedMap<String, TicketStatus> tickets)
     implements Document {
+  /** Whether the resources that need a ticket may run. */
+  public enum TicketStatus {
+    /** They may. */
+    GRANTED,
+    /** They are stopped or demoted in order, whatever their loss policy. */
+    STANDBY,
+    /** Their loss policy applies. */
+    REVOKED
+  }
 
   /** Nothing to run, with every option at its default. */
   public static final ConfigDocument EMPTY =
@@ -46,11 +57,22 @@ public record ConfigDocument(
    * @param version the version of the declarations; a higher one replaces them
    * @param resources the definitions, by id
    * @param fencing the fencing devices and their topology
+   * @param properties the cluster properties that it declares, by name
    */
   public record Application(
-      long version, SortedMap<String, ResourceDefinition> resources, FencingDefinition fencing) {
+      long version,
+      SortedMap<String, ResourceDefinition> resources,
+      FencingDefinition fencing,
+      SortedMap<String, String> properties) {
     public Application {
       resources = ImmutableSortedMap.copyOfSorted(resources);
+      properties = ImmutableSortedMap.copyOfSorted(properties);
+    }
+
+    /** Creates declarations without cluster properties. */
+    public Application(
+        long version, SortedMap<String, ResourceDefinition> resources, FencingDefinition fencing) {
+      this(version, resources, fencing, ImmutableSortedMap.of());
     }
 
     /** Creates declarations without fencing devices. */
@@ -61,7 +83,7 @@ public record ConfigDocument(
     private Application without(String resource) {
       SortedMap<String, ResourceDefinition> others = new TreeMap<>(resources);
       others.remove(resource);
-      return new Application(version, others, fencing);
+      return new Application(version, others, fencing, properties);
     }
   }
 
@@ -77,6 +99,29 @@ public record ConfigDocument(
     overrides = copy.build();
     constraints = List.copyOf(constraints);
     changes = ChangeNote.newest(changes);
+    tickets = ImmutableSortedMap.copyOfSorted(tickets);
+  }
+
+  /** Creates a configuration without tickets. */
+  public ConfigDocument(
+      int featureSet,
+      ClusterOptions options,
+      @Nullable SortedMap<String, Integer> nodes,
+      SortedMap<String, Participation> participation,
+      SortedMap<String, Application> applications,
+      SortedMap<String, SortedMap<String, String>> overrides,
+      List<ResourceLocation> constraints,
+      List<ChangeNote> changes) {
+    this(
+        featureSet,
+        options,
+        nodes,
+        participation,
+        applications,
+        overrides,
+        constraints,
+        changes,
+        ImmutableSortedMap.of());
   }
 
   /** Makes the configuration of an open cluster in which an administrator constrains nothing. */
@@ -131,49 +176,98 @@ public record ConfigDocument(
         applications,
         overrides,
         constraints,
-        ChangeNote.with(changes, note));
+        ChangeNote.with(changes, note),
+        tickets);
   }
 
   /** Returns the same at another feature set. */
   public ConfigDocument withFeatureSet(int raised) {
     return new ConfigDocument(
-        raised, options, nodes, participation, applications, overrides, constraints, changes);
+        raised,
+        options,
+        nodes,
+        participation,
+        applications,
+        overrides,
+        constraints,
+        changes,
+        tickets);
   }
 
   /** Returns the same with other options. */
   public ConfigDocument withOptions(ClusterOptions others) {
     return new ConfigDocument(
-        featureSet, others, nodes, participation, applications, overrides, constraints, changes);
+        featureSet,
+        others,
+        nodes,
+        participation,
+        applications,
+        overrides,
+        constraints,
+        changes,
+        tickets);
   }
 
   /** Returns the same for other nodes; null for every node. */
   public ConfigDocument withNodes(@Nullable SortedMap<String, Integer> others) {
     return new ConfigDocument(
-        featureSet, options, others, participation, applications, overrides, constraints, changes);
+        featureSet,
+        options,
+        others,
+        participation,
+        applications,
+        overrides,
+        constraints,
+        changes,
+        tickets);
   }
 
   /** Returns the same with something else said of who is to take part. */
   public ConfigDocument withParticipation(SortedMap<String, Participation> others) {
     return new ConfigDocument(
-        featureSet, options, nodes, others, applications, overrides, constraints, changes);
+        featureSet, options, nodes, others, applications, overrides, constraints, changes, tickets);
   }
 
   /** Returns the same with other declarations. */
   public ConfigDocument withApplications(SortedMap<String, Application> others) {
     return new ConfigDocument(
-        featureSet, options, nodes, participation, others, overrides, constraints, changes);
+        featureSet,
+        options,
+        nodes,
+        participation,
+        others,
+        overrides,
+        constraints,
+        changes,
+        tickets);
   }
 
   /** Returns the same with other overrides. */
   public ConfigDocument withOverrides(SortedMap<String, SortedMap<String, String>> others) {
     return new ConfigDocument(
-        featureSet, options, nodes, participation, applications, others, constraints, changes);
+        featureSet,
+        options,
+        nodes,
+        participation,
+        applications,
+        others,
+        constraints,
+        changes,
+        tickets);
   }
 
   /** Returns the same with other constraints. */
   public ConfigDocument withConstraints(List<ResourceLocation> others) {
     return new ConfigDocument(
-        featureSet, options, nodes, participation, applications, overrides, others, changes);
+        featureSet,
+        options,
+        nodes,
+        participation,
+        applications,
+        overrides,
+        others,
+        changes,
+        tickets);
   }
 
   /** Returns the same without a resource, and without what administrators have set for it. */
@@ -190,6 +284,23 @@ public record ConfigDocument(
         declared,
         others,
         constraints.stream().filter(one -> !one.resource().equals(resource)).toList(),
-        changes);
+        changes,
+        tickets);
+  }
+
+  /** Returns the same with another status of a ticket. */
+  public ConfigDocument withTicket(String name, TicketStatus status) {
+    SortedMap<String, TicketStatus> all = new TreeMap<>(tickets);
+    all.put(name, status);
+    return new ConfigDocument(
+        featureSet,
+        options,
+        nodes,
+        participation,
+        applications,
+        overrides,
+        constraints,
+        changes,
+        all);
   }
 }

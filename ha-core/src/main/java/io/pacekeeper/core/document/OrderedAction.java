@@ -4,6 +4,7 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One action of an order.
@@ -15,6 +16,8 @@ import java.util.Objects;
  * @param after the resources whose action in the same order must have succeeded before
  * @param reason why, in a few words
  * @param locks whether what is stopped is kept for the node, which leaves, until it comes back
+ * @param migrates whether the resource returns its state before this stop
+ * @param state the state that the resource gets with this start, in Base64; or null
  */
 public record OrderedAction(
     long token,
@@ -22,7 +25,19 @@ public record OrderedAction(
     String resource,
     List<After> after,
     String reason,
-    boolean locks) {
+    boolean locks,
+    boolean migrates,
+    @Nullable String state) {
+  /** Creates an action that is no part of a live migration. */
+  public OrderedAction(
+      long token,
+      Operation operation,
+      String resource,
+      List<After> after,
+      String reason,
+      boolean locks) {
+    this(token, operation, resource, after, reason, locks, false, null);
+  }
 
   /** Creates an action after which no resource is locked to the node any more. */
   public OrderedAction(

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.document;
 
+import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import java.util.Collections;
@@ -20,6 +21,7 @@ import java.util.TreeSet;
  * @param unconfirmedPromotions the same for promotions
  * @param sync whether the DC does not know what is active on the node: until the node reports these
  *     orders as consumed, any resource may be
+ * @param clones what the node's instances of clones with notifications are to know, by resource
  */
 public record OrdersDocument(
     String incarnation,
@@ -27,8 +29,49 @@ public record OrdersDocument(
     List<OrderedAction> actions,
     SortedSet<String> unconfirmed,
     SortedSet<String> unconfirmedPromotions,
-    boolean sync)
+    boolean sync,
+    SortedMap<String, CloneView> clones)
     implements Document {
+  /** The active instances of a clone, and what is about to be done with its instances. */
+  public record CloneView(List<Peer> active, List<Planned> planned) {
+    /** Nothing is active or planned. */
+    public static final CloneView EMPTY = new CloneView(List.of(), List.of());
+
+    public CloneView {
+      active = List.copyOf(active);
+      planned = List.copyOf(planned);
+    }
+  }
+
+  /**
+   * An instance that has started and not stopped yet.
+   *
+   * @param token the token of its start
+   * @param promotion the token of its promotion, or 0 if it is not promoted
+   */
+  public record Peer(String name, String node, long token, long promotion) {}
+
+  /** An operation of an instance that is ordered as soon as the active instances know of it. */
+  public record Planned(Operation operation, String name, String node) {}
+
+  /** Creates orders without notifications. */
+  public OrdersDocument(
+      String incarnation,
+      OrderNumber number,
+      List<OrderedAction> actions,
+      SortedSet<String> unconfirmed,
+      SortedSet<String> unconfirmedPromotions,
+      boolean sync) {
+    this(
+        incarnation,
+        number,
+        actions,
+        unconfirmed,
+        unconfirmedPromotions,
+        sync,
+        ImmutableSortedMap.of());
+  }
+
   /** Creates orders without unconfirmed promotions. */
   public OrdersDocument(
       String incarnation,
@@ -41,6 +84,7 @@ public record OrdersDocument(
 
   public OrdersDocument {
     actions = List.copyOf(actions);
+    clones = ImmutableSortedMap.copyOfSorted(clones);
     unconfirmed = Collections.unmodifiableSortedSet(new TreeSet<>(unconfirmed));
     unconfirmedPromotions = Collections.unmodifiableSortedSet(new TreeSet<>(unconfirmedPromotions));
   }

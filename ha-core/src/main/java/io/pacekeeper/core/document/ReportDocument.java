@@ -1,8 +1,10 @@
 package io.pacekeeper.core.document;
 
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -17,17 +19,48 @@ import org.jspecify.annotations.Nullable;
  *     stopped
  * @param released what the node's application has given up, and the token under which it was active
  *     then: another node is to run it, if one can
+ * @param handovers the states of the resources that have stopped here for a live migration
+ * @param notifying the clones whose instances have not yet been told what the newest orders say
  */
 public record ReportDocument(
     String incarnation,
     OrderNumber consumed,
     boolean leaving,
     SortedMap<String, ResourceState> resources,
-    SortedMap<String, Long> released)
+    SortedMap<String, Long> released,
+    SortedMap<String, Handover> handovers,
+    SortedSet<String> notifying)
     implements Document {
+  /**
+   * What a resource takes along to its next node.
+   *
+   * @param token the token of the stop that asked for it
+   * @param state the state, in Base64
+   */
+  public record Handover(long token, String state) {}
+
   public ReportDocument {
     resources = ImmutableSortedMap.copyOfSorted(resources);
     released = ImmutableSortedMap.copyOfSorted(released);
+    handovers = ImmutableSortedMap.copyOfSorted(handovers);
+    notifying = ImmutableSortedSet.copyOfSorted(notifying);
+  }
+
+  /** Creates a report without live migrations and notifications. */
+  public ReportDocument(
+      String incarnation,
+      OrderNumber consumed,
+      boolean leaving,
+      SortedMap<String, ResourceState> resources,
+      SortedMap<String, Long> released) {
+    this(
+        incarnation,
+        consumed,
+        leaving,
+        resources,
+        released,
+        ImmutableSortedMap.of(),
+        ImmutableSortedSet.of());
   }
 
   /** Creates the report of a node that has released nothing. */

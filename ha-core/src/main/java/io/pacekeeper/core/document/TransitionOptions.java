@@ -15,13 +15,22 @@ import java.time.Duration;
  * @param moveLimit how often something may be stopped or demoted on the same node within an hour
  *     while nothing fails or is changed, or 0 for no limit ({@code move-limit}, which Pacemaker
  *     does not have)
+ * @param migrationLimit in how many live migrations a node may take part at once, or 0 for no limit
+ *     ({@code migration-limit})
+ * @param minMembers how many nodes must be online for anything to start ({@code min-members}, which
+ *     Pacemaker does not have)
  */
 public record TransitionOptions(
     int batchLimit,
     int nodeActionLimit,
     boolean shutdownLock,
     Duration shutdownLockLimit,
-    int moveLimit) {
+    int moveLimit,
+    int migrationLimit,
+    int minMembers) {
+  /** As many states of the largest size as fit into the report of a node. */
+  public static final int DEFAULT_MIGRATION_LIMIT = 4;
+
   /** Far more often than anything moves without a reason. */
   public static final int DEFAULT_MOVE_LIMIT = 10;
 
@@ -34,11 +43,30 @@ public record TransitionOptions(
     requireCount("batch-limit", batchLimit);
     requireCount("node-action-limit", nodeActionLimit);
     requireCount("move-limit", moveLimit);
+    requireCount("migration-limit", migrationLimit);
+    requireCount("min-members", minMembers);
     if (shutdownLockLimit.isNegative() || shutdownLockLimit.toMillis() % 1000 != 0) {
       throw new IllegalArgumentException(
           "shutdown-lock-limit must be whole seconds, or zero for no limit, but it is "
               + Durations.format(shutdownLockLimit));
     }
+  }
+
+  /** Creates options with the default limit of migrations, and no minimum of members. */
+  public TransitionOptions(
+      int batchLimit,
+      int nodeActionLimit,
+      boolean shutdownLock,
+      Duration shutdownLockLimit,
+      int moveLimit) {
+    this(
+        batchLimit,
+        nodeActionLimit,
+        shutdownLock,
+        shutdownLockLimit,
+        moveLimit,
+        DEFAULT_MIGRATION_LIMIT,
+        0);
   }
 
   /** Creates options with the default limit of moves. */

@@ -15,13 +15,16 @@ package io.pacekeeper.core.protocol;
  *
  * <p>4: capacity, utilization and health of nodes; demotion after failures, target roles and
  * numbers of instances, clones of groups, limits of a transition, and shutdown locks.
+ *
+ * <p>5: tickets, promotable and globally unique clones of groups, live migration, notifications,
+ * multiple-active, and a minimum of members.
  */
 public final class FeatureSet {
   /** The oldest feature set that this version supports. */
   public static final int OLDEST = 1;
 
   /** The newest feature set that this version supports. */
-  public static final int NEWEST = 4;
+  public static final int NEWEST = 5;
 
   /** The first feature set with clones and promotions. */
   public static final int CLONES = 3;
@@ -34,6 +37,9 @@ public final class FeatureSet {
 
   /** The first feature set with capacity and health. */
   public static final int PLACEMENT = 4;
+
+  /** The first feature set with tickets, live migration and the rest of Pacemaker's policy. */
+  public static final int FULL_POLICY = 5;
 
   private FeatureSet() {}
 }

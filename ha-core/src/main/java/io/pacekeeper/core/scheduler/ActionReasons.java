@@ -3,6 +3,9 @@ package io.pacekeeper.core.scheduler;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.api.TicketConstraint;
+import io.pacekeeper.core.cib.Tickets;
+import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.PlacementStrategy;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.scheduler.Decision.Assigned;
@@ -150,6 +153,11 @@ final class ActionReasons {
     if (roster.resources.get(r).targetRole() == TargetRole.UNPROMOTED) {
       return "target-role is Unpromoted";
     }
+    for (TicketConstraint needed : roster.resources.get(r).constraints().tickets()) {
+      if (roster.tickets.get(needed.ticket()) != TicketStatus.GRANTED) {
+        return without(needed.ticket());
+      }
+    }
     Place place = history.of(r).place(step.name(), step.node());
     return place == null ? "not to be promoted" : stopped(r, place, target(r, place), step.cause());
   }
@@ -178,6 +186,13 @@ final class ActionReasons {
           + " on "
           + roster.nodeName(stopped.node());
     }
+    String ticket = Tickets.missing(roster.resources.get(r), roster.tickets);
+    if (ticket != null) {
+      return without(ticket);
+    }
+    if (current == Decision.NOWHERE && roster.lackOfMembers != null) {
+      return roster.lackOfMembers;
+    }
     Lock lock = history.of(r).lock();
     if (lock != null) {
       return "shutdown-lock keeps it for " + roster.nodeName(lock.node());
@@ -197,6 +212,14 @@ final class ActionReasons {
           : "other nodes are preferred for the %d instances".formatted(others);
     }
     return whyNot(r, current) + ", and no other node can run it";
+  }
+
+  private String without(String ticket) {
+    return "the ticket "
+        + ticket
+        + (roster.tickets.get(ticket) == TicketStatus.STANDBY
+            ? " is in standby"
+            : " is not granted");
   }
 
   private boolean isKept(int r, int node) {

@@ -3,6 +3,8 @@ package io.pacekeeper.core.scheduler;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.ColocationConstraint;
 import io.pacekeeper.api.LocationConstraint;
+import io.pacekeeper.api.LossPolicy;
+import io.pacekeeper.api.MultipleActive;
 import io.pacekeeper.api.OrderConstraint;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
@@ -10,6 +12,8 @@ import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Rule;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.api.TicketConstraint;
+import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.TransitionOptions;
 import io.pacekeeper.core.policy.model.Attribute;
 import io.pacekeeper.core.policy.model.AttributeSet;
@@ -23,6 +27,7 @@ import io.pacekeeper.core.policy.model.NodeDefinition;
 import io.pacekeeper.core.policy.model.OrderDefinition;
 import io.pacekeeper.core.policy.model.PolicyInput;
 import io.pacekeeper.core.policy.model.PrimitiveDefinition;
+import io.pacekeeper.core.policy.model.TicketDefinition;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -39,6 +44,15 @@ import org.jspecify.annotations.Nullable;
  * is that of Pacemaker's CIB. Resources that the cluster must leave alone become unmanaged.
  */
 final class EngineInput {
+  /** How the ids of the bans begin that keep resources from starting while members are missing. */
+  static final String MIN_MEMBERS = "min-members";
+
+  /** The same for the bans that keep a group from being promoted. */
+  static final String UNPROMOTED = "unpromoted";
+
+  /** The same for the bans of promotions without a ticket. */
+  static final String NO_TICKET = "no-ticket";
+
   private static final String FEATURE_SET = "3.19.7";
   private static final ClusterHeader HEADER =
       new ClusterHeader(true, null, FEATURE_SET, null, false);
@@ -244,6 +258,9 @@ final class EngineInput {
     if (definition.needs().allowUnhealthyNodes()) {
       meta.add(new Attribute("allow-unhealthy-nodes", "true"));
     }
+    if (definition.handling().multipleActive() == MultipleActive.STOP_ONLY) {
+      meta.add(new Attribute("multiple-active", "stop_only"));
+    }
     if (definition.migrationThreshold() > 0) {
       meta.add(
           new Attribute("migration-threshold", Integer.toString(definition.migrationThreshold())));
@@ -262,6 +279,16 @@ final class EngineInput {
         }
       }
       banWithoutCode(r);
+      if (roster.lackOfMembers != null) {
+        banWhereInactive(r);
+      }
+      for (TicketConstraint ticket : definition.constraints().tickets()) {
+        addTicket(r, ticket);
+      }
+      if (definition.group() != null && definition.targetRole() == TargetRole.UNPROMOTED) {
+        // A group is promoted as a whole, so the target role of one member holds for all.
+        banPromotion(UNPROMOTED, r);
+      }
       for (ColocationConstraint colocation : definition.constraints().colocations()) {
         addColocation(r, colocation);
       }
@@ -293,9 +320,13 @@ final class EngineInput {
   }
 
   private void addLocation(int r, String node, int score, Role role) {
+    addLocation("location", r, node, score, role);
+  }
+
+  private void addLocation(String kind, int r, String node, int score, Role role) {
     constraints.add(
         new LocationDefinition(
-            nextId("location"),
+            nextId(kind),
             roster.engineTop(r),
             null,
             node,
@@ -312,6 +343,50 @@ final class EngineInput {
       if (!roster.hasCode(r, n) && roster.isUp(n)) {
         addLocation(r, roster.nodeName(n), -Score.INFINITY, Role.STARTED);
       }
+    }
+  }
+
+  /** Keeps a resource from being stopped for a move that could not be finished. */
+  private void banWhereInactive(int r) {
+    // A ban of one member holds for its group, so a group may stay wherever a member is.
+    List<Integer> group = roster.groupOf(r);
+    if (group != null && group.get(0) != r) {
+      return;
+    }
+    BitSet active = new BitSet();
+    for (int member : group == null ? List.of(r) : group) {
+      history.of(member).active().forEach(place -> active.set(place.node()));
+    }
+    for (int n = active.nextClearBit(0); n < roster.nodes.size(); n = active.nextClearBit(n + 1)) {
+      addLocation(MIN_MEMBERS, r, roster.nodeName(n), -Score.INFINITY, Role.STARTED);
+    }
+  }
+
+  private void banPromotion(String kind, int r) {
+    for (int n = 0; n < roster.nodes.size(); n++) {
+      addLocation(kind, r, roster.nodeName(n), -Score.INFINITY, Role.PROMOTED);
+    }
+  }
+
+  /** The engine learns only of missing tickets. {@link History} freezes, and the DC fences. */
+  private void addTicket(int r, TicketConstraint ticket) {
+    boolean frozen = ticket.lossPolicy() == LossPolicy.FREEZE && history.of(r).hold() != null;
+    if (frozen || roster.tickets.get(ticket.ticket()) == TicketStatus.GRANTED) {
+      return;
+    }
+    if (ticket.role() == Role.PROMOTED && ticket.lossPolicy() != LossPolicy.STOP) {
+      banPromotion(NO_TICKET, r);
+    } else {
+      constraints.add(
+          new TicketDefinition(
+              nextId("ticket"),
+              roster.engineTop(r),
+              null,
+              null,
+              ticket.ticket(),
+              "stop",
+              List.of(),
+              List.of()));
     }
   }
 

@@ -200,6 +200,9 @@ final class Explainer {
 
   /** Explains a start that waits for what has to start first. */
   private String afterWhat() {
+    if (roster.lackOfMembers != null) {
+      return " once min-members nodes are online";
+    }
     for (OrderConstraint order : roster.resources.get(resource).constraints().orders()) {
       for (int first : roster.members(order.first())) {
         List<Place> places = history.of(first).active();

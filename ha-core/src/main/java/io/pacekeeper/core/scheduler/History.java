@@ -5,6 +5,7 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.FailureTimeout;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.cib.Tickets;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ResourceState;
@@ -296,7 +297,27 @@ final class History {
         return new Hold(
             at, "is on " + name + ", which is in maintenance", "end the maintenance of " + name);
       }
-      return unmanaged;
+      return unmanaged == null ? heldByPolicy(r, note, at) : unmanaged;
+    }
+
+    private @Nullable Hold heldByPolicy(int r, Notes note, int at) {
+      ResourceDefinition definition = roster.resources.get(r);
+      String nodes = roster.isOrphan(r) ? null : roster.activeTwice.get(definition.id());
+      if (nodes != null) {
+        return new Hold(
+            at,
+            "is active on " + nodes + ", and multiple-active is block",
+            "stop it on all nodes but one with pk resource debug");
+      }
+      if (note.active.isEmpty() || definition.constraints().tickets().isEmpty()) {
+        return null;
+      }
+      String ticket =
+          Tickets.freezing(
+              definition, note.active.stream().anyMatch(Place::isPromoted), roster.tickets);
+      return ticket == null
+          ? null
+          : new Hold(at, "is frozen without the ticket " + ticket, "pk ticket grant " + ticket);
     }
 
     private @Nullable Hold unmanaged(int r, int at) {

@@ -1,6 +1,7 @@
 package io.pacekeeper.core.scheduler;
 
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ResourceState.Phase;
@@ -89,6 +90,10 @@ final class KnownNodes {
     // If nothing is known of an instance, it is not known that it could be promoted either.
     if (roster.resources.get(r).isPromotable() && place.certainty() != Certainty.NONE) {
       Integer score = place.promotion().score();
+      if (score != null && score < 0 && roster.groupOf(r) != null) {
+        // The scores of a group are added up, and the others must not outweigh a refusal.
+        score = -Score.INFINITY;
+      }
       node.promotionScores.put(name, score == null ? DEFAULT_PROMOTION_SCORE : score);
     }
   }

@@ -46,6 +46,15 @@ final class LivePhrases implements Phrases {
 
   @Override
   public Cause location(String id, WorkingPrimitive resource, WorkingNode node) {
+    if (id.startsWith(EngineInput.MIN_MEMBERS)) {
+      return new Cause("too few nodes are online", "start more nodes, or lower min-members");
+    }
+    if (id.startsWith(EngineInput.NO_TICKET)) {
+      return new Cause("a ticket is missing", "grant it; pk ticket shows which");
+    }
+    if (id.startsWith(EngineInput.UNPROMOTED)) {
+      return new Cause("target-role of a member is Unpromoted", "set target-role to Started");
+    }
     LocationConstraint location = origins.get(id);
     if (location == null) {
       boolean orphan = roster.isOrphan(number(resource));

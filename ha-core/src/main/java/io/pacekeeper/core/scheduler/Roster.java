@@ -2,12 +2,15 @@ package io.pacekeeper.core.scheduler;
 
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.GroupMembership;
+import io.pacekeeper.api.MultipleActive;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Rule;
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.MultiplyActive;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.ClusterOptions;
+import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.util.ArrayList;
@@ -39,6 +42,14 @@ final class Roster {
   /** The resources that cannot start in any order, each with its circle in words. */
   final SortedMap<String, String> circles;
 
+  final SortedMap<String, TicketStatus> tickets;
+
+  /** Why nothing may start if too few nodes are online, and otherwise null. */
+  final @Nullable String lackOfMembers;
+
+  /** The resources that are left alone because they are active twice, each with its nodes. */
+  final SortedMap<String, String> activeTwice;
+
   private final int declared;
   private final BitSet code;
   private final Map<String, Integer> nodeNumbers = new HashMap<>();
@@ -47,13 +58,12 @@ final class Roster {
   private final List<String> orphanNames = new ArrayList<>(0);
   private final SortedMap<String, List<Integer>> groups = new TreeMap<>();
 
-  private Roster(
-      ClusterOptions options,
-      List<NodeState> nodes,
-      List<ResourceDefinition> declared,
-      SortedMap<String, String> circles) {
-    this.options = options;
-    this.circles = circles;
+  private Roster(Cib cib, List<NodeState> nodes, List<ResourceDefinition> declared) {
+    this.options = cib.options();
+    this.circles = cib.circles();
+    this.tickets = cib.tickets();
+    this.lackOfMembers = cib.lackOfMembers();
+    this.activeTwice = MultiplyActive.with(MultipleActive.BLOCK, cib);
     this.nodes = nodes;
     this.resources = declared;
     this.declared = declared.size();
@@ -74,7 +84,7 @@ final class Roster {
     nodes.sort(Comparator.comparing(NodeState::name));
     List<ResourceDefinition> resources = new ArrayList<>(cib.resources().values());
     resources.sort(Comparator.comparing(ResourceDefinition::id));
-    return new Roster(cib.options(), nodes, resources, cib.circles());
+    return new Roster(cib, nodes, resources);
   }
 
   private void addOrphans() {

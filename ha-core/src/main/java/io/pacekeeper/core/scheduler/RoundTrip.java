@@ -176,7 +176,7 @@ final class RoundTrip {
                 nodes.computeIfPresent(
                     roster.nodeName(step.node()),
                     (name, node) -> after(node, step.name(), step.operation())));
-    return new Cib(cib.options(), cib.resources(), nodes, cib.circles());
+    return cib.withNodes(nodes);
   }
 
   private static NodeState settled(NodeState node) {

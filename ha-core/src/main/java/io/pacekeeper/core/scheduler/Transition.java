@@ -36,6 +36,7 @@ public record Transition(
    * A start, stop, promotion or demotion of a resource or of an instance on a node.
    *
    * @param locks whether what is stopped is kept for the node, which leaves, until it comes back
+   * @param migrates whether what is stopped takes its state along to another node
    */
   public record ResourceAction(
       int id,
@@ -44,8 +45,21 @@ public record Transition(
       String node,
       List<Integer> after,
       String reason,
-      boolean locks)
+      boolean locks,
+      boolean migrates)
       implements Action {
+    /** Creates an action that is no part of a live migration. */
+    public ResourceAction(
+        int id,
+        Operation operation,
+        String resource,
+        String node,
+        List<Integer> after,
+        String reason,
+        boolean locks) {
+      this(id, operation, resource, node, after, reason, locks, false);
+    }
+
     /** Creates an action after which no resource is locked to the node any more. */
     public ResourceAction(
         int id,

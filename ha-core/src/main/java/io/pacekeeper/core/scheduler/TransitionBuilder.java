@@ -3,9 +3,11 @@ package io.pacekeeper.core.scheduler;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.scheduler.Decision.Assigned;
 import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.ResourceStatus.Hold;
+import io.pacekeeper.core.scheduler.ResourceStatus.Place;
 import io.pacekeeper.core.scheduler.ResourceStatus.Unclean;
 import io.pacekeeper.core.scheduler.Transition.Action;
 import io.pacekeeper.core.scheduler.Transition.FenceAction;
@@ -128,7 +130,23 @@ final class TransitionBuilder {
             roster.nodeName(step.node()),
             reduced(after),
             reasons.of(step),
-            step.locks()));
+            step.locks(),
+            migrates(step)));
+  }
+
+  /** Returns whether a step stops a healthy resource that can take its state to its next node. */
+  private boolean migrates(Step step) {
+    int r = step.resource();
+    if (step.operation() != Operation.STOP
+        || roster.resources.get(r).handling().migration() == null) {
+      return false;
+    }
+    List<Place> places =
+        history.of(r).active().stream().filter(place -> place.name().equals(step.name())).toList();
+    return places.size() == 1
+        && places.get(0).phase() == Phase.STARTED
+        && decision.assigned(r).stream()
+            .anyMatch(next -> next.name().equals(step.name()) && next.node() != step.node());
   }
 
   /** Removes dependencies that follow from others, so that orders stay small. */

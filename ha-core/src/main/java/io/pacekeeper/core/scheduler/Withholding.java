@@ -159,10 +159,38 @@ final class Withholding {
       return true;
     }
     return switch (step.operation()) {
-      case PROMOTE -> !isStartedBefore(step, own) || isOnePromotionTooMany(step);
-      case START -> startWaits(r, step.node());
+      case PROMOTE ->
+          !isStartedBefore(step, own) || isOnePromotionTooMany(step) || waitsForMember(step);
+      case START ->
+          roster.lackOfMembers != null
+              || startWaits(r, step.node())
+              || (roster.resources.get(r).isGloballyUnique() && waitsForMember(step));
       default -> false;
     };
+  }
+
+  /**
+   * Returns whether an earlier member of the same instance of a cloned group is neither started or
+   * promoted, nor is to be before this step.
+   */
+  private boolean waitsForMember(Step step) {
+    List<Integer> group = roster.groupOf(step.resource());
+    if (group == null) {
+      return false;
+    }
+    for (int member : group.subList(0, group.indexOf(step.resource()))) {
+      String name = roster.engineName(member, step.name());
+      Place place = history.of(member).place(name, step.node());
+      boolean done =
+          place != null
+              && isStarted(place)
+              && (step.operation() == Operation.START
+                  || (!place.isFailed() && place.promotion().stage() == Stage.PROMOTED));
+      if (!done && !follows(step, step.operation(), name, step.node())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

@@ -54,7 +54,7 @@ public record Forecast(List<String> actions, SortedMap<String, String> assignmen
   public static Cib activeOn(Cib cib, String resource, String node) {
     SortedMap<String, NodeState> nodes = new TreeMap<>(cib.nodes());
     nodes.replaceAll((name, state) -> with(state, resource, name.equals(node)));
-    return new Cib(cib.options(), cib.resources(), nodes);
+    return cib.withNodes(nodes);
   }
 
   private static NodeState with(NodeState state, String resource, boolean active) {

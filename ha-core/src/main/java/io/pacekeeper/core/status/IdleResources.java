@@ -7,8 +7,10 @@ import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.cib.Overrides;
+import io.pacekeeper.core.cib.Tickets;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
@@ -18,18 +20,21 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The resources that are not active although nobody has stopped them, where that is no failure: no
- * code is left for them, or they depend on what an administrator has disabled.
+ * code is left for them, they lack a ticket, or they depend on what an administrator has disabled.
  *
  * @param withoutCode the resources that no node has code for
  * @param dependent the resources that would start if those that are disabled were not
+ * @param withoutTicket the resources that wait for a ticket, each with the reason
  */
-record IdleResources(Set<String> withoutCode, Set<String> dependent) {
+record IdleResources(
+    Set<String> withoutCode, Set<String> dependent, Map<String, String> withoutTicket) {
 
   static IdleResources of(Cib cib, Instant now) {
     Set<String> inactive = inactive(cib);
@@ -39,20 +44,41 @@ record IdleResources(Set<String> withoutCode, Set<String> dependent) {
       inactive.stream().filter(id -> !hasCode(cib, id)).forEach(withoutCode::add);
     }
     inactive.removeAll(withoutCode);
-    return new IdleResources(withoutCode, dependent(cib, inactive, now));
+    SortedMap<String, ResourceDefinition> enabled = new TreeMap<>(cib.resources());
+    enabled.replaceAll((id, definition) -> enabled(definition));
+    return new IdleResources(
+        withoutCode,
+        startedOnlyIn(cib.withResources(enabled), cib, inactive, now),
+        withoutTicket(cib, inactive, now));
   }
 
-  private static Set<String> dependent(Cib cib, Set<String> inactive, Instant now) {
-    Map<String, ResourceDefinition> enabled = new TreeMap<>(cib.resources());
-    enabled.replaceAll((id, definition) -> enabled(definition));
-    if (inactive.isEmpty() || enabled.equals(cib.resources())) {
+  private static Map<String, String> withoutTicket(Cib cib, Set<String> inactive, Instant now) {
+    Cib granted = cib;
+    for (String ticket : Tickets.known(cib).keySet()) {
+      granted = granted.withTicket(ticket, TicketStatus.GRANTED);
+    }
+    Map<String, String> reasons = new TreeMap<>();
+    startedOnlyIn(granted, cib, inactive, now)
+        .forEach(id -> reasons.put(id, "depends on a resource without its ticket"));
+    for (ResourceDefinition definition : cib.resources().values()) {
+      String ticket = Tickets.missing(definition, cib.tickets());
+      if (ticket != null && inactive.contains(definition.id())) {
+        reasons.put(definition.id(), "needs the ticket " + ticket);
+      }
+    }
+    return reasons;
+  }
+
+  /** Returns the inactive resources that would start in a changed cluster, but not in this one. */
+  private static Set<String> startedOnlyIn(
+      Cib changed, Cib cib, Set<String> inactive, Instant now) {
+    if (inactive.isEmpty() || changed.equals(cib)) {
       return Set.of();
     }
     Set<String> dependent = new TreeSet<>(inactive);
     try {
       dependent.removeAll(started(cib, now));
-      dependent.retainAll(
-          started(new Cib(cib.options(), new TreeMap<>(enabled), cib.nodes()), now));
+      dependent.retainAll(started(changed, now));
     } catch (RuntimeException | StackOverflowError undecided) {
       return Set.of(); // The status is needed most when nothing can be decided.
     }
@@ -113,7 +139,9 @@ record IdleResources(Set<String> withoutCode, Set<String> dependent) {
     if (withoutCode.contains(resource)) {
       return "no node has its code";
     }
-    return dependent.contains(resource) ? "depends on a disabled resource" : null;
+    return dependent.contains(resource)
+        ? "depends on a disabled resource"
+        : withoutTicket.get(resource);
   }
 
   /** Returns a warning for each application with resources that no node has code for. */

@@ -8,6 +8,7 @@ import io.pacekeeper.api.ClusterStatus.FailedOperation;
 import io.pacekeeper.api.ClusterStatus.FencingEvent;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
+import io.pacekeeper.api.MultipleActive;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
@@ -15,6 +16,7 @@ import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.FailureTimeout;
+import io.pacekeeper.core.cib.MultiplyActive;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.ChangeNote;
@@ -320,6 +322,19 @@ record StatusAssembly(
     }
   }
 
+  private void addHeldBack(List<String> warnings) {
+    String lack = cib.lackOfMembers();
+    if (lack != null) {
+      warnings.add("nothing starts, because " + lack + ": start more nodes, or lower it");
+    }
+    MultiplyActive.with(MultipleActive.BLOCK, cib)
+        .forEach(
+            (id, places) ->
+                warnings.add(
+                    "%s is active on %s, and multiple-active is block: stop it on all nodes but one with pk resource debug"
+                        .formatted(id, places)));
+  }
+
   private List<String> warnings() {
     List<String> warnings = new ArrayList<>(documents.problems());
     warnings.addAll(effective.warnings());
@@ -328,6 +343,7 @@ record StatusAssembly(
     warnings.addAll(LeaseWarnings.of(documents, now));
     addNotices(warnings);
     addLackingCapacity(warnings);
+    addHeldBack(warnings);
     for (DocumentKey key : documents.keys(DocumentKey.Kind.HOST)) {
       HostDocument host = documents.get(key, HostDocument.class);
       if (host != null && !cib.nodes().containsKey(key.node())) {

@@ -6,10 +6,13 @@ import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.cib.Tickets;
+import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
@@ -19,6 +22,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -72,15 +77,44 @@ record ChangedCib(Cib cib, List<String> lines) {
     if (change instanceof Change.Failure failure) {
       return with(failure, now);
     }
+    if (change instanceof Change.Ticket ticket) {
+      return with(ticket);
+    }
     throw new IllegalArgumentException(
-        "what would be if the date, the quorum or a ticket were another can be asked of a CIB"
-            + " alone");
+        "another date or quorum can be simulated only for a Pacemaker CIB");
+  }
+
+  private ChangedCib with(Change.Ticket change) {
+    String name = change.ticket();
+    Set<String> known = Tickets.known(cib).keySet();
+    if (!known.contains(name)) {
+      throw new IllegalArgumentException(
+          "unknown ticket " + name + "; known tickets: " + list(known));
+    }
+    TicketStatus status =
+        switch (change.event()) {
+          case GRANTED, ACTIVATED -> TicketStatus.GRANTED;
+          case STANDBY -> TicketStatus.STANDBY;
+          case REVOKED -> TicketStatus.REVOKED;
+        };
+    ChangedCib result =
+        with(
+            cib.withTicket(name, status),
+            "Setting ticket " + name + " to " + AttributeValue.wordOf(status));
+    for (Map.Entry<String, String> fenced : Tickets.toFence(result.cib()).entrySet()) {
+      NodeState node = node(fenced.getKey());
+      result =
+          result.with(
+              node.with(Membership.UNCLEAN, node.resources()),
+              "Ending the lease of " + node.name() + ": " + fenced.getValue());
+    }
+    return result;
   }
 
   private ChangedCib with(NodeState node, String line) {
     SortedMap<String, NodeState> nodes = new TreeMap<>(cib.nodes());
     nodes.put(node.name(), node);
-    return with(new Cib(cib.options(), cib.resources(), nodes), line);
+    return with(cib.withNodes(nodes), line);
   }
 
   private ChangedCib with(Cib changed, String line) {
@@ -104,8 +138,7 @@ record ChangedCib(Cib cib, List<String> lines) {
 
   private ChangedCib with(Change.Option option) {
     ClusterProperty property = ClusterProperty.of(option.name());
-    Cib changed =
-        new Cib(property.set(cib.options(), option.value()), cib.resources(), cib.nodes());
+    Cib changed = cib.withOptions(property.set(cib.options(), option.value()));
     return with(changed, "Setting option " + option.name() + " to " + option.value());
   }
 

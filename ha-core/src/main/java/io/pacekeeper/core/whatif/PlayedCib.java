@@ -47,8 +47,7 @@ public record PlayedCib(Cib cib, List<String> lines) {
     Player player = new Player(cib, now);
     player.finishWhatIsUnderWay(transition);
     transition.actions().forEach(player::play);
-    return new PlayedCib(
-        new Cib(cib.options(), cib.resources(), player.nodes()), List.copyOf(player.lines));
+    return new PlayedCib(cib.withNodes(player.nodes()), List.copyOf(player.lines));
   }
 
   private static final class Player {

@@ -114,7 +114,9 @@ final class SummaryLines {
       } else {
         boolean failed = stops.stream().anyMatch(node -> failed(steps.name, node));
         boolean stays = stops.equals(List.of(to));
-        String verb = failed ? "Recover" : stays ? "Restart" : "Move";
+        String move =
+            steps.actions.stream().anyMatch(ResourceAction::migrates) ? "Migrate" : "Move";
+        String verb = failed ? "Recover" : stays ? "Restart" : move;
         String details = stays ? to : String.join(", ", stops) + " -> " + to;
         changes.add(new Line(verb, steps.name, details, reason));
       }

@@ -35,6 +35,8 @@ class ClusterPropertyTest {
             Map.entry("shutdown-lock", "true"),
             Map.entry("shutdown-lock-limit", "1h"),
             Map.entry("move-limit", "3"),
+            Map.entry("migration-limit", "2"),
+            Map.entry("min-members", "3"),
             Map.entry("placement-strategy", "balanced"),
             Map.entry("node-health-strategy", "migrate-on-red"),
             Map.entry("node-health-base", "10"),

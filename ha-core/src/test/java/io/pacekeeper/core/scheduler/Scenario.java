@@ -7,6 +7,9 @@ import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.Explanation.NodeCase;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.LocationConstraint;
+import io.pacekeeper.api.LossPolicy;
+import io.pacekeeper.api.MigrationPolicy;
+import io.pacekeeper.api.MultipleActive;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.OperationDefinition;
@@ -16,16 +19,21 @@ import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.ResourceHandling;
 import io.pacekeeper.api.ResourceNeeds;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Rule;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.api.TicketConstraint;
 import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.cib.StartOrder;
 import io.pacekeeper.core.document.ClusterOptions;
+import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.HealthOptions;
 import io.pacekeeper.core.document.HealthStrategy;
@@ -50,6 +58,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,17 +66,20 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * options maintenance-mode stop-all-resources asymmetric shutdown-lock[=SECONDS] [placement=STRATEGY]
- *     [health=STRATEGY] [base=SCORE] [green=SCORE] [yellow=SCORE] [red=SCORE]
+ *     [health=STRATEGY] [base=SCORE] [green=SCORE] [yellow=SCORE] [red=SCORE] [min-members=N]
  * node NAME [online | pending | unclean | offline] [standby] [maintenance] [leaving] [without=ID,ID]
  *     [capacity=NAME:N,NAME:N] [released=ID:TOKEN,ID:TOKEN] [ATTRIBUTE=VALUE]...
  * resource ID [priority=N] [stickiness=N] [threshold=N] [timeout=SECONDS] [stopped | unpromoted] [unmanaged] [maintenance]
  *     [takes=NAME:N,NAME:N] [unhealthy] [group=NAME:POSITION] [cloned[=MAX]] [unique=MAX:NODEMAX] [promotable [promotedmax=N]] [interleave] [ordered] [min=N]
+ *     [multiple-active=RESPONSE] [migratable]
  * colocate ID WITH SCORE [ROLE WITHROLE]
  * after ID FIRST [mandatory | optional | serialize] [promoted]
  * location ID NODE SCORE
  * location ID SCORE if RULE
  * state ID NODE PHASE [failcount=N] [failed=OPERATION:ON-FAIL] [ago=SECONDS]
  *     [promotion=STAGE] [score=N] [locked=SECONDS-AGO]
+ * needs ID TICKET LOSS-POLICY
+ * ticket NAME granted | standby | revoked
  * explain ID
  * </pre>
  *
@@ -85,6 +97,8 @@ public final class Scenario {
   private final Map<String, List<ColocationConstraint>> colocations = new HashMap<>();
   private final Map<String, List<OrderConstraint>> orders = new HashMap<>();
   private final Map<String, SortedMap<String, ResourceState>> states = new HashMap<>();
+  private final Map<String, TicketConstraint> needed = new HashMap<>();
+  private final SortedMap<String, TicketStatus> tickets = new TreeMap<>();
   private final List<String> explained = new ArrayList<>();
 
   /** Reads a cluster. */
@@ -112,6 +126,13 @@ public final class Scenario {
       case "location" -> readLocation(rest);
       case "colocate" -> readColocation(rest);
       case "after" -> readOrder(rest);
+      case "needs" ->
+          needed.put(
+              rest.get(0),
+              new TicketConstraint(
+                  rest.get(1), AttributeValue.word(LossPolicy.class, rest.get(2)), Role.STARTED));
+      case "ticket" ->
+          tickets.put(rest.get(0), AttributeValue.word(TicketStatus.class, rest.get(1)));
       case "state" -> readState(rest);
       case "explain" -> explained.add(rest.get(0));
       default -> throw new IllegalArgumentException("unknown word " + words.get(0));
@@ -234,7 +255,13 @@ public final class Scenario {
           clusterOptions.withTransition(
               new TransitionOptions(0, 0, true, Duration.ofSeconds(seconds)));
     }
-    return new Cib(clusterOptions.withPlacement(placement()), definitions, nodeStates);
+    clusterOptions =
+        ClusterProperty.of("min-members")
+            .set(
+                clusterOptions.withPlacement(placement()),
+                options.getOrDefault("min-members", "0"));
+    StartOrder starts = StartOrder.of(definitions);
+    return new Cib(clusterOptions, starts.definitions(), nodeStates, starts.circles(), tickets);
   }
 
   private PlacementOptions placement() {
@@ -280,8 +307,17 @@ public final class Scenario {
         group(details.get("group")),
         cloning(details),
         new ResourceConstraints(
-            colocations.getOrDefault(id, List.of()), orders.getOrDefault(id, List.of())),
-        new ResourceNeeds(amounts(details.get("takes")), details.containsKey("unhealthy")));
+            colocations.getOrDefault(id, List.of()),
+            orders.getOrDefault(id, List.of()),
+            Stream.ofNullable(needed.get(id)).toList()),
+        new ResourceNeeds(amounts(details.get("takes")), details.containsKey("unhealthy")),
+        new ResourceHandling(
+            AttributeValue.word(
+                MultipleActive.class, details.getOrDefault("multiple-active", "stop-start")),
+            details.containsKey("migratable")
+                ? new MigrationPolicy(Duration.ofSeconds(1), Duration.ofSeconds(1))
+                : null,
+            null));
   }
 
   private static TargetRole targetRole(Map<String, String> details) {
@@ -419,6 +455,7 @@ public final class Scenario {
                 .map(String::valueOf)
                 .collect(Collectors.joining(" ", " after ", ""));
     String locks = action instanceof ResourceAction it && it.locks() ? ", and keep it" : "";
-    return action.id() + ": " + what + after + locks + " (" + action.reason() + ")";
+    String state = action instanceof ResourceAction it && it.migrates() ? ", with its state" : "";
+    return action.id() + ": " + what + after + locks + state + " (" + action.reason() + ")";
   }
 }

@@ -1,6 +1,7 @@
 package io.pacekeeper.runtime.annotation;
 
 import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.Notification;
 import io.pacekeeper.api.ResourceAgent;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -54,11 +55,40 @@ final class AnnotatedAgent implements ResourceAgent {
     return check == null || !Boolean.FALSE.equals(invoke(check, current));
   }
 
+  @Override
+  public byte @Nullable [] migrateTo() throws Exception {
+    Method method = methods.migrateTo();
+    return method == null ? null : (byte[]) invoke(method, current);
+  }
+
+  @Override
+  public void migrateFrom(Activation activation, byte[] state) throws Exception {
+    Method method = methods.migrateFrom();
+    current = activation;
+    invoke(method == null ? methods.start() : method, activation, state);
+  }
+
+  @Override
+  public void notified(Notification notification) throws Exception {
+    Method method = methods.notified();
+    if (method != null) {
+      invoke(method, current, notification);
+    }
+  }
+
   private @Nullable Object invoke(Method method, @Nullable Activation activation) throws Exception {
+    return invoke(method, activation, null);
+  }
+
+  private @Nullable Object invoke(
+      Method method, @Nullable Activation activation, @Nullable Object value) throws Exception {
+    Class<?>[] types = method.getParameterTypes();
+    @Nullable Object[] arguments = new Object[types.length];
+    for (int i = 0; i < types.length; i++) {
+      arguments[i] = types[i] == Activation.class ? activation : value;
+    }
     try {
-      return method.getParameterCount() == 0
-          ? method.invoke(target)
-          : method.invoke(target, activation);
+      return method.invoke(target, arguments);
     } catch (InvocationTargetException e) {
       Throwable thrown = e.getCause();
       if (thrown instanceof Exception exception) {

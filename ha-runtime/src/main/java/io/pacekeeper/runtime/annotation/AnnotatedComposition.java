@@ -3,21 +3,30 @@ package io.pacekeeper.runtime.annotation;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.ColocationConstraint;
 import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.MigrationPolicy;
+import io.pacekeeper.api.MultipleActive;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.OrderConstraint;
 import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceConstraints;
+import io.pacekeeper.api.ResourceHandling;
 import io.pacekeeper.api.ResourceNeeds;
+import io.pacekeeper.api.TicketConstraint;
 import io.pacekeeper.api.annotation.Clone;
 import io.pacekeeper.api.annotation.Colocate;
 import io.pacekeeper.api.annotation.Demote;
+import io.pacekeeper.api.annotation.MigrateFrom;
+import io.pacekeeper.api.annotation.MigrateTo;
+import io.pacekeeper.api.annotation.Notify;
 import io.pacekeeper.api.annotation.Promotable;
 import io.pacekeeper.api.annotation.Promote;
 import io.pacekeeper.api.annotation.StartAfter;
+import io.pacekeeper.api.annotation.Ticket;
 import io.pacekeeper.api.annotation.Utilization;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -102,7 +111,35 @@ record AnnotatedComposition(Class<?> type, AnnotatedMethods methods) {
               type.getName() + ": @StartAfter",
               () -> new OrderConstraint(one.value(), one.kind(), symmetrical, one.role())));
     }
-    return new ResourceConstraints(colocations, orders);
+    List<TicketConstraint> tickets = new ArrayList<>();
+    for (Ticket one : type.getAnnotationsByType(Ticket.class)) {
+      tickets.add(
+          AnnotatedResource.at(
+              type.getName() + ": @Ticket",
+              () -> new TicketConstraint(one.value(), one.lossPolicy(), one.role())));
+    }
+    return new ResourceConstraints(colocations, orders, tickets);
+  }
+
+  /** Returns whether the resource migrates and gets notifications. */
+  ResourceHandling handling(MultipleActive multipleActive) {
+    Method to = methods.migrateTo();
+    Method from = methods.migrateFrom();
+    Method notified = methods.notified();
+    return new ResourceHandling(
+        multipleActive,
+        to == null || from == null
+            ? null
+            : new MigrationPolicy(
+                timeout(to, "@MigrateTo", to.getAnnotation(MigrateTo.class).timeout()),
+                timeout(from, "@MigrateFrom", from.getAnnotation(MigrateFrom.class).timeout())),
+        notified == null
+            ? null
+            : timeout(notified, "@Notify", notified.getAnnotation(Notify.class).timeout()));
+  }
+
+  private static Duration timeout(Method method, String annotation, String timeout) {
+    return operation(method, annotation, timeout, OnFail.RESTART).timeout();
   }
 
   /** Returns the needs of the resource. */

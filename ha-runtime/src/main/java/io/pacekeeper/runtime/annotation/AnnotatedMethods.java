@@ -1,8 +1,12 @@
 package io.pacekeeper.runtime.annotation;
 
 import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.Notification;
 import io.pacekeeper.api.annotation.Demote;
+import io.pacekeeper.api.annotation.MigrateFrom;
+import io.pacekeeper.api.annotation.MigrateTo;
 import io.pacekeeper.api.annotation.Monitor;
+import io.pacekeeper.api.annotation.Notify;
 import io.pacekeeper.api.annotation.Promotable;
 import io.pacekeeper.api.annotation.Promote;
 import io.pacekeeper.api.annotation.Start;
@@ -24,7 +28,10 @@ record AnnotatedMethods(
     Method stop,
     @Nullable Method promote,
     @Nullable Method demote,
-    @Nullable Method monitor) {
+    @Nullable Method monitor,
+    @Nullable Method migrateTo,
+    @Nullable Method migrateFrom,
+    @Nullable Method notified) {
 
   /**
    * Finds the annotated methods of a class.
@@ -50,7 +57,45 @@ record AnnotatedMethods(
       requireParameters(monitor, Monitor.class, Activation.class);
       requireReturns(monitor, Monitor.class, boolean.class, void.class);
     }
-    return new AnnotatedMethods(start, stop, promote, demote, monitor);
+    Method migrateTo = find(type, MigrateTo.class);
+    Method migrateFrom = receiving(type, MigrateFrom.class, byte[].class);
+    requireMigration(type, migrateTo, migrateFrom);
+    Method notified = receiving(type, Notify.class, Notification.class);
+    return new AnnotatedMethods(
+        start, stop, promote, demote, monitor, migrateTo, migrateFrom, notified);
+  }
+
+  private static void requireMigration(Class<?> type, @Nullable Method to, @Nullable Method from) {
+    if ((to == null) != (from == null)) {
+      throw new IllegalArgumentException(
+          type.getName()
+              + " has no method with "
+              + (to == null ? "@MigrateTo" : "@MigrateFrom")
+              + ": a live migration needs both @MigrateTo and @MigrateFrom");
+    }
+    if (to != null) {
+      requireParameters(to, MigrateTo.class, Activation.class);
+      if (to.getReturnType() != byte[].class) {
+        throw new IllegalArgumentException(
+            name(to) + " has @MigrateTo and must return the state as byte[]: change its type");
+      }
+    }
+  }
+
+  /** Finds a method that takes a value, and perhaps an activation before it. */
+  private static @Nullable Method receiving(
+      Class<?> type, Class<? extends Annotation> annotation, Class<?> value) {
+    Method method = find(type, annotation);
+    if (method != null) {
+      List<Class<?>> types = List.of(method.getParameterTypes());
+      if (!types.equals(List.of(value)) && !types.equals(List.of(Activation.class, value))) {
+        throw new IllegalArgumentException(
+            "%1$s has @%2$s and must take (%3$s) or (Activation, %3$s): change its parameters"
+                .formatted(name(method), annotation.getSimpleName(), value.getSimpleName()));
+      }
+      requireReturns(method, annotation, void.class);
+    }
+    return method;
   }
 
   private static @Nullable Method optional(Class<?> type, Class<? extends Annotation> annotation) {
@@ -92,11 +137,13 @@ record AnnotatedMethods(
    * @throws IllegalArgumentException if one has not
    */
   void requireInstances() {
-    for (Method method : Arrays.asList(start, stop, promote, demote, monitor)) {
-      if (method != null && method.getParameterCount() == 0) {
+    for (Method method :
+        Arrays.asList(start, stop, promote, demote, monitor, migrateTo, migrateFrom, notified)) {
+      if (method != null && !List.of(method.getParameterTypes()).contains(Activation.class)) {
         throw new IllegalArgumentException(
             name(method)
-                + " has no parameter, but several instances of this clone may share the object: add"
+                + (method.getParameterCount() == 0 ? " has no parameter" : " takes no Activation")
+                + ", but several instances of this clone may share the object: add"
                 + " an Activation parameter, which identifies the instance");
       }
     }

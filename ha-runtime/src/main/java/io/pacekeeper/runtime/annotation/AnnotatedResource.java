@@ -10,6 +10,7 @@ import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.ResourceHandling;
 import io.pacekeeper.api.ResourceNeeds;
 import io.pacekeeper.api.Rule;
 import io.pacekeeper.api.annotation.HaResource;
@@ -75,6 +76,7 @@ public final class AnnotatedResource {
     ClonePolicy cloning = composition.cloning();
     ResourceConstraints constraints = composition.constraints();
     ResourceNeeds needs = composition.needs(annotation.allowUnhealthyNodes());
+    ResourceHandling handling = composition.handling(annotation.multipleActive());
     return at(
         type.getName() + ": @HaResource",
         () ->
@@ -95,7 +97,8 @@ public final class AnnotatedResource {
                 group(),
                 cloning,
                 constraints,
-                needs));
+                needs,
+                handling));
   }
 
   private @Nullable GroupMembership group() {

@@ -1,14 +1,17 @@
 package io.pacekeeper.runtime.operation;
 
+import io.pacekeeper.api.MigrationPolicy;
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
+import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.runtime.lease.OperationGuard;
 import io.pacekeeper.runtime.log.LogContext;
+import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -166,8 +169,12 @@ public final class ThreadedOperationRunner implements OperationRunner {
 
   private void answer(OperationCall call, Consumer<? super Input> mailbox) {
     Effect.RunOperation operation = call.operation();
+    Callback callback = operation.callback();
+    // Observers would take a notification for a monitor.
     NodeObserver.Running running =
-        observers.begins(InstanceName.resource(operation.resource()), operation.operation());
+        callback != null && operation.operation() == Operation.MONITOR
+            ? (outcome, error) -> {}
+            : observers.begins(InstanceName.resource(operation.resource()), operation.operation());
     Input answer;
     Throwable thrown = null;
     try {
@@ -178,7 +185,9 @@ public final class ThreadedOperationRunner implements OperationRunner {
           "cluster={} resource={} {} failed",
           log.cluster(),
           operation.resource(),
-          operation.operation().name().toLowerCase(Locale.ROOT),
+          callback != null
+              ? callback.name()
+              : operation.operation().name().toLowerCase(Locale.ROOT),
           e);
       answer = new Input.OperationReturned(operation.id(), describe(e));
     }
@@ -252,7 +261,11 @@ public final class ThreadedOperationRunner implements OperationRunner {
         permission = permission(operation);
         if (permission == Permission.GIVEN) {
           starting.agent = agent;
-          agent.start(starting.activation);
+          if (operation.callback() instanceof Callback.MigrateFrom from) {
+            agent.migrateFrom(starting.activation, Base64.getDecoder().decode(from.state()));
+          } else {
+            agent.start(starting.activation);
+          }
           shown.started(id, starting.activation);
           return new Input.OperationReturned(operation.id(), null);
         }
@@ -336,8 +349,26 @@ public final class ThreadedOperationRunner implements OperationRunner {
     if (permission != Permission.GIVEN) {
       return permission.denial(operation);
     }
+    if (operation.callback() instanceof Callback.Notify notify) {
+      agent.notified(notify.notification());
+      return new Input.OperationReturned(operation.id(), null);
+    }
+    if (operation.callback() instanceof Callback.MigrateTo) {
+      return handedOver(operation.id(), agent.migrateTo());
+    }
     return new Input.OperationReturned(
         operation.id(), agent.monitor() ? null : "monitor returned false");
+  }
+
+  private static Input handedOver(long id, byte @Nullable [] state) {
+    if (state != null && state.length > MigrationPolicy.MAX_STATE_BYTES) {
+      return new Input.OperationReturned(
+          id,
+          "its state has %d bytes, and the limit is %d; store it elsewhere and return its address"
+              .formatted(state.length, MigrationPolicy.MAX_STATE_BYTES));
+    }
+    return new Input.OperationReturned(
+        id, null, state == null ? null : Base64.getEncoder().encodeToString(state));
   }
 
   /** Waits for the companion if the resource may run only once. */

@@ -23,7 +23,9 @@ import io.pacekeeper.api.annotation.Colocate;
 import io.pacekeeper.api.annotation.Demote;
 import io.pacekeeper.api.annotation.HaResource;
 import io.pacekeeper.api.annotation.Location;
+import io.pacekeeper.api.annotation.MigrateTo;
 import io.pacekeeper.api.annotation.Monitor;
+import io.pacekeeper.api.annotation.Notify;
 import io.pacekeeper.api.annotation.Promotable;
 import io.pacekeeper.api.annotation.Promote;
 import io.pacekeeper.api.annotation.Start;
@@ -147,19 +149,20 @@ class AnnotatedCompositionTest {
     assertThat(definition.cloning()).isNotNull().extracting(ClonePolicy::max).isEqualTo(2);
   }
 
-  @HaResource(value = "web", group = "shop")
-  @Clone(globallyUnique = true)
-  public static class NumberedMember {
-    @Start
-    public void start(Activation activation) {}
-
-    @Stop
-    public void stop(Activation activation) {}
+  @HaResource("web")
+  public static class HalfMigrating extends Member {
+    @MigrateTo
+    public byte[] pack() {
+      return new byte[0];
+    }
   }
 
-  @HaResource(value = "web", group = "shop")
-  @Promotable
-  public static class PromotableMember extends Database {}
+  @HaResource("web")
+  @Clone
+  public static class Deaf extends Member {
+    @Notify
+    public void hear() {}
+  }
 
   @HaResource("web")
   @Clone(nodeMax = 2)
@@ -199,15 +202,15 @@ class AnnotatedCompositionTest {
   void everyMistakeIsNamedWithItsMend() {
     String here = AnnotatedCompositionTest.class.getName() + "$";
     refuses(
-        new NumberedMember(),
+        new HalfMigrating(),
         here
-            + "NumberedMember: @HaResource: resource web: it is in group shop and a globally"
-            + " unique clone, which cannot be combined: set globallyUnique to false");
+            + "HalfMigrating has no method with @MigrateFrom: a live migration needs both"
+            + " @MigrateTo and @MigrateFrom");
     refuses(
-        new PromotableMember(),
+        new Deaf(),
         here
-            + "PromotableMember: @HaResource: resource web: it is in group shop and promotable,"
-            + " which cannot be combined: remove one of them");
+            + "Deaf.hear() has @Notify and must take (Notification) or (Activation, Notification):"
+            + " change its parameters");
     refuses(
         new ManyAlike(),
         here

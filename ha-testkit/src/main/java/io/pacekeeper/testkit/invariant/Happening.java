@@ -86,6 +86,19 @@ public sealed interface Happening {
   }
 
   /**
+   * A resource is about to start with a state.
+   *
+   * @param origin the token of the activation that returned the state
+   */
+  record StateReceived(String process, String resource, long token, long origin)
+      implements Happening {
+    @Override
+    public String describe() {
+      return process + " gets the state of " + resource + " from token " + origin;
+    }
+  }
+
+  /**
    * The store has committed something.
    *
    * @param zxid the transaction's number

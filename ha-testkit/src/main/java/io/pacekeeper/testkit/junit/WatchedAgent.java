@@ -1,6 +1,7 @@
 package io.pacekeeper.testkit.junit;
 
 import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.Notification;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,23 @@ final class WatchedAgent implements ResourceAgent {
       return false;
     }
     return agent.monitor();
+  }
+
+  @Override
+  public byte @Nullable [] migrateTo() throws Exception {
+    return agent.migrateTo();
+  }
+
+  @Override
+  public void migrateFrom(Activation activation, byte[] state) throws Exception {
+    life.started(this);
+    begin();
+    agent.migrateFrom(activation, state);
+  }
+
+  @Override
+  public void notified(Notification notification) throws Exception {
+    agent.notified(notification);
   }
 
   /** Its JVM is gone, as far as the cluster knows. */

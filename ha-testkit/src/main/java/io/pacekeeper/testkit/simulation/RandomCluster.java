@@ -8,12 +8,14 @@ import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.HealthOptions;
@@ -32,6 +34,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -50,6 +53,8 @@ import java.util.function.UnaryOperator;
 public final class RandomCluster {
   /** When everything happens. */
   public static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+
+  private static final List<String> TICKETS = List.of("east", "west");
 
   private final SeededRandom random;
   private final List<String> names = new ArrayList<>();
@@ -83,6 +88,29 @@ public final class RandomCluster {
   /** Draws a cluster whose declarations may contradict themselves or each other. */
   public static RandomCluster any(long seed) {
     return new RandomCluster(seed, true);
+  }
+
+  /**
+   * Draws a cluster that also has tickets, more kinds of groups, and at times a minimum of members.
+   */
+  public static RandomCluster withAllFeatures(long seed) {
+    RandomCluster cluster = sound(seed);
+    cluster.addFeatures();
+    return cluster;
+  }
+
+  private void addFeatures() {
+    SortedMap<String, ResourceDefinition> resources = new TreeMap<>();
+    RandomFeatures.addTo(List.copyOf(cib.resources().values()), TICKETS, random)
+        .forEach(one -> resources.put(one.id(), one));
+    config =
+        config
+            .withApplications(new TreeMap<>(Map.of("app", new Application(1, resources))))
+            .withOptions(
+                ClusterProperty.of("min-members")
+                    .set(config.options(), random.pick(List.of("0", "0", "2", "3"))));
+    TICKETS.forEach(ticket -> config = config.withTicket(ticket, TicketStatus.GRANTED));
+    cib = assembled();
   }
 
   private static Resource.Builder resource(String id) {
@@ -160,7 +188,12 @@ public final class RandomCluster {
 
   private Cib assembled() {
     EffectiveResources effective = EffectiveResources.of(config, DirectivesDocument.EMPTY, NOW);
-    return new Cib(effective.options(), effective.definitions(), nodes);
+    return new Cib(
+        effective.options(),
+        effective.definitions(),
+        nodes,
+        effective.circles(),
+        effective.tickets());
   }
 
   /** Returns the cluster as it is now. */
@@ -191,6 +224,11 @@ public final class RandomCluster {
 
   /** Has something happen to a node, a resource or the configuration, and says what. */
   public String happen() {
+    if (!config.tickets().isEmpty() && random.chance(0.25)) {
+      config = config.withTicket(random.pick(TICKETS), random.pick(List.of(TicketStatus.values())));
+      cib = assembled();
+      return "tickets are " + config.tickets();
+    }
     NodeState node = random.pick(List.copyOf(nodes.values()));
     String happened =
         switch (random.below(11)) {

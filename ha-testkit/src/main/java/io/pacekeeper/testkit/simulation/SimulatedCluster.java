@@ -17,6 +17,7 @@ import io.pacekeeper.testkit.invariant.NothingStartsWhileUnclean;
 import io.pacekeeper.testkit.invariant.OlderTokensAreRefused;
 import io.pacekeeper.testkit.invariant.OneWriterPerTerm;
 import io.pacekeeper.testkit.invariant.OnlyTheDeadAreConfirmed;
+import io.pacekeeper.testkit.invariant.OnlyTheNextStartGetsAState;
 import io.pacekeeper.testkit.invariant.OrdersRunOnce;
 import io.pacekeeper.testkit.invariant.OutageRevokesNobody;
 import io.pacekeeper.testkit.invariant.RequestsAreAnsweredOnce;
@@ -78,6 +79,7 @@ public final class SimulatedCluster implements World {
     this.scheduler = new FailingScheduler(random.fork());
     history.keep(alone);
     history.keep(new TokensGrow());
+    history.keep(new OnlyTheNextStartGetsAState());
     history.keep(new DecisionsCanBeRepeated());
     history.keep(new OrdersRunOnce());
     history.keep(new OneWriterPerTerm());

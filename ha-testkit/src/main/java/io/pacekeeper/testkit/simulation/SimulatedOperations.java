@@ -2,6 +2,7 @@ package io.pacekeeper.testkit.simulation;
 
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Role;
+import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.runtime.operation.OperationRunner;
@@ -152,6 +153,11 @@ public final class SimulatedOperations implements OperationRunner {
       return;
     }
     requireNoOther(call);
+    if (effect.callback() instanceof Callback.MigrateFrom from) {
+      history.accept(
+          new Happening.StateReceived(
+              process, effect.resource(), effect.token(), Long.parseLong(from.state())));
+    }
     history.accept(
         new Happening.OperationBegan(
             process,
@@ -201,7 +207,9 @@ public final class SimulatedOperations implements OperationRunner {
     history.accept(
         new Happening.OperationEnded(
             process, effect.operation(), effect.resource(), effect.token(), failure));
-    answer(call, new Input.OperationReturned(effect.id(), failure));
+    boolean handsOver = effect.callback() instanceof Callback.MigrateTo && failure == null;
+    String state = handsOver ? Long.toString(effect.token()) : null;
+    answer(call, new Input.OperationReturned(effect.id(), failure, state));
   }
 
   private void answer(Call call, Input answer) {

@@ -134,6 +134,16 @@ public record SimulationOptions(
     return with(nodes, SimulatedResources.anything(random, nodeNames()));
   }
 
+  /** Returns the same with resources that migrate, get notifications, and more kinds of groups. */
+  public SimulationOptions withAllFeatures(SeededRandom random) {
+    return with(
+        nodes,
+        new SimulatedResources(
+            resources.once(),
+            RandomFeatures.addTo(resources.definitions(), List.of(), random),
+            resources.contradictory()));
+  }
+
   /** Returns the same for another number of nodes and other resources. */
   SimulationOptions with(int otherNodes, SimulatedResources others) {
     return new SimulationOptions(

@@ -42,6 +42,11 @@ class ClustersComeToRestTest {
     assertRest(CLUSTERS / 4, RandomCluster::any);
   }
 
+  @Test
+  void soDoesOneWithTicketsAndEveryKindOfGroup() {
+    assertRest(CLUSTERS / 4, RandomCluster::withAllFeatures);
+  }
+
   private static void assertRest(long clusters, LongFunction<RandomCluster> draw) {
     Long only = Long.getLong("scheduler.seed");
     LongStream seeds =

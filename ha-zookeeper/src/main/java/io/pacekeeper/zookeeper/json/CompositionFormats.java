@@ -3,12 +3,14 @@ package io.pacekeeper.zookeeper.json;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.ColocationConstraint;
 import io.pacekeeper.api.GroupMembership;
+import io.pacekeeper.api.LossPolicy;
 import io.pacekeeper.api.OrderConstraint;
 import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
+import io.pacekeeper.api.TicketConstraint;
 import org.jspecify.annotations.Nullable;
 
 /** How is written what a resource has to do with others, and with instances of its own. */
@@ -27,7 +29,8 @@ final class CompositionFormats {
       out.object("clone", clone(clone));
     }
     out.array("colocations", resource.constraints().colocations(), CompositionFormats::colocation)
-        .array("orders", resource.constraints().orders(), CompositionFormats::order);
+        .array("orders", resource.constraints().orders(), CompositionFormats::order)
+        .array("tickets", resource.constraints().tickets(), CompositionFormats::ticket);
   }
 
   static @Nullable GroupMembership group(@Nullable JsonReader fields) {
@@ -96,7 +99,8 @@ final class CompositionFormats {
   static ResourceConstraints constraints(JsonReader resource) {
     return new ResourceConstraints(
         resource.array("colocations", CompositionFormats::colocation),
-        resource.array("orders", CompositionFormats::order));
+        resource.array("orders", CompositionFormats::order),
+        resource.array("tickets", CompositionFormats::ticket));
   }
 
   private static void colocation(JsonWriter out, ColocationConstraint colocation) {
@@ -127,5 +131,18 @@ final class CompositionFormats {
         fields.word("kind", OrderKind.class, OrderKind.MANDATORY),
         fields.flag("symmetrical", true),
         fields.word("firstRole", Role.class, Role.STARTED));
+  }
+
+  private static void ticket(JsonWriter out, TicketConstraint ticket) {
+    out.text("ticket", ticket.ticket())
+        .word("lossPolicy", ticket.lossPolicy())
+        .word("role", ticket.role(), Role.STARTED);
+  }
+
+  private static TicketConstraint ticket(JsonReader fields) {
+    return new TicketConstraint(
+        fields.text("ticket"),
+        fields.word("lossPolicy", LossPolicy.class),
+        fields.word("role", Role.class, Role.STARTED));
   }
 }

@@ -1,5 +1,6 @@
 package io.pacekeeper.zookeeper.json;
 
+import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.MonitorDefinition;
 import io.pacekeeper.api.OnFail;
@@ -9,9 +10,11 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Rule;
 import io.pacekeeper.api.fencing.FencingAction;
+import io.pacekeeper.core.cib.FeatureNeeds;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.FencingDocument.Means;
 import io.pacekeeper.core.document.FencingOptions;
 import io.pacekeeper.core.document.NoQuorumPolicy;
@@ -23,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /** How the configuration is written as JSON: what is at its default is left out. */
 final class ConfigFormat {
+  /** The resources that older nodes must not run. They keep this field, but do not read it. */
+  private static final String NEWER_RESOURCES = "resourcesOfFeatureSet5";
+
   private ConfigFormat() {}
 
   static void write(JsonWriter out, ConfigDocument config) {
@@ -49,6 +55,9 @@ final class ConfigFormat {
     config.overrides().forEach(overrides::texts);
     out.objectUnlessEmpty("overrides", overrides)
         .array("constraints", config.constraints(), AdministrationFormats::location);
+    if (!config.tickets().isEmpty()) {
+      out.objects("tickets", config.tickets(), (ticket, status) -> ticket.word("status", status));
+    }
     AdministrationFormats.writeChanges(out, config.changes());
   }
 
@@ -62,7 +71,8 @@ final class ConfigFormat {
         fields.objects("applications", (name, application) -> application(application)),
         overrides(fields.objectOrNull("overrides")),
         fields.array("constraints", AdministrationFormats::location),
-        AdministrationFormats.readChanges(fields));
+        AdministrationFormats.readChanges(fields),
+        fields.objects("tickets", (name, ticket) -> ticket.word("status", TicketStatus.class)));
   }
 
   private static @Nullable SortedMap<String, Integer> nodes(@Nullable JsonReader fields) {
@@ -113,7 +123,12 @@ final class ConfigFormat {
             "shutdownLockLimit",
             options.transition().shutdownLockLimit(),
             absent.transition().shutdownLockLimit())
-        .number("moveLimit", options.transition().moveLimit(), absent.transition().moveLimit());
+        .number("moveLimit", options.transition().moveLimit(), absent.transition().moveLimit())
+        .number(
+            "migrationLimit",
+            options.transition().migrationLimit(),
+            absent.transition().migrationLimit())
+        .number("minMembers", options.transition().minMembers(), absent.transition().minMembers());
   }
 
   private static ClusterOptions options(JsonReader fields) {
@@ -138,7 +153,9 @@ final class ConfigFormat {
         fields.integer("nodeActionLimit", absent.nodeActionLimit()),
         fields.flag("shutdownLock", absent.shutdownLock()),
         fields.duration("shutdownLockLimit", absent.shutdownLockLimit()),
-        fields.integer("moveLimit", absent.moveLimit()));
+        fields.integer("moveLimit", absent.moveLimit()),
+        fields.integer("migrationLimit", absent.migrationLimit()),
+        fields.integer("minMembers", absent.minMembers()));
   }
 
   private static FencingOptions fencing(JsonReader fields, FencingOptions absent) {
@@ -153,16 +170,31 @@ final class ConfigFormat {
   }
 
   private static void application(JsonWriter out, Application application) {
+    SortedMap<String, ResourceDefinition> older = new TreeMap<>();
+    SortedMap<String, ResourceDefinition> newer = new TreeMap<>();
+    application
+        .resources()
+        .forEach((id, one) -> (FeatureNeeds.needsFullPolicy(one) ? newer : older).put(id, one));
     out.number("version", application.version())
-        .objects("resources", application.resources(), ConfigFormat::resource)
-        .objectUnlessEmpty("fencing", FencingFormats.definition(application.fencing()));
+        .objects("resources", older, ConfigFormat::resource)
+        .objectUnlessEmpty("fencing", FencingFormats.definition(application.fencing()))
+        .texts("properties", application.properties());
+    if (!newer.isEmpty()) {
+      out.objects(NEWER_RESOURCES, newer, ConfigFormat::resource);
+    }
   }
 
   private static Application application(JsonReader fields) {
+    long version = fields.number("version");
+    SortedMap<String, ResourceDefinition> resources =
+        fields.objects("resources", ConfigFormat::resource);
+    // An older node may have declared the same resource since, and that is what it runs.
+    fields.objects(NEWER_RESOURCES, ConfigFormat::resource).forEach(resources::putIfAbsent);
     return new Application(
-        fields.number("version"),
-        fields.objects("resources", ConfigFormat::resource),
-        FencingFormats.definition(fields.objectOrNull("fencing")));
+        version,
+        resources,
+        FencingFormats.definition(fields.objectOrNull("fencing")),
+        fields.texts("properties"));
   }
 
   private static void resource(JsonWriter out, ResourceDefinition resource) {
@@ -182,11 +214,13 @@ final class ConfigFormat {
         .array("locations", resource.locations(), ConfigFormat::location);
     CompositionFormats.write(out, resource);
     PlacementFormats.write(out, resource);
+    HandlingFormat.write(out, resource.handling());
   }
 
   private static ResourceDefinition resource(String id, JsonReader fields) {
     ResourceDefinition absent = ResourceDefinition.ofDefaults(id);
     JsonReader group = fields.objectOrNull("group");
+    ClonePolicy cloning = CompositionFormats.clone(group == null ? fields : group);
     return new ResourceDefinition(
         id,
         fields.integer("priority", absent.priority()),
@@ -202,9 +236,10 @@ final class ConfigFormat {
         fields.array("monitors", ConfigFormat::monitor),
         fields.array("locations", ConfigFormat::location),
         CompositionFormats.group(group),
-        CompositionFormats.clone(group == null ? fields : group),
+        cloning,
         CompositionFormats.constraints(fields),
-        PlacementFormats.needs(fields));
+        PlacementFormats.needs(fields),
+        HandlingFormat.read(fields, cloning));
   }
 
   static JsonWriter operation(OperationDefinition operation, OperationDefinition absent) {

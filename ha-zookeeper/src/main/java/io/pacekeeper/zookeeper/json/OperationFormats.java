@@ -7,8 +7,12 @@ import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.OrderedAction.After;
 import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.OrdersDocument.CloneView;
+import io.pacekeeper.core.document.OrdersDocument.Peer;
+import io.pacekeeper.core.document.OrdersDocument.Planned;
 import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ReportDocument.Handover;
 import io.pacekeeper.core.document.ResourceState;
 import java.time.Instant;
 import java.util.List;
@@ -29,6 +33,9 @@ public final class OperationFormats {
         .textArray("unconfirmed", orders.unconfirmed())
         .textArray("unconfirmedPromotions", orders.unconfirmedPromotions())
         .array("actions", orders.actions(), OperationFormats::action);
+    if (!orders.clones().isEmpty()) {
+      out.objects("clones", orders.clones(), OperationFormats::view);
+    }
   }
 
   static OrdersDocument orders(JsonReader fields) {
@@ -38,7 +45,43 @@ public final class OperationFormats {
         fields.array("actions", OperationFormats::action),
         new TreeSet<>(fields.textArray("unconfirmed")),
         new TreeSet<>(fields.textArray("unconfirmedPromotions")),
-        fields.flag("sync", false));
+        fields.flag("sync", false),
+        fields.objects("clones", (resource, view) -> view(view)));
+  }
+
+  private static void view(JsonWriter out, CloneView view) {
+    out.array(
+        "active",
+        view.active(),
+        (one, peer) ->
+            one.text("name", peer.name())
+                .text("node", peer.node())
+                .number("token", peer.token())
+                .number("promotion", peer.promotion(), 0));
+    out.array(
+        "planned",
+        view.planned(),
+        (one, next) ->
+            one.word("operation", next.operation())
+                .text("name", next.name())
+                .text("node", next.node()));
+  }
+
+  private static CloneView view(JsonReader fields) {
+    return new CloneView(
+        fields.array(
+            "active",
+            one ->
+                new Peer(
+                    one.text("name"),
+                    one.text("node"),
+                    one.number("token"),
+                    one.number("promotion", 0))),
+        fields.array(
+            "planned",
+            one ->
+                new Planned(
+                    one.word("operation", Operation.class), one.text("name"), one.text("node"))));
   }
 
   /** An action's predecessors are written as two words each: {@code "stop ledger"}. */
@@ -52,7 +95,9 @@ public final class OperationFormats {
                 .map(after -> JsonWriter.wordOf(after.operation()) + " " + after.resource())
                 .toList())
         .text("reason", action.reason())
-        .flag("locks", action.locks(), false);
+        .flag("locks", action.locks(), false)
+        .flag("migrates", action.migrates(), false)
+        .text("state", action.state());
   }
 
   private static OrderedAction action(JsonReader fields) {
@@ -62,7 +107,9 @@ public final class OperationFormats {
         fields.text("resource"),
         fields.textArray("after").stream().map(OperationFormats::after).toList(),
         fields.text("reason"),
-        fields.flag("locks", false));
+        fields.flag("locks", false),
+        fields.flag("migrates", false),
+        fields.textOrNull("state"));
   }
 
   private static After after(String text) {
@@ -83,6 +130,13 @@ public final class OperationFormats {
         .flag("leaving", report.leaving(), false)
         .objects("resources", report.resources(), OperationFormats::state);
     released(out, report.released());
+    out.textArray("notifying", report.notifying());
+    if (!report.handovers().isEmpty()) {
+      out.objects(
+          "handovers",
+          report.handovers(),
+          (one, handover) -> one.number("token", handover.token()).text("state", handover.state()));
+    }
   }
 
   static ReportDocument report(JsonReader fields) {
@@ -91,7 +145,10 @@ public final class OperationFormats {
         number(fields, "consumed"),
         fields.flag("leaving", false),
         fields.objects("resources", (resource, state) -> state(state)),
-        released(fields));
+        released(fields),
+        fields.objects(
+            "handovers", (name, one) -> new Handover(one.number("token"), one.text("state"))),
+        new TreeSet<>(fields.textArray("notifying")));
   }
 
   /** Writes what a node has released, unless that is nothing. */

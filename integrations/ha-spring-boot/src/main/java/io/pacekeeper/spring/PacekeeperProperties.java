@@ -35,6 +35,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param attributes the node's attributes, by name
  * @param capacity the node's capacity, by name
  * @param client properties of this node's ZooKeeper client, by name
+ * @param clusterProperties the properties of the cluster that the application declares, by name
  */
 @ConfigurationProperties("pacekeeper")
 record PacekeeperProperties(
@@ -56,7 +57,8 @@ record PacekeeperProperties(
     @Nullable String credentialsFile,
     @DefaultValue Map<String, String> attributes,
     @DefaultValue Map<String, Integer> capacity,
-    @DefaultValue Map<String, String> client) {
+    @DefaultValue Map<String, String> client,
+    @DefaultValue Map<String, String> clusterProperties) {
 
   /**
    * Returns a builder of a node with these properties.
@@ -83,6 +85,7 @@ record PacekeeperProperties(
     attributes.forEach(builder::attribute);
     capacity.forEach(builder::capacity);
     client.forEach(builder::property);
+    clusterProperties.forEach(builder::clusterProperty);
     authenticate(builder);
     return builder;
   }

@@ -10,7 +10,6 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.TermDocument;
-import io.pacekeeper.core.document.TransitionOptions;
 import io.pacekeeper.core.scheduler.Transition;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,9 +84,7 @@ public final class DecisionWarmup {
     nodes.forEach((node, entry) -> facts.put(node, entry.facts()));
     Transition transition =
         scheduler.apply(CibAssembly.assemble(effective, facts, now.wall()), now.wall());
-    new OrderPlanner(
-            transition, nodes, new OrderNumber(term.term() + 1, 1), TransitionOptions.DEFAULTS)
-        .orders();
+    new OrderPlanner(transition, nodes, new OrderNumber(term.term() + 1, 1), effective).orders();
   }
 
   /** Returns when the next decision is due. */

@@ -5,6 +5,7 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.cib.IneffectiveSettings;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
@@ -20,7 +21,6 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrdersDocument;
-import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
@@ -67,6 +67,7 @@ public final class DesignatedController {
   private boolean changed = true;
   private long dueAtNanos = Long.MAX_VALUE;
   private @Nullable String lastProblem;
+  private @Nullable String plannerWarning;
 
   /**
    * Takes up the duties.
@@ -165,6 +166,7 @@ public final class DesignatedController {
     if (config != null) {
       warnings.addAll(fencing.warnings(config));
       warnings.addAll(featureSets.warnings(config));
+      warnings.addAll(IneffectiveSettings.of(config, self.effective().definitions().values()));
       Transaction.Step raised = underWay ? null : featureSets.raise(now);
       if (raised != null) {
         commit(List.of(raised), () -> {});
@@ -196,12 +198,13 @@ public final class DesignatedController {
         steps.isEmpty() ? fencing.advance(config, nodes, now) : FencingCoordinator.NOTHING;
     steps.addAll(fenced.steps());
     events.addAll(fenced.committed());
-    number = Math.max(number, highestNumber());
+    number = Math.max(number, tracker.highestNumber(term));
     OrderNumber next = new OrderNumber(term.term(), number + 1);
     SortedMap<String, OrdersDocument> orders = orders(config, effective, nodes, next, now);
     orders.forEach((node, document) -> steps.add(write(node, document)));
     if (!orders.isEmpty()) {
       events.add(TransitionNotes.event(next, orders));
+      steps.addAll(StopOnlyClaims.steps(self, nodes, events));
     }
     if (steps.isEmpty()) {
       steps.addAll(fenced.withdrawals());
@@ -284,8 +287,13 @@ public final class DesignatedController {
       Moment now) {
     RestlessResources.Decided decided = restless.decide(config, effective, facts, now);
     Transition transition = decided.transition();
-    SortedMap<String, OrdersDocument> orders =
-        new OrderPlanner(transition, nodes, next, effective.options().transition()).orders();
+    OrderPlanner planner = new OrderPlanner(transition, nodes, next, effective);
+    SortedMap<String, OrdersDocument> orders = planner.orders();
+    String warning = planner.warning();
+    if (warning != null && !warning.equals(plannerWarning)) {
+      warn(warning);
+    }
+    plannerWarning = warning;
     addSyncs(orders, nodes, next);
     planWake(nodes, transition.recheckAt(), now);
     String order = orders.isEmpty() ? null : next.toString();
@@ -310,27 +318,6 @@ public final class DesignatedController {
             new Transaction.Set(
                 stored.key(), stored.version(), lease.with(LeaseDocument.State.ENDING))),
         () -> announcer.ended(node, why));
-  }
-
-  /**
-   * Returns the highest order number of this term in any document. This node may have been DC in
-   * the same term before, and no number may be used twice.
-   */
-  private long highestNumber() {
-    long highest = 0;
-    for (Stored stored : self.documents.all(DocumentKey.Kind.ORDERS)) {
-      OrdersDocument orders = stored.as(OrdersDocument.class);
-      highest = Math.max(highest, orders == null ? 0 : place(orders.number()));
-    }
-    for (Stored stored : self.documents.all(DocumentKey.Kind.REPORT)) {
-      ReportDocument report = stored.as(ReportDocument.class);
-      highest = Math.max(highest, report == null ? 0 : place(report.consumed()));
-    }
-    return highest;
-  }
-
-  private long place(OrderNumber order) {
-    return order.term() == term.term() ? order.number() : 0;
   }
 
   /**

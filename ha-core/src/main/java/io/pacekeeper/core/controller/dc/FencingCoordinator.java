@@ -3,12 +3,14 @@ package io.pacekeeper.core.controller.dc;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.cib.Tickets;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.FencingDocument.Confirmation;
@@ -123,6 +125,9 @@ final class FencingCoordinator {
         consider(node.getKey(), lease, nodes, outcome, victims, now);
       }
     }
+    if (config.tickets().containsValue(TicketStatus.REVOKED)) {
+      endWithoutTicket(nodes, outcome, now);
+    }
     FencingRequests.Step step = requests.step(victims, now.nanos(), now.wall());
     step.events().forEach(self.out::publish);
     step.calls().forEach(call -> self.out.add(new Effect.Fence(call)));
@@ -136,6 +141,23 @@ final class FencingCoordinator {
         .forEach(node -> nodes.computeIfPresent(node, (name, entry) -> entry.unclean()));
     wakeAtNanos = WakeTimes.earlier(wakeAtNanos, step.wakeAtNanos());
     return outcome;
+  }
+
+  /**
+   * Ends the leases of the nodes that a revoked ticket fences. Devices follow, as for any unclean
+   * node.
+   */
+  private void endWithoutTicket(
+      SortedMap<String, NodeTracker.Entry> nodes, Outcome outcome, Moment now) {
+    Tickets.toFence(NodeTracker.cib(self, nodes))
+        .forEach(
+            (node, reason) -> {
+              LeaseDocument lease =
+                  self.documents.get(DocumentKey.lease(node), LeaseDocument.class);
+              if (lease != null && isAlive(node, lease, nodes, now)) {
+                outcome.ended().putIfAbsent(node, "it is to be fenced: " + reason);
+              }
+            });
   }
 
   /** Returns when to decide again even if nothing changes. */

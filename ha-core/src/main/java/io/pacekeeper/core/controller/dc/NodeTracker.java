@@ -1,12 +1,19 @@
 package io.pacekeeper.core.controller.dc;
 
+import com.google.common.collect.Maps;
+import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.CibAssembly;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.node.EarlierReadings;
 import io.pacekeeper.core.node.NodeReading;
 import java.util.HashMap;
@@ -26,8 +33,9 @@ final class NodeTracker {
    *
    * @param reading what its documents say
    * @param lapsed whether its lease has not moved for so long that it can be revoked
+   * @param report the report of its incarnation, or null
    */
-  record Entry(NodeReading reading, boolean lapsed) {
+  record Entry(NodeReading reading, boolean lapsed, @Nullable ReportDocument report) {
     NodeFacts facts() {
       return reading.facts();
     }
@@ -49,7 +57,7 @@ final class NodeTracker {
     }
 
     Entry unclean() {
-      return new Entry(reading.unclean(), lapsed);
+      return new Entry(reading.unclean(), lapsed, report);
     }
   }
 
@@ -102,7 +110,9 @@ final class NodeTracker {
     boolean observed =
         reading.facts().membership() != Membership.OFFLINE && !node.equals(self.node());
     boolean lapsed = observed && observations.observe(node, now).hasLapsed(now.nanos());
-    return new Entry(reading, lapsed);
+    ReportDocument report = self.documents.get(DocumentKey.report(node), ReportDocument.class);
+    boolean own = report != null && report.incarnation().equals(reading.incarnation());
+    return new Entry(reading, lapsed, own ? report : null);
   }
 
   private void remember(String node) {
@@ -117,6 +127,33 @@ final class NodeTracker {
 
   /** Returns the entry of a node whose lease is being revoked: nothing is active there any more. */
   Entry revoked(String node, Entry entry) {
-    return new Entry(entry.reading().revoked(self.documents, node), false);
+    return new Entry(entry.reading().revoked(self.documents, node), false, null);
+  }
+
+  /**
+   * Returns the highest order number of this term in any document. This node may have been DC in
+   * the same term before, and no number may be used twice.
+   */
+  long highestNumber(TermDocument term) {
+    long highest = 0;
+    for (Stored stored : self.documents.all(DocumentKey.Kind.ORDERS)) {
+      OrdersDocument orders = stored.as(OrdersDocument.class);
+      highest = Math.max(highest, orders == null ? 0 : place(orders.number(), term));
+    }
+    for (Stored stored : self.documents.all(DocumentKey.Kind.REPORT)) {
+      ReportDocument report = stored.as(ReportDocument.class);
+      highest = Math.max(highest, report == null ? 0 : place(report.consumed(), term));
+    }
+    return highest;
+  }
+
+  private static long place(OrderNumber order, TermDocument term) {
+    return order.term() == term.term() ? order.number() : 0;
+  }
+
+  /** Returns the cluster as these entries show it. */
+  static Cib cib(NodeContext self, SortedMap<String, Entry> nodes) {
+    return CibAssembly.assemble(
+        self.effective(), Maps.transformValues(nodes, Entry::facts), self.wall());
   }
 }

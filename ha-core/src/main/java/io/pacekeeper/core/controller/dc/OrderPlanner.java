@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrderedAction;
@@ -40,6 +41,8 @@ final class OrderPlanner {
   private final SortedMap<String, NodeTracker.Entry> nodes;
   private final OrderNumber number;
   private final TransitionOptions limits;
+  private final MigrationPlanner migrations;
+  private final NotificationPlanner notifications;
 
   /** How many actions of each node are ordered and not done, including the new ones. */
   private final Map<String, Integer> open = new HashMap<>();
@@ -55,16 +58,19 @@ final class OrderPlanner {
    *
    * @param nodes what is known of the nodes
    * @param number the number that new orders get
-   * @param limits how much may be ordered and not done
+   * @param effective what the cluster runs, and its options
    */
   OrderPlanner(
       Transition transition,
       SortedMap<String, NodeTracker.Entry> nodes,
       OrderNumber number,
-      TransitionOptions limits) {
+      EffectiveResources effective) {
     this.nodes = nodes;
     this.number = number;
-    this.limits = limits;
+    this.limits = effective.options().transition();
+    this.migrations = new MigrationPlanner(transition, nodes, limits.migrationLimit());
+    this.notifications =
+        new NotificationPlanner(transition, nodes, effective.definitions().values());
     nodes.forEach((node, entry) -> opened(node, open(entry)));
     Map<Integer, ResourceAction> here = new HashMap<>();
     int count = 0;
@@ -78,7 +84,9 @@ final class OrderPlanner {
         continue;
       }
       if (known(resourceAction, entry) == null) {
-        if (isAtLimit(action.node())) {
+        if (isAtLimit(action.node())
+            || !migrations.allows(resourceAction)
+            || !notifications.allows(resourceAction)) {
           continue;
         }
         opened(action.node(), 1);
@@ -105,22 +113,28 @@ final class OrderPlanner {
 
   private void release(ResourceAction action, NodeTracker.Entry entry, List<After> after) {
     OrderedAction known = known(action, entry);
-    long token = number.token();
-    if (known != null) {
-      token = known.token();
-    } else {
+    String state =
+        action.operation() == Operation.START ? migrations.take(action.resource()) : null;
+    OrderedAction ordered =
+        new OrderedAction(
+            known == null ? number.token() : known.token(),
+            action.operation(),
+            action.resource(),
+            after,
+            action.reason(),
+            action.locks(),
+            known == null ? action.migrates() : known.migrates(),
+            known == null ? state : known.state());
+    if (known == null) {
       added.merge(action.node(), 1, Integer::sum);
+      migrations.count(action.node(), ordered);
     }
-    released
-        .computeIfAbsent(action.node(), node -> new ArrayList<>())
-        .add(
-            new OrderedAction(
-                token,
-                action.operation(),
-                action.resource(),
-                after,
-                action.reason(),
-                action.locks()));
+    released.computeIfAbsent(action.node(), node -> new ArrayList<>()).add(ordered);
+  }
+
+  /** Returns what the administrator should know about these orders, or null. */
+  @Nullable String warning() {
+    return notifications.warning();
   }
 
   /** Returns the same action from an earlier order, if it is still to be done. */
@@ -145,7 +159,7 @@ final class OrderPlanner {
     return limit > 0 && count >= limit;
   }
 
-  /** Returns the orders to write, by node: those that contain a new action. */
+  /** Returns how many actions of a node are ordered and not done. */
   private static int open(NodeTracker.Entry entry) {
     OrdersDocument orders = entry.orders();
     return orders == null || entry.facts().membership() != Membership.ONLINE
@@ -162,7 +176,7 @@ final class OrderPlanner {
     return state != null && state.delayed();
   }
 
-  private static boolean isOpen(OrderedAction action, NodeTracker.Entry entry) {
+  static boolean isOpen(OrderedAction action, NodeTracker.Entry entry) {
     ResourceState state =
         entry.facts().resources().getOrDefault(action.resource(), ResourceState.STOPPED);
     return isStillToCome(action, state, entry.consumed());
@@ -221,10 +235,11 @@ final class OrderPlanner {
     for (Map.Entry<String, NodeTracker.Entry> node : nodes.entrySet()) {
       NodeTracker.Entry entry = node.getValue();
       String incarnation = entry.incarnation();
-      if (incarnation == null || !added.containsKey(node.getKey())) {
+      if (incarnation == null || !hasNews(node.getKey())) {
         continue;
       }
       List<OrderedAction> actions = carriedOver(entry, released.get(node.getKey()));
+      actions.addAll(migrations.kept(node.getKey()));
       result.put(
           node.getKey(),
           new OrdersDocument(
@@ -237,9 +252,14 @@ final class OrderPlanner {
                   actions,
                   Operation.PROMOTE,
                   state -> state.promotion().stage() == Stage.UNKNOWN),
-              false));
+              false,
+              notifications.views(node.getKey())));
     }
     return result;
+  }
+
+  private boolean hasNews(String node) {
+    return added.containsKey(node) || migrations.changes(node) || notifications.changes(node);
   }
 
   /** Returns the open actions of orders that were deleted or damaged, as new orders. */

@@ -91,17 +91,20 @@ final class TransitionNotes {
           actions++;
           if (words.size() < 6) {
             words.add(
-                action.operation().name().toLowerCase(Locale.ROOT)
-                    + " "
-                    + action.resource()
-                    + " on "
-                    + entry.getKey());
+                "%s %s on %s%s"
+                    .formatted(
+                        action.operation().name().toLowerCase(Locale.ROOT),
+                        action.resource(),
+                        entry.getKey(),
+                        action.migrates() || action.state() != null ? " (live migration)" : ""));
           }
         }
       }
     }
     String more = actions > words.size() ? " and " + (actions - words.size()) + " more" : "";
-    String what = actions == 0 ? "asks nodes for a report" : String.join(", ", words) + more;
+    boolean notifies = orders.values().stream().anyMatch(one -> !one.clones().isEmpty());
+    String purpose = notifies ? "notifies instances of clones" : "asks nodes for a report";
+    String what = actions == 0 ? purpose : String.join(", ", words) + more;
     return new ClusterEvent.TransitionOrdered(number.toString(), actions, what);
   }
 

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.dc;
 
+import io.pacekeeper.api.MigrationPolicy;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Moment;
@@ -103,6 +104,12 @@ final class WedgedNodeDetector {
           PromotionPolicy promotion = PromotionPolicies.of(definition);
           takes = takes.plus(promotion.promote().timeout()).plus(promotion.demote().timeout());
         }
+        MigrationPolicy migration = definition.handling().migration();
+        if (migration != null) {
+          takes = takes.plus(migration.toTimeout()).plus(migration.fromTimeout());
+        }
+        Duration notification = definition.handling().notifyTimeout();
+        takes = notification == null ? takes : takes.plus(notification);
         longest = takes.compareTo(longest) > 0 ? takes : longest;
       }
     }

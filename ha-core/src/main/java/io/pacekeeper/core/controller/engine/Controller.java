@@ -202,7 +202,7 @@ public final class Controller {
 
   private void takeLocal(Input input, Moment now) {
     if (input instanceof Input.OperationReturned returned) {
-      services.returned(returned.id(), returned.failure(), false, now, conditions(now));
+      services.returned(returned, now, conditions(now));
     } else if (input instanceof Input.OperationRefused refused) {
       services.returned(refused.id(), null, true, now, conditions(now));
     } else if (input instanceof Input.OperationExits exits) {

@@ -1,6 +1,8 @@
 package io.pacekeeper.core.controller.membership;
 
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.Tickets;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.Drain;
@@ -100,7 +102,7 @@ public final class Leaving {
     if (!drained) {
       drain(now, given);
     }
-    boolean stays = now.nanos() - drainUntilNanos < 0 && isNeededAsDc();
+    boolean stays = now.nanos() - drainUntilNanos < 0 && (isNeededAsDc() || holdsState());
     if ((!drained || stays) && !self.isReleasing()) {
       return;
     }
@@ -122,12 +124,22 @@ public final class Leaving {
     }
   }
 
+  /** Returns whether the DC has yet to take the state of a resource from this node's report. */
+  private boolean holdsState() {
+    return !services.handovers().isEmpty() && !self.isNothingMoved();
+  }
+
+  private boolean isFrozen(ResourceDefinition one) {
+    return !one.constraints().tickets().isEmpty()
+        && Tickets.freezing(one, services.isPromoted(one.id()), self.effective().tickets()) != null;
+  }
+
   /** Waits for what the cluster moves away, and stops the rest. */
   private void drain(Moment now, Services.Conditions given) {
     Drain drain =
         services.drain(
             self.effective().definitions().values(),
-            self.isNothingMoved() ? given.withEverythingLeftAlone() : given);
+            given.withLeftAlone(one -> self.isNothingMoved() || isFrozen(one)));
     if (!told && !drain.plan().isEmpty()) {
       told = true;
       self.out.publish(new ClusterEvent.Leaving(self.node(), drain.plan()));

@@ -4,6 +4,8 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingTopology;
+import io.pacekeeper.core.cib.DeclaredProperties;
+import io.pacekeeper.core.controller.ApplicationVersion;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
@@ -29,19 +31,22 @@ record MergedDeclarations(@Nullable ConfigDocument config, @Nullable String noti
    */
   static MergedDeclarations of(
       ConfigDocument config,
-      String application,
-      long version,
+      ApplicationVersion declaring,
       Collection<ResourceDefinition> declared,
       FencingDefinition fencing,
       ChangeNote note) {
+    String application = declaring.name();
+    long version = declaring.version();
+    SortedMap<String, String> properties = declaring.properties();
     SortedMap<String, ResourceDefinition> ours = new TreeMap<>();
     declared.forEach(definition -> ours.put(definition.id(), definition));
     Application existing = config.applications().get(application);
     if (existing == null || version > existing.version()) {
-      return ours.isEmpty() && fencing.isEmpty() && existing == null
+      return ours.isEmpty() && fencing.isEmpty() && properties.isEmpty() && existing == null
           ? new MergedDeclarations(null, null)
           : new MergedDeclarations(
-              with(config, application, new Application(version, ours, fencing), note), null);
+              with(config, application, new Application(version, ours, fencing, properties), note),
+              null);
     }
     if (version < existing.version()) {
       return new MergedDeclarations(
@@ -63,7 +68,10 @@ record MergedDeclarations(@Nullable ConfigDocument config, @Nullable String noti
         merged(byTarget(existing.fencing()), byTarget(fencing), "fencing topology of ", different);
     Application merged =
         new Application(
-            version, resources, new FencingDefinition(devices, List.copyOf(topologies.values())));
+            version,
+            resources,
+            new FencingDefinition(devices, List.copyOf(topologies.values())),
+            merged(existing.properties(), properties, "cluster property ", different));
     String notice =
         different.isEmpty()
             ? null
@@ -107,6 +115,7 @@ record MergedDeclarations(@Nullable ConfigDocument config, @Nullable String noti
 
   private static boolean grows(Application existing, Application merged) {
     return merged.resources().size() > existing.resources().size()
+        || merged.properties().size() > existing.properties().size()
         || merged.fencing().devices().size() > existing.fencing().devices().size()
         || merged.fencing().topologies().size() > existing.fencing().topologies().size();
   }
@@ -115,6 +124,6 @@ record MergedDeclarations(@Nullable ConfigDocument config, @Nullable String noti
       ConfigDocument config, String name, Application application, ChangeNote note) {
     SortedMap<String, Application> applications = new TreeMap<>(config.applications());
     applications.put(name, application);
-    return config.withApplications(applications).with(note);
+    return DeclaredProperties.apply(config, applications).with(note);
   }
 }

@@ -136,7 +136,9 @@ public final class Reporter {
             services.consumed(),
             leaving,
             services.states(),
-            services.released());
+            services.released(),
+            services.handovers(),
+            services.notifying());
     dirty = false;
     if (stored != null && report.equals(stored.document())) {
       written = report;
@@ -300,8 +302,7 @@ public final class Reporter {
     MergedDeclarations declarations =
         MergedDeclarations.of(
             config == null ? empty() : config,
-            self.options.settings().application().name(),
-            self.options.settings().application().version(),
+            self.options.settings().application(),
             self.declared.values(),
             self.options.fencing(),
             new ChangeNote(self.node(), "join of " + self.node(), now.wall()));

@@ -6,7 +6,9 @@ import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.Services.Conditions;
 import io.pacekeeper.core.controller.state.PromotionPolicies;
@@ -22,21 +24,27 @@ final class OperationResults {
   private final FailureCounter failures;
   private final ReleasedResources releases;
   private final ManualOperations manualOperations;
+  private final Handovers handovers;
+  private final Notifier notifier;
 
   OperationResults(
       ServiceTable table,
       FailureCounter failures,
       ReleasedResources releases,
-      ManualOperations manualOperations) {
+      ManualOperations manualOperations,
+      Handovers handovers,
+      Notifier notifier) {
     this.table = table;
     this.failures = failures;
     this.releases = releases;
     this.manualOperations = manualOperations;
+    this.handovers = handovers;
+    this.notifier = notifier;
   }
 
   /** An operation has returned, or was refused. */
-  void returned(long id, @Nullable String problem, boolean refused, Moment now, Conditions given) {
-    Service service = table.returned(id);
+  void returned(Input.OperationReturned result, boolean refused, Moment now, Conditions given) {
+    Service service = table.returned(result.id());
     Service.Run run = service == null ? null : service.run;
     if (service == null || run == null) {
       return;
@@ -46,7 +54,7 @@ final class OperationResults {
     boolean interrupted = service.stopBlockedSince != null && !overdue;
     service.run = null;
     service.stopBlockedSince = null;
-    String failure = overdue ? "timed out" : problem;
+    String failure = overdue ? "timed out" : result.failure();
     service.overdue = false;
     table.busy.put(service.id, service);
     if (service.phase == Phase.BLOCKED) {
@@ -74,11 +82,17 @@ final class OperationResults {
       }
       case DEMOTE -> demoted(service, run, refused ? "was not started" : failure, now, given);
       case MONITOR -> {
-        if (run.monitor() == Service.BY_HAND) {
-          String result =
+        if (run.callback() instanceof Callback.MigrateTo) {
+          handovers.answered(service, result.state(), interrupted ? null : failure, now, given);
+        } else if (run.callback() instanceof Callback.Notify) {
+          if (!refused) {
+            notifier.told(service, interrupted ? null : failure);
+          }
+        } else if (run.monitor() == Service.BY_HAND) {
+          String outcome =
               refused ? "it was not started, because the lease is about to end" : failure;
           manualOperations.ended(
-              service, Operation.MONITOR, result, now.nanos() - run.begunNanos());
+              service, Operation.MONITOR, outcome, now.nanos() - run.begunNanos());
         } else {
           // The timeout was counted when it happened.
           monitored(service, run, refused || overdue ? null : failure, now, given);
@@ -99,6 +113,16 @@ final class OperationResults {
     service.forgetFormerScore();
     if (refused) {
       service.stopped();
+    } else if (failure != null && run.callback() != null) {
+      // The state may be at fault, so the node gets another try without it.
+      service.phase = Phase.FAILED;
+      failures.failed(
+          service,
+          Operation.START,
+          OnFail.RESTART,
+          failure + " (in migrateFrom, so it starts without its state)",
+          now,
+          given.withStartsThatMayFail());
     } else if (failure != null) {
       service.phase = Phase.FAILED;
       OnFail onFail = given.definition(service).start().onFail();

@@ -1,9 +1,11 @@
 package io.pacekeeper.core.controller.resources;
 
+import io.pacekeeper.api.MigrationPolicy;
 import io.pacekeeper.api.MonitorDefinition;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
+import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.Services.Conditions;
@@ -25,11 +27,20 @@ final class OperationStarter {
   private final ServiceTable table;
   private final FailureCounter failures;
   private final OperationResults results;
+  private final Handovers handovers;
+  private final Notifier notifier;
 
-  OperationStarter(ServiceTable table, FailureCounter failures, OperationResults results) {
+  OperationStarter(
+      ServiceTable table,
+      FailureCounter failures,
+      OperationResults results,
+      Handovers handovers,
+      Notifier notifier) {
     this.table = table;
     this.failures = failures;
     this.results = results;
+    this.handovers = handovers;
+    this.notifier = notifier;
   }
 
   void advance(Moment now, Conditions given) {
@@ -40,6 +51,7 @@ final class OperationStarter {
     attention.forEach(service -> beginStop(service, now, given));
     attention.forEach(service -> beginStart(service, now, given));
     attention.forEach(service -> beginPromote(service, now, given));
+    notifier.advance(now, given);
     beginMonitors(now, given);
     table.busy.values().removeIf(service -> service.run == null && !service.isOutstanding());
   }
@@ -71,14 +83,16 @@ final class OperationStarter {
     }
     Long since = service.stopBlockedSince;
     if (since != null && now.nanos() - since - stopTimeout.toNanos() >= 0) {
-      String name = run.operation().name().toLowerCase(Locale.ROOT);
+      Callback callback = run.callback();
+      String name =
+          callback != null ? callback.name() : run.operation().name().toLowerCase(Locale.ROOT);
       results.stopFailed(service, "its " + name + " did not return when interrupted", now, given);
     }
   }
 
   private void monitorIsLate(Service service, Service.Run run, Moment now, Conditions given) {
     List<MonitorDefinition> defined = given.definition(service).monitors();
-    if (run.monitor() != Service.BY_HAND
+    if (run.monitor() >= 0
         && service.phase == Phase.STARTED
         && !service.isToEnd()
         && run.monitor() < defined.size()) {
@@ -145,7 +159,8 @@ final class OperationStarter {
     if (run != null
         && service.stopBlockedSince == null
         && !service.isDemoting()
-        && !service.exits) {
+        && !service.exits
+        && !service.isHandingOver()) {
       service.stopBlockedSince = now.nanos();
       table.out.add(new Effect.InterruptOperation(run.id()));
     }
@@ -168,6 +183,9 @@ final class OperationStarter {
       return;
     }
     if ((service.promoted && !hasFailedToDemote(service)) || !table.hasRoomFor(Operation.STOP)) {
+      return;
+    }
+    if (handovers.ask(service, now, given)) {
       return;
     }
     String reason = reason(service.stopReason, null, ordered);
@@ -226,15 +244,27 @@ final class OperationStarter {
     service.start = null;
     service.token = ordered.token();
     service.lockedSince = null;
-    table.run(
-        service,
-        Operation.START,
-        -1,
-        given.definition(service).start().timeout(),
-        right(service, given, false),
-        ordered.reason(),
-        now);
+    runStart(service, ordered, now, given);
     table.count(service, wasActive);
+  }
+
+  private void runStart(Service service, OrderedAction ordered, Moment now, Conditions given) {
+    ResourceDefinition definition = given.definition(service);
+    Effect.Right right = right(service, given, false);
+    MigrationPolicy migration = definition.handling().migration();
+    String state = ordered.state();
+    if (state == null || migration == null) {
+      table.run(
+          service, Operation.START, -1, definition.start().timeout(), right, ordered.reason(), now);
+    } else {
+      table.run(
+          service,
+          new Callback.MigrateFrom(state),
+          migration.fromTimeout(),
+          right,
+          ordered.reason(),
+          now);
+    }
   }
 
   private void beginPromote(Service service, Moment now, Conditions given) {
@@ -427,7 +457,7 @@ final class OperationStarter {
   }
 
   /** Returns the right under which an operation runs: that of the start or of the promotion. */
-  private static Effect.Right right(Service service, Conditions given, boolean promotion) {
+  static Effect.Right right(Service service, Conditions given, boolean promotion) {
     ResourceDefinition definition = given.definition(service);
     Role role =
         promotion ? Role.PROMOTED : definition.isPromotable() ? Role.UNPROMOTED : Role.STARTED;

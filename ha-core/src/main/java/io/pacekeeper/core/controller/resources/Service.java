@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller.resources;
 
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.PromotionState;
@@ -21,8 +22,15 @@ public final class Service {
    *
    * @param monitor the index of the monitor, {@link #BY_HAND} for one that was asked for, -1 for
    *     every other operation
+   * @param callback what is called in place of the usual method, or null
    */
-  record Run(long id, Operation operation, int monitor, long begunNanos, long deadlineNanos) {}
+  record Run(
+      long id,
+      Operation operation,
+      int monitor,
+      long begunNanos,
+      long deadlineNanos,
+      @Nullable Callback callback) {}
 
   /** The index of a monitor that an administrator asked for. */
   static final int BY_HAND = -2;
@@ -221,6 +229,11 @@ public final class Service {
 
   boolean isStarting() {
     return isRunning(Operation.START);
+  }
+
+  /** Returns whether the resource is being asked for its state, and its stop can wait for that. */
+  boolean isHandingOver() {
+    return run != null && run.callback() instanceof Callback.MigrateTo && stopReason == null;
   }
 
   boolean isStopping() {

@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.resources;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.Outbox;
@@ -102,9 +103,45 @@ final class ServiceTable {
       Effect.Right right,
       String reason,
       Moment now) {
-    long id = ++lastOperation;
+    run(
+        service,
+        new Effect.RunOperation(++lastOperation, operation, service.id, right, reason),
+        monitor,
+        timeout,
+        now);
+  }
+
+  /** Calls a method in place of a start or a monitor. */
+  void run(
+      Service service,
+      Callback callback,
+      Duration timeout,
+      Effect.Right right,
+      String reason,
+      Moment now) {
+    Operation operation =
+        callback instanceof Callback.MigrateFrom ? Operation.START : Operation.MONITOR;
+    busy.put(service.id, service);
+    run(
+        service,
+        new Effect.RunOperation(++lastOperation, operation, service.id, right, reason, callback),
+        -1,
+        timeout,
+        now);
+  }
+
+  private void run(
+      Service service, Effect.RunOperation effect, int monitor, Duration timeout, Moment now) {
+    long id = effect.id();
+    Operation operation = effect.operation();
     service.run =
-        new Service.Run(id, operation, monitor, now.nanos(), now.nanos() + timeout.toNanos());
+        new Service.Run(
+            id,
+            operation,
+            monitor,
+            now.nanos(),
+            now.nanos() + timeout.toNanos(),
+            effect.callback());
     service.overdue = false;
     service.stopBlockedSince = null;
     service.failedEarly = null;
@@ -113,7 +150,7 @@ final class ServiceTable {
     }
     running.put(id, service);
     runningEnds += isEnd(operation) ? 1 : 0;
-    out.add(new Effect.RunOperation(id, operation, service.id, right, reason));
+    out.add(effect);
   }
 
   /** Returns the resource whose operation has returned, or null if the operation is not known. */

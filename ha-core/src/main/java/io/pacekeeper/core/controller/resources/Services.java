@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.resources;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.TimingOptions;
 import io.pacekeeper.core.controller.state.Outbox;
@@ -12,6 +13,7 @@ import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.OrderedAction.After;
 import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.ReportDocument.Handover;
 import io.pacekeeper.core.document.ResourceState;
 import java.time.Duration;
 import java.util.Collection;
@@ -20,7 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,9 +42,17 @@ public final class Services {
       Function<String, ResourceDefinition> definitions,
       Function<ResourceDefinition, Boolean> leftAlone) {
 
-    /** Returns the same for a node of which the cluster leaves everything alone. */
-    public Conditions withEverythingLeftAlone() {
-      return new Conditions(mayBegin, startFailureIsFatal, definitions, definition -> true);
+    /** Returns the same with more resources that the cluster leaves alone. */
+    public Conditions withLeftAlone(Predicate<ResourceDefinition> more) {
+      return new Conditions(
+          mayBegin,
+          startFailureIsFatal,
+          definitions,
+          one -> leftAlone.apply(one) || more.test(one));
+    }
+
+    Conditions withStartsThatMayFail() {
+      return new Conditions(mayBegin, false, definitions, leftAlone);
     }
 
     ResourceDefinition definition(Service service) {
@@ -62,6 +74,8 @@ public final class Services {
   private final FailureCounter failures;
   private final ReleasedResources releases;
   private final PublishedValues published = new PublishedValues();
+  private final Handovers handovers;
+  private final Notifier notifier;
   private final OperationResults results;
   private final OperationStarter starter;
   private final ManualOperations manualOperations = new ManualOperations(this);
@@ -77,8 +91,11 @@ public final class Services {
     table = new ServiceTable(node, parallel, out);
     failures = new FailureCounter(table, timing.restartDelay());
     releases = new ReleasedResources(timing.releaseTime());
-    results = new OperationResults(table, failures, releases, manualOperations);
-    starter = new OperationStarter(table, failures, results);
+    handovers = new Handovers(table, failures);
+    notifier = new Notifier(table);
+    results =
+        new OperationResults(table, failures, releases, manualOperations, handovers, notifier);
+    starter = new OperationStarter(table, failures, results, handovers, notifier);
   }
 
   /** Forgets everything, for a new incarnation; no resource may be active. */
@@ -90,6 +107,8 @@ public final class Services {
     failures.clear();
     releases.clear();
     published.clear();
+    handovers.clear();
+    notifier.clear();
     consumed = OrderNumber.NONE;
   }
 
@@ -136,7 +155,8 @@ public final class Services {
 
   /** Returns whether all orders are done, except for starts that are delayed after failures. */
   public boolean isQuiet() {
-    return table.busy.values().stream().noneMatch(Services::isOpen);
+    return table.busy.values().stream().noneMatch(Services::isOpen)
+        && notifier.notifying().isEmpty();
   }
 
   /** Returns how many resources have open orders that are not delayed. */
@@ -174,6 +194,22 @@ public final class Services {
     return releases.tokens();
   }
 
+  /** Returns the states that wait to be passed to another node. */
+  public SortedMap<String, Handover> handovers() {
+    return handovers.ready();
+  }
+
+  /** Returns the clones whose instances have notifications to come. */
+  public SortedSet<String> notifying() {
+    return notifier.notifying();
+  }
+
+  /** Returns whether an instance of a resource is or may be promoted here. */
+  public boolean isPromoted(String resource) {
+    return all().stream()
+        .anyMatch(service -> service.promoted && service.resource.equals(resource));
+  }
+
   /** Takes in orders, if they are newer than the last ones. */
   public void order(OrdersDocument orders) {
     if (orders.number().compareTo(consumed) <= 0) {
@@ -197,6 +233,8 @@ public final class Services {
     }
     table.ordered.clear();
     orders.actions().forEach(this::take);
+    handovers.forgetUnwanted();
+    notifier.order(orders.clones().values());
     starts.forEach(
         (service, token) -> {
           if (service.start == null || service.start.token() != token) {
@@ -360,7 +398,12 @@ public final class Services {
   /** An operation has returned, or was refused. */
   public void returned(
       long id, @Nullable String problem, boolean refused, Moment now, Conditions given) {
-    results.returned(id, problem, refused, now, given);
+    results.returned(new Input.OperationReturned(id, problem), refused, now, given);
+  }
+
+  /** An operation has returned, perhaps with the state of its resource. */
+  public void returned(Input.OperationReturned result, Moment now, Conditions given) {
+    results.returned(result, false, now, given);
   }
 
   /** The service has reported its own failure; it is handled like a failed monitor. */

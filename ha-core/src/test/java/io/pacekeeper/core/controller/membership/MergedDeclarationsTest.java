@@ -8,6 +8,7 @@ import io.pacekeeper.api.Score;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingTopology;
+import io.pacekeeper.core.controller.ApplicationVersion;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -58,7 +59,11 @@ class MergedDeclarationsTest {
   private static MergedDeclarations declare(
       ConfigDocument config, long version, ResourceDefinition... resources) {
     return MergedDeclarations.of(
-        config, "shop", version, List.of(resources), FencingDefinition.NONE, NOTE);
+        config,
+        new ApplicationVersion("shop", version),
+        List.of(resources),
+        FencingDefinition.NONE,
+        NOTE);
   }
 
   @Test
@@ -193,7 +198,8 @@ class MergedDeclarationsTest {
   }
 
   private static MergedDeclarations fence(ConfigDocument config, FencingDefinition fencing) {
-    return MergedDeclarations.of(config, "shop", 1, List.of(), fencing, NOTE);
+    return MergedDeclarations.of(
+        config, new ApplicationVersion("shop", 1), List.of(), fencing, NOTE);
   }
 
   private static FencingDefinition fencing(

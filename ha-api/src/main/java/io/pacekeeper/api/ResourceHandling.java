@@ -1,0 +1,58 @@
+package io.pacekeeper.api;
+
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the cluster treats a resource beyond starting, stopping and monitoring it.
+ *
+ * @param multipleActive what happens if it is found active on several nodes
+ * @param migration how it takes its state along when it moves, or null if it does not
+ * @param notifyTimeout the timeout of {@link ResourceAgent#notified}, or null if it gets no
+ *     notifications
+ */
+public record ResourceHandling(
+    MultipleActive multipleActive,
+    @Nullable MigrationPolicy migration,
+    @Nullable Duration notifyTimeout) {
+  /** Restarted if it is active twice; no live migration, and no notifications. */
+  public static final ResourceHandling DEFAULTS =
+      new ResourceHandling(MultipleActive.STOP_START, null, null);
+
+  public ResourceHandling {
+    Objects.requireNonNull(multipleActive, "multipleActive");
+    notifyTimeout =
+        notifyTimeout == null ? null : OperationDefinition.checkedTimeout(notifyTimeout);
+  }
+
+  /** Returns a copy with another response to being active on several nodes. */
+  public ResourceHandling withMultipleActive(MultipleActive other) {
+    return new ResourceHandling(other, migration, notifyTimeout);
+  }
+
+  /** Returns a copy with another live migration, or with none. */
+  public ResourceHandling withMigration(@Nullable MigrationPolicy other) {
+    return new ResourceHandling(multipleActive, other, notifyTimeout);
+  }
+
+  /** Returns a copy with another timeout of notifications, or without notifications. */
+  public ResourceHandling withNotifyTimeout(@Nullable Duration other) {
+    return new ResourceHandling(multipleActive, migration, other);
+  }
+
+  void requirePossible(String id, @Nullable ClonePolicy cloning) {
+    if (notifyTimeout != null && cloning == null) {
+      throw new IllegalArgumentException(
+          "resource " + id + ": only clones get notifications: clone it, or remove them");
+    }
+    if (migration != null
+        && cloning != null
+        && (cloning.isPromotable() || !cloning.globallyUnique())) {
+      throw new IllegalArgumentException(
+          "resource "
+              + id
+              + ": anonymous and promotable clones cannot migrate: remove the live migration");
+    }
+  }
+}

@@ -1,0 +1,20 @@
+package io.pacekeeper.api.annotation;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks the public method that returns the state to take along when the resource moves, as a {@code
+ * byte[]}. It may take an {@link io.pacekeeper.api.Activation}. The class also needs a {@link
+ * MigrateFrom} method. See {@link io.pacekeeper.api.ResourceAgent#migrateTo}.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+public @interface MigrateTo {
+  /** The timeout, such as {@code 500ms}, {@code 20s} or {@code 1min}. Default 20 seconds. */
+  String timeout() default "20s";
+}

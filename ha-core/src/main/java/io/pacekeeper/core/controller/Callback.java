@@ -1,0 +1,36 @@
+package io.pacekeeper.core.controller;
+
+import io.pacekeeper.api.Notification;
+
+/**
+ * A method of an agent that is called in place of an operation's usual one. The rules of that
+ * operation hold: when the lease allows it, and whether the resource is active afterwards.
+ */
+public sealed interface Callback {
+  /** Returns its name for messages. */
+  String name();
+
+  /** Asks for the state, in place of a monitor. */
+  record MigrateTo() implements Callback {
+    @Override
+    public String name() {
+      return "migrateTo";
+    }
+  }
+
+  /** Passes the state in Base64, in place of a start. */
+  record MigrateFrom(String state) implements Callback {
+    @Override
+    public String name() {
+      return "migrateFrom";
+    }
+  }
+
+  /** Passes a notification, in place of a monitor. */
+  record Notify(Notification notification) implements Callback {
+    @Override
+    public String name() {
+      return "notification";
+    }
+  }
+}

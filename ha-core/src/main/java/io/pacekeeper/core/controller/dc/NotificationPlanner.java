@@ -1,0 +1,190 @@
+package io.pacekeeper.core.controller.dc;
+
+import com.google.common.collect.ImmutableSortedMap;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.OrdersDocument.CloneView;
+import io.pacekeeper.core.document.OrdersDocument.Peer;
+import io.pacekeeper.core.document.OrdersDocument.Planned;
+import io.pacekeeper.core.document.PromotionState.Stage;
+import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.scheduler.Transition;
+import io.pacekeeper.core.scheduler.Transition.ResourceAction;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells nodes which instances of their clones are active and what is planned for them, and holds
+ * those actions back until every active instance has been notified.
+ */
+final class NotificationPlanner {
+  /**
+   * The limit of instances times receiving nodes, of all clones: one transaction writes all views.
+   */
+  private static final int MOST_ENTRIES = 2_500;
+
+  /** An instance that is or may be active. */
+  private record Place(String name, String node, ResourceState state, NodeTracker.Entry entry) {}
+
+  private final SortedMap<String, NodeTracker.Entry> nodes;
+
+  /** By node, and then by clone. */
+  private final Map<String, SortedMap<String, CloneView>> views = new HashMap<>();
+
+  /** For each clone with notifications, whether all active instances know what is planned. */
+  private final Map<String, Boolean> informed = new HashMap<>();
+
+  private final Set<String> outdated = new HashSet<>();
+  private final List<String> tooLarge = new ArrayList<>();
+  private int entries;
+
+  NotificationPlanner(
+      Transition transition,
+      SortedMap<String, NodeTracker.Entry> nodes,
+      Collection<ResourceDefinition> definitions) {
+    this.nodes = nodes;
+    for (ResourceDefinition definition : definitions) {
+      if (definition.handling().notifyTimeout() != null) {
+        plan(definition.id(), transition);
+      }
+    }
+  }
+
+  private void plan(String clone, Transition transition) {
+    List<Place> places = places(clone);
+    SortedMap<String, NodeTracker.Entry> receivers = new TreeMap<>();
+    for (Place place : places) {
+      if (place.state().phase() == Phase.STARTED
+          && place.entry().facts().membership() == Membership.ONLINE) {
+        receivers.put(place.node(), place.entry());
+      }
+    }
+    CloneView view = new CloneView(active(places, lastView(clone)), planned(clone, transition));
+    int size = receivers.size() * Math.max(view.active().size(), view.planned().size());
+    if (entries + size > MOST_ENTRIES) {
+      tooLarge.add(clone);
+      return;
+    }
+    entries += size;
+    informed.put(clone, true);
+    receivers.forEach(
+        (node, entry) -> {
+          views.computeIfAbsent(node, any -> new TreeMap<>()).put(clone, view);
+          OrdersDocument orders = entry.orders();
+          ReportDocument report = entry.report();
+          boolean sent = orders != null && view.equals(orders.clones().get(clone));
+          if (!sent) {
+            outdated.add(node);
+          }
+          if (!sent || !entry.consumed() || report == null || report.notifying().contains(clone)) {
+            informed.put(clone, false);
+          }
+        });
+  }
+
+  private List<Place> places(String clone) {
+    List<Place> places = new ArrayList<>();
+    nodes.forEach(
+        (node, entry) ->
+            entry
+                .facts()
+                .resources()
+                .forEach(
+                    (name, state) -> {
+                      if (state.phase().isPossiblyActive()
+                          && InstanceName.resource(name).equals(clone)) {
+                        places.add(new Place(name, node, state, entry));
+                      }
+                    }));
+    return places;
+  }
+
+  private CloneView lastView(String clone) {
+    CloneView last = CloneView.EMPTY;
+    OrderNumber newest = OrderNumber.NONE;
+    for (NodeTracker.Entry entry : nodes.values()) {
+      OrdersDocument orders = entry.orders();
+      CloneView view = orders == null ? null : orders.clones().get(clone);
+      if (orders != null && view != null && orders.number().compareTo(newest) > 0) {
+        last = view;
+        newest = orders.number();
+      }
+    }
+    return last;
+  }
+
+  /** An instance counts from the success of its start or promotion until that is certainly over. */
+  private static List<Peer> active(List<Place> places, CloneView last) {
+    List<Peer> active = new ArrayList<>();
+    Set<Peer> known = new HashSet<>(last.active());
+    last.active().forEach(peer -> known.add(new Peer(peer.name(), peer.node(), peer.token(), 0)));
+    for (Place place : places) {
+      ResourceState state = place.state();
+      Stage stage = state.promotion().stage();
+      boolean healthy = state.phase() == Phase.STARTED;
+      Peer started = new Peer(place.name(), place.node(), state.token(), 0);
+      Peer promoted =
+          new Peer(place.name(), place.node(), state.token(), state.promotion().token());
+      if (place.entry().unknown()) {
+        last.active().stream()
+            .filter(peer -> peer.node().equals(place.node()))
+            .forEach(active::add);
+      } else if ((healthy && stage == Stage.PROMOTED)
+          || (stage.isPossiblyPromoted() && known.contains(promoted))) {
+        active.add(promoted);
+      } else if (healthy || known.contains(started)) {
+        active.add(started);
+      }
+    }
+    return active;
+  }
+
+  private static List<Planned> planned(String clone, Transition transition) {
+    List<Planned> planned = new ArrayList<>();
+    for (Transition.Action action : transition.actions()) {
+      if (action instanceof ResourceAction it
+          && it.after().isEmpty()
+          && InstanceName.resource(it.resource()).equals(clone)) {
+        planned.add(new Planned(it.operation(), it.resource(), it.node()));
+      }
+    }
+    return planned;
+  }
+
+  /** Returns whether a new action may be ordered now. */
+  boolean allows(ResourceAction action) {
+    Boolean known = informed.get(InstanceName.resource(action.resource()));
+    return known == null || (known && action.after().isEmpty());
+  }
+
+  /** Returns whether a node needs new orders, because its instances have something to learn. */
+  boolean changes(String node) {
+    return outdated.contains(node);
+  }
+
+  /** Returns what new orders of a node say about clones. */
+  SortedMap<String, CloneView> views(String node) {
+    return views.getOrDefault(node, ImmutableSortedMap.of());
+  }
+
+  /** Returns a warning if clones are too large for notifications, and otherwise null. */
+  @Nullable String warning() {
+    return tooLarge.isEmpty()
+        ? null
+        : "no notifications are sent for %s, because instances times nodes exceed %d: lower clone-max"
+            .formatted(String.join(", ", tooLarge), MOST_ENTRIES);
+  }
+}

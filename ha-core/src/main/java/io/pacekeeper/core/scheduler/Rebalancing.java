@@ -1,0 +1,261 @@
+package io.pacekeeper.core.scheduler;
+
+import io.pacekeeper.api.GroupMembership;
+import io.pacekeeper.api.LocationConstraint;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Score;
+import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.ClusterProperty;
+import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.cib.Overrides;
+import io.pacekeeper.core.document.PlacementStrategy;
+import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.protocol.InstanceName;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the resources that only their stickiness keeps from a better node: one with a higher score,
+ * or with the same score and less load.
+ *
+ * <p>Placing everything anew would also swap resources between equally good nodes. So each move is
+ * tried alone, and kept only if the cluster is better for it and comes to rest there.
+ */
+public final class Rebalancing {
+  /** More decisions than a cluster needs to come to rest. */
+  private static final int MOST_DECISIONS = 6;
+
+  /**
+   * One move.
+   *
+   * @param along the other resources that change their node with it
+   */
+  public record Move(String resource, String from, String to, String reason, List<String> along) {}
+
+  private final Instant now;
+  private final Roster roster;
+  private final Set<String> moved = new HashSet<>();
+
+  /** The scores of the resources that are tied to no other, which no move changes. */
+  private final Decision fromNothing;
+
+  private Cib cib;
+  private Map<String, String> homes;
+
+  private Rebalancing(Cib cib, Instant now) {
+    this.cib = cib;
+    this.now = now;
+    this.roster = Roster.of(cib);
+    this.homes = homes(cib);
+    this.fromNothing = withoutStickiness(cib.resources().keySet());
+  }
+
+  /** Returns up to so many moves for a cluster at rest, to be made one after the other. */
+  public static List<Move> plan(Cib cib, Instant now, int most) {
+    Rebalancing search = new Rebalancing(cib.with(Releases.of(cib, now)), now);
+    List<Move> moves = new ArrayList<>();
+    // Preferences come first, because they change the load.
+    for (boolean byLoad : List.of(false, true)) {
+      for (ResourceDefinition definition : cib.resources().values()) {
+        Move move = moves.size() < most ? search.improve(definition, byLoad) : null;
+        if (move != null) {
+          moves.add(move);
+        }
+      }
+    }
+    return moves;
+  }
+
+  private @Nullable Move improve(ResourceDefinition definition, boolean byLoad) {
+    String id = definition.id();
+    String from = homes.get(id);
+    if (from == null || definition.cloning() != null || !cib.manages(definition) || !mayMove(id)) {
+      return null;
+    }
+    Set<String> tied = withFollowers(id);
+    Decision scores =
+        tied.size() == 1
+                && definition.constraints().colocations().isEmpty()
+                && !isAvoided(definition)
+            ? fromNothing
+            : withoutStickiness(tied);
+    ToIntFunction<String> score = node -> scores.score(roster.resource(id), roster.node(node));
+    Map<String, Long> loads = loads(cib);
+    List<String> nodes = new ArrayList<>(cib.nodes().keySet());
+    nodes.sort(
+        Comparator.comparingInt(score)
+            .reversed()
+            .thenComparing(node -> loads.getOrDefault(node, 0L)));
+    for (String to : nodes) {
+      int gain = score.applyAsInt(to) - score.applyAsInt(from);
+      long relief = loads.getOrDefault(from, 0L) - loads.getOrDefault(to, 0L);
+      boolean promising = gain > 0 || (byLoad && gain == 0 && relief > weight(definition));
+      Move move =
+          promising && !to.equals(from) && score.applyAsInt(to) >= 0
+              ? attempt(id, from, to, gain > 0)
+              : null;
+      if (move != null) {
+        return move;
+      }
+    }
+    return null;
+  }
+
+  private boolean mayMove(String id) {
+    ResourceDefinition definition = cib.resources().get(InstanceName.resource(id));
+    return definition != null && definition.stickiness() < Score.INFINITY && !moved.contains(id);
+  }
+
+  /** Simulates a move as pk makes it, and keeps it if it helps. */
+  private @Nullable Move attempt(String id, String from, String to, boolean preferred) {
+    ResourceLocation pin =
+        new ResourceLocation("rebalance", id, LocationConstraint.onNode(to, Score.INFINITY), null);
+    Cib after = cib.withNodes(atRest(cib.with(List.of(pin))).nodes());
+    Map<String, String> next = homes(after);
+    List<String> along =
+        homes.keySet().stream()
+            .filter(one -> !one.equals(id) && !Objects.equals(homes.get(one), next.get(one)))
+            .toList();
+    if (!to.equals(next.get(id))
+        || !next.keySet().containsAll(homes.keySet())
+        || !along.stream().allMatch(this::mayMove)
+        || (!preferred && imbalance(after) >= imbalance(cib))
+        || !Deliberation.of(after, now, false).steps().isEmpty()) {
+      return null;
+    }
+    cib = after;
+    homes = next;
+    moved.add(id);
+    moved.addAll(along);
+    String load =
+        switch (strategy()) {
+          case BALANCED -> "has more capacity left";
+          case MINIMAL -> "has room for it";
+          default -> "has fewer resources";
+        };
+    return new Move(id, from, to, to + " " + (preferred ? "has a higher score" : load), along);
+  }
+
+  private Cib atRest(Cib start) {
+    Cib current = start;
+    for (int i = 0; i < MOST_DECISIONS; i++) {
+      Deliberation decided = Deliberation.of(current, now, false);
+      if (decided.steps().isEmpty()) {
+        break;
+      }
+      current = RoundTrip.after(current, decided.steps(), decided.roster());
+    }
+    return current;
+  }
+
+  /** Returns a resource with its group and all that want to be with any of these. */
+  private Set<String> withFollowers(String id) {
+    Set<String> tied = new HashSet<>(Set.of(id));
+    boolean more = true;
+    while (more) {
+      more = false;
+      for (ResourceDefinition other : cib.resources().values()) {
+        GroupMembership group = other.group();
+        if (tied.contains(other.id())
+            || (group != null && tied.contains(group.name()))
+            || other.constraints().colocations().stream()
+                .anyMatch(one -> one.score() > 0 && tied.contains(one.with()))) {
+          more |= tied.add(other.id());
+          more |= group != null && tied.add(group.name());
+        }
+      }
+    }
+    return tied;
+  }
+
+  private boolean isAvoided(ResourceDefinition definition) {
+    return cib.resources().values().stream()
+        .flatMap(other -> other.constraints().colocations().stream())
+        .anyMatch(one -> one.with().equals(definition.id()));
+  }
+
+  /** Decides without capacities, too: whether a resource fits is found out by trying the move. */
+  private Decision withoutStickiness(Set<String> ids) {
+    SortedMap<String, ResourceDefinition> loose = new TreeMap<>(cib.resources());
+    loose.replaceAll(
+        (id, one) -> ids.contains(id) ? Overrides.apply(one, "resource-stickiness", "0") : one);
+    Cib changed =
+        cib.withResources(loose)
+            .withOptions(ClusterProperty.of("placement-strategy").unset(cib.options()));
+    return Deliberation.of(Roster.of(changed), now, Set.of(), false).decision();
+  }
+
+  /**
+   * Returns the node of everything active. Anonymous instances are named by their node, so that
+   * none may stop.
+   */
+  private static Map<String, String> homes(Cib cib) {
+    Map<String, String> homes = new TreeMap<>();
+    for (NodeState node : cib.nodes().values()) {
+      node.resources()
+          .forEach(
+              (name, state) -> {
+                ResourceDefinition definition = cib.resources().get(name);
+                if (state.phase().isPossiblyActive()) {
+                  homes.put(
+                      definition != null && definition.isAnonymousClone()
+                          ? name + " " + node.name() + " " + state.promotion().stage()
+                          : name,
+                      node.name());
+                }
+              });
+    }
+    return homes;
+  }
+
+  private PlacementStrategy strategy() {
+    return cib.options().placement().strategy();
+  }
+
+  /**
+   * Returns what a resource adds to the load. It is negative where the fullest node is the best.
+   */
+  private long weight(ResourceDefinition definition) {
+    return switch (strategy()) {
+      case BALANCED -> sum(definition.needs().utilization());
+      case MINIMAL -> -1;
+      default -> 1;
+    };
+  }
+
+  private Map<String, Long> loads(Cib of) {
+    Map<String, Long> loads = new HashMap<>();
+    for (NodeState node : of.nodes().values()) {
+      loads.put(node.name(), strategy() == PlacementStrategy.BALANCED ? -sum(node.capacity()) : 0);
+      node.resources()
+          .forEach(
+              (name, state) -> {
+                ResourceDefinition definition = of.resources().get(InstanceName.resource(name));
+                if (definition != null && state.phase().isPossiblyActive()) {
+                  loads.merge(node.name(), weight(definition), Long::sum);
+                }
+              });
+    }
+    return loads;
+  }
+
+  private double imbalance(Cib of) {
+    double squares = loads(of).values().stream().mapToDouble(load -> (double) load * load).sum();
+    return strategy() == PlacementStrategy.MINIMAL ? -squares : squares;
+  }
+
+  private static long sum(Map<String, Integer> amounts) {
+    return amounts.values().stream().mapToLong(Integer::longValue).sum();
+  }
+}

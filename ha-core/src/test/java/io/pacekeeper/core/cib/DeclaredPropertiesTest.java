@@ -1,0 +1,63 @@
+package io.pacekeeper.core.cib;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pacekeeper.api.fencing.FencingDefinition;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.ConfigDocument.Application;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Code declares properties of the cluster, and administrators have the last word. */
+class DeclaredPropertiesTest {
+  private static final ClusterProperty LIMIT = ClusterProperty.of("batch-limit");
+  private static final ConfigDocument FIRST =
+      deploy(ConfigDocument.EMPTY, Map.of("batch-limit", "5", "max-lease", "2min"));
+
+  private static ConfigDocument deploy(ConfigDocument config, Map<String, String> properties) {
+    return DeclaredProperties.apply(
+        config,
+        new TreeMap<>(
+            Map.of(
+                "shop",
+                new Application(
+                    1, new TreeMap<>(), FencingDefinition.NONE, new TreeMap<>(properties)))));
+  }
+
+  @Test
+  void aLaterVersionChangesOrRemovesAValue() {
+    assertThat(LIMIT.value(FIRST.options())).isEqualTo("5");
+    assertThat(LIMIT.value(deploy(FIRST, Map.of("batch-limit", "6")).options())).isEqualTo("6");
+    assertThat(LIMIT.value(deploy(FIRST, Map.of()).options())).isEqualTo("0");
+  }
+
+  @Test
+  void theValueOfAnAdministratorSurvivesADeployment() {
+    ConfigDocument set = FIRST.withOptions(LIMIT.set(FIRST.options(), "9"));
+    assertThat(LIMIT.value(deploy(set, Map.of("batch-limit", "6")).options())).isEqualTo("9");
+  }
+
+  @Test
+  void codeNeverLowersTheLongestLease() {
+    assertThat(deploy(FIRST, Map.of()).options().maxLease()).hasMinutes(2);
+    assertThatThrownBy(() -> DeclaredProperties.checked("max-lease", "5s"))
+        .hasMessageContaining("use pk property set max-lease=5s");
+  }
+
+  @Test
+  void aMisspelledNameIsRefused() {
+    assertThatThrownBy(() -> DeclaredProperties.checked("batchlimit", "5"))
+        .hasMessageStartingWith("unknown property batchlimit");
+  }
+
+  @Test
+  void aPropertyThatNeedsAnotherOneIsNamed() {
+    assertThat(
+            IneffectiveSettings.of(deploy(FIRST, Map.of("shutdown-lock-limit", "5s")), List.of()))
+        .containsExactly(
+            "shutdown-lock-limit has no effect: set the cluster property shutdown-lock");
+  }
+}

@@ -1,0 +1,41 @@
+package io.pacekeeper.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.testkit.invariant.Happening;
+import io.pacekeeper.testkit.invariant.Invariant;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Histories with live migration, notifications, and promotable or globally unique groups: 10 in the
+ * quick run, 2,000 in the thorough one, and as many as {@code -Dpacekeeper.histories=N} says.
+ * {@code -Dpacekeeper.seed=123} runs one alone.
+ */
+class AllFeaturesTest {
+  private static final long HISTORIES =
+      Long.getLong("pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 2_000 : 10);
+
+  @Test
+  void everyHistoryKeepsTheInvariantsAndHeals() {
+    Long only = Long.getLong("pacekeeper.seed");
+    if (only != null) {
+      history(only).listen(System.out::println).run();
+      return;
+    }
+    AtomicInteger migrations = new AtomicInteger();
+    Invariant counting =
+        (happening, world) ->
+            migrations.addAndGet(happening instanceof Happening.StateReceived ? 1 : 0);
+    LongStream.rangeClosed(1, HISTORIES)
+        .parallel()
+        .forEach(seed -> history(seed).keep(counting).run());
+    assertThat(migrations).hasPositiveValue();
+  }
+
+  private static Simulation history(long seed) {
+    Simulation simulation = new Simulation(seed).useAllFeatures();
+    return seed % 2 == 0 ? simulation.declareAnything() : simulation;
+  }
+}
