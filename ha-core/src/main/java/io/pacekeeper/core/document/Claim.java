@@ -31,7 +31,7 @@ public record Claim(String owner, String reason, Instant since, @Nullable Instan
 
   /** Returns whether any of these holds at this time. */
   public static boolean anyHolds(Collection<Claim> claims, Instant now) {
-    return claims.stream().anyMatch(claim -> claim.holds(now));
+    return !claims.isEmpty() && claims.stream().anyMatch(claim -> claim.holds(now));
   }
 
   /** Returns those that hold at this time. */

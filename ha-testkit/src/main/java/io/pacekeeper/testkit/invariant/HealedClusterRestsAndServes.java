@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +37,7 @@ public final class HealedClusterRestsAndServes implements Invariant {
   private final Map<String, Set<String>> served = new TreeMap<>();
   private final Map<String, Set<String>> promoted = new TreeMap<>();
   private long restsSinceNanos;
-  private String lastWrite = "nothing";
+  private Supplier<String> lastWrite = () -> "nothing";
 
   @Override
   public void check(Happening happening, World world) {
@@ -53,7 +54,7 @@ public final class HealedClusterRestsAndServes implements Invariant {
       for (Happening.Change change : written.changes()) {
         if (change.key().kind() != Kind.LEASE) {
           restsSinceNanos = world.nanos();
-          lastWrite = written.describe();
+          lastWrite = written::describe;
         }
       }
     }
@@ -81,7 +82,7 @@ public final class HealedClusterRestsAndServes implements Invariant {
     if (stale != null) {
       return stale;
     }
-    return world.nanos() - restsSinceNanos < rest.toNanos() ? "it wrote " + lastWrite : null;
+    return world.nanos() - restsSinceNanos < rest.toNanos() ? "it wrote " + lastWrite.get() : null;
   }
 
   /** Returns what a node shows of a service that is not active there; null if there is nothing. */
@@ -115,7 +116,7 @@ public final class HealedClusterRestsAndServes implements Invariant {
   public @Nullable String difference(
       Collection<Stored> documents, Instant now, Duration rest, World world) {
     if (world.nanos() - restsSinceNanos < rest.toNanos()) {
-      return "it wrote " + lastWrite;
+      return "it wrote " + lastWrite.get();
     }
     ClusterView view = ClusterView.of(documents, now);
     Forecast forecast = view.forecast();
