@@ -59,13 +59,14 @@ public final class Probes {
   }
 
   private boolean createInstances(WorkingClone clone, WorkingNode node) {
-    InternalOrderings.sortByNumber(clone);
+
     if (clone.has(ResourceFlag.EXCLUSIVE_DISCOVERY)
         && clone.allowed().contains(node.index())
         && clone.allowed().discovery(node.index()) != Discovery.EXCLUSIVE) {
       clone.allowed().remove(node.index());
       return false;
     }
+    InternalOrderings.sortByNumber(clone);
     if (clone.children().isEmpty()) {
       return false;
     }

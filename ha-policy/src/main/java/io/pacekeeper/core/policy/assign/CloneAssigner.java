@@ -148,7 +148,7 @@ final class CloneAssigner {
       WorkingNode chosen = assignment.assign(instance, current, true);
       stays = chosen == current;
       if (!stays) {
-        before.forEach(this::takeBack);
+        before.forEach(one -> takeBack(one, chosen != null));
       }
       if (chosen == null) {
         break;
@@ -208,13 +208,16 @@ final class CloneAssigner {
         resource, resource.allowed().copy(), reasons == null ? null : reasons.mark(resource));
   }
 
-  private void takeBack(Before before) {
+  /**
+   * Members of a group that is not colocated keep their nodes, because the group has found none.
+   */
+  private void takeBack(Before before, boolean found) {
     WorkingResource resource = before.resource();
     resource.allowed().assign(before.allowed());
     if (reasons != null && before.reasons() != null) {
       reasons.restore(resource, before.reasons());
     }
-    if (resource instanceof WorkingPrimitive primitive) {
+    if (found && resource instanceof WorkingPrimitive primitive) {
       assignment.unassign(primitive);
     }
     if (resource.parent() instanceof WorkingClone) {

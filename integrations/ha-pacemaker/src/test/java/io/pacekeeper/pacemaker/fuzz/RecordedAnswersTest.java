@@ -37,6 +37,12 @@ class RecordedAnswersTest {
   private static final Map<String, LongFunction<String>> MAKERS =
       Map.of("a", RandomCib::of, "b", io.pacekeeper.pacemaker.conformance.RandomCib::of);
 
+  /** Seeds of the first maker that were once decided differently. */
+  private static final List<Integer> FOUND_BEFORE = List.of(200655, 201413, 201697, 203357);
+
+  /** The clusters that show a known difference of docs/conformance.md. */
+  private static final List<String> DIFFERENT = List.of("a 154 ", "b 146 ");
+
   @TempDir private Path folder;
 
   @Test
@@ -79,6 +85,11 @@ class RecordedAnswersTest {
         }
       }
     }
+    for (int seed : FOUND_BEFORE) {
+      String cib = RandomCib.of(seed);
+      lines.add(line("a", Integer.toString(seed), cib, pacemaker.decide(cib, List.of())));
+    }
+    lines.removeIf(line -> DIFFERENT.stream().anyMatch(line::startsWith));
     Files.write(FILE, lines);
   }
 
