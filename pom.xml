@@ -446,16 +446,6 @@
             </googleJavaFormat>
           </java>
         </configuration>
-        <executions>
-          <!-- Looks and never rewrites; that is spotless:apply. -->
-          <execution>
-            <id>format</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -557,10 +547,24 @@
       </properties>
     </profile>
     <profile>
-      <!-- ErrorProne and NullAway take five times as long as the compiler itself, so .ci/run asks them once. -->
+      <!-- The formatter, ErrorProne and NullAway take much longer than the compiler, so .ci/run asks them once. -->
       <id>lint</id>
       <build>
         <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <!-- Looks and never rewrites; that is spotless:apply. -->
+              <execution>
+                <id>format</id>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
@@ -601,7 +605,6 @@
         </property>
       </activation>
       <properties>
-        <spotless.check.skip>true</spotless.check.skip>
         <invoker.skip>true</invoker.skip>
       </properties>
       <build>

@@ -91,6 +91,7 @@ class PlacementCommandTest {
   }
 
   @Test
+  @Tag("thorough")
   void whatANodeHasDecidesWhatItTakes() throws Exception {
     done("property", "set", "placement-strategy=balanced");
     done("resource", "meta", "c", "resource-stickiness=0");

@@ -117,6 +117,7 @@ class ExamplesTest {
   }
 
   @Test
+  @Tag("thorough")
   void aReplicaTakesThePlaceOfThePrimary() throws IOException {
     ChildJvm first = start(ReplicatedStore.class, "node1", "10");
     await().atMost(PATIENCE).until(() -> first.output().contains("store leads with token"));

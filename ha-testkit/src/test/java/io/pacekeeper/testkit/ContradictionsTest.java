@@ -7,14 +7,14 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Histories in which resources are declared anyhow and decisions fail at random: 20 in the quick
+ * Histories in which resources are declared anyhow and decisions fail at random: 5 in the quick
  * run, 10,000 in the thorough one, and as many as {@code -Dpacekeeper.contradictions=N} says.
  * {@code -Dpacekeeper.seed=123} runs one alone.
  */
 class ContradictionsTest {
   private static final long HISTORIES =
       Long.getLong(
-          "pacekeeper.contradictions", Boolean.getBoolean("pacekeeper.thorough") ? 10_000 : 20);
+          "pacekeeper.contradictions", Boolean.getBoolean("pacekeeper.thorough") ? 10_000 : 5);
 
   /** Histories that once found endless moves, or starts without what must start first. */
   private static final long[] FOUND_BEFORE = {

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -94,6 +95,7 @@ class CertificateTest {
   }
 
   @Test
+  @Tag("thorough")
   void theClusterIsForTheCertificatesOfItsNodesAndForThoseWhoGetARole() throws Exception {
     try (HaNode first = node("shop", "node1", "node1").join();
         HaNode second = node("shop", "node2", "node2").join()) {

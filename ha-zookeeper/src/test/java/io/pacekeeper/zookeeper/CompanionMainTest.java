@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -62,6 +63,7 @@ class CompanionMainTest {
   }
 
   @Test
+  @Tag("thorough")
   void withTlsAndCredentialsItReachesTheClusterAsItsJvmDoes() throws Exception {
     try (TlsServer server = TlsServer.start(folder)) {
       ZooKeeperNode.Builder builder =

@@ -32,6 +32,7 @@ import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.StaticHostProvider;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -213,6 +214,7 @@ class SessionTheftTest {
 
   /** The level that is recommended: whoever has no certificate that is trusted gets nowhere. */
   @Test
+  @Tag("thorough")
   void whereClientsNeedACertificateNobodyElseComesNearASession() throws Exception {
     try (TlsServer server =
         TlsServer.start(folder, List.of("node1", "trusted"), List.of("stranger"))) {

@@ -97,6 +97,7 @@ class FenceCommandTest {
   }
 
   @Test
+  @Tag("thorough")
   void aDeadNodeIsConfirmedAndTheHistorySaysByWhom() {
     assertThat(pk("status").out()).containsPattern("lost +.*UNCLEAN");
 

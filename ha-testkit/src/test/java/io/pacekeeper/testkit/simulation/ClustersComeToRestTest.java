@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Whatever happens to a cluster, carrying out a decision and deciding again soon ends with nothing
- * to do. The quick run tries 1,000 random clusters, the thorough one 100,000, each of them between
+ * to do. The quick run tries 300 random clusters, the thorough one 100,000, each of them between
  * several changes. {@code -Dscheduler.clusters=N} tries as many as it says, and {@code
  * -Dscheduler.seed=N} one alone.
  */
 class ClustersComeToRestTest {
   private static final int CLUSTERS =
       Integer.getInteger(
-          "scheduler.clusters", Boolean.getBoolean("pacekeeper.thorough") ? 100_000 : 1_000);
+          "scheduler.clusters", Boolean.getBoolean("pacekeeper.thorough") ? 100_000 : 300);
 
   /** Clusters that once restarted the same resources again and again. */
   private static final long[] FOUND_BEFORE = {4294, 10703, 21618, 44495};

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 class FuzzTest {
   private static final boolean THOROUGH = Boolean.getBoolean("pacekeeper.thorough");
   private static final long FIRST = Long.getLong("fuzz.first", 0);
-  private static final long COUNT = Long.getLong("fuzz.count", THOROUGH ? 500 : 40);
-  private static final long MUTANTS = Long.getLong("fuzz.count", THOROUGH ? 200 : 40);
+  private static final long COUNT = Long.getLong("fuzz.count", THOROUGH ? 500 : 15);
+  private static final long MUTANTS = Long.getLong("fuzz.count", THOROUGH ? 200 : 15);
   private static final Duration LONGEST =
       Duration.ofSeconds(Long.getLong("fuzz.seconds", COUNT > 500 ? 36_000 : 50));
 
