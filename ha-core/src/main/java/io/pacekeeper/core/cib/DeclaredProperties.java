@@ -36,7 +36,7 @@ public final class DeclaredProperties {
 
   /** Returns the declared values, by name. If applications differ, the first by name wins. */
   public static SortedMap<String, String> of(ConfigDocument config) {
-    SortedMap<String, String> declared = new TreeMap<>();
+    TreeMap<String, String> declared = new TreeMap<>();
     config.applications().values().forEach(one -> one.properties().forEach(declared::putIfAbsent));
     return declared;
   }

@@ -189,7 +189,9 @@ final class ConfigFormat {
     SortedMap<String, ResourceDefinition> resources =
         fields.objects("resources", ConfigFormat::resource);
     // An older node may have declared the same resource since, and that is what it runs.
-    fields.objects(NEWER_RESOURCES, ConfigFormat::resource).forEach(resources::putIfAbsent);
+    fields
+        .objects(NEWER_RESOURCES, ConfigFormat::resource)
+        .forEach((id, newer) -> resources.putIfAbsent(id, newer));
     return new Application(
         version,
         resources,

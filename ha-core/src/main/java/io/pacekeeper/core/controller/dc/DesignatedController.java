@@ -61,6 +61,8 @@ public final class DesignatedController {
   private final SilentLeaseWarnings silentLeases;
   private final FeatureSetUpgrade featureSets;
   private List<String> warned = List.of();
+  private List<String> ineffective = List.of();
+  private @Nullable ConfigDocument checked;
   private long number;
   private boolean underWay;
   private boolean uncertain;
@@ -166,7 +168,11 @@ public final class DesignatedController {
     if (config != null) {
       warnings.addAll(fencing.warnings(config));
       warnings.addAll(featureSets.warnings(config));
-      warnings.addAll(IneffectiveSettings.of(config, self.effective().definitions().values()));
+      if (!config.equals(checked)) {
+        checked = config;
+        ineffective = IneffectiveSettings.of(config, self.effective().definitions().values());
+      }
+      warnings.addAll(ineffective);
       Transaction.Step raised = underWay ? null : featureSets.raise(now);
       if (raised != null) {
         commit(List.of(raised), () -> {});
