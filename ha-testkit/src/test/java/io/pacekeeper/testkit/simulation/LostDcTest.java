@@ -47,6 +47,9 @@ class LostDcTest {
           TransitionOptions.DEFAULTS,
           SimulatedPlacement.NONE);
 
+  /** The quick run tries every fourth step. */
+  private static final int STRIDE = Boolean.getBoolean("pacekeeper.thorough") ? 1 : 4;
+
   private static final long LEASE = OPTIONS.lease().length().toNanos();
 
   /** The lease, a supervisor's pause of 20 s, the lease of the next process, and the moves. */
@@ -123,7 +126,10 @@ class LostDcTest {
       Scenario scenario, BiConsumer<SimulatedCluster, SimulatedProcess> loss) {
     long steps = steps(scenario);
     assertThat(steps).as("steps of the DC").isBetween(20L, 1_000L);
-    LongStream.rangeClosed(1, steps).parallel().forEach(step -> lose(scenario, step, loss));
+    LongStream.rangeClosed(1, steps)
+        .filter(step -> step % STRIDE == 0)
+        .parallel()
+        .forEach(step -> lose(scenario, step, loss));
   }
 
   /** Returns how many steps the DC takes from the trigger until everything is whole again. */
