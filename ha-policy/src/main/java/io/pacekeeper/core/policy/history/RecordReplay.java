@@ -89,7 +89,8 @@ final class RecordReplay {
         && status != Results.CANCELLED
         && record.returnCode() >= Results.OK
         && record.returnCode() <= Results.HIGHEST_RESULT
-        && KNOWN_TASKS.contains(record.task());
+        && // Nearly all records of a large cluster are probes.
+        (record.task().equals(Task.MONITOR) || KNOWN_TASKS.contains(record.task()));
   }
 
   /** Handles an expired failure; returns false if it counts all the same. */

@@ -16,6 +16,7 @@ final class Replayed {
   private final WorkingPrimitive primitive;
   private final WorkingNode node;
   private final OperationRecord record;
+  private final boolean maskable;
   private int expected = UNREAD;
   private int status;
   private int result;
@@ -26,6 +27,11 @@ final class Replayed {
     this.record = record;
     this.status = status;
     this.result = record.returnCode();
+    this.maskable =
+        (result == Results.NOT_INSTALLED
+                || result == Results.INVALID_PARAMETER
+                || status == Results.NO_AGENT)
+            && probe();
   }
 
   WorkingPrimitive primitive() {
@@ -82,9 +88,6 @@ final class Replayed {
 
   /** Returns whether a probe failed because the agent or its software is not installed. */
   boolean maskableProbeFailure() {
-    return probe()
-        && (record.returnCode() == Results.NOT_INSTALLED
-            || record.returnCode() == Results.INVALID_PARAMETER
-            || Integer.valueOf(Results.NO_AGENT).equals(record.status()));
+    return maskable;
   }
 }

@@ -83,7 +83,7 @@ public final class Operations {
   }
 
   private static boolean isKey(String key, String resource, ConfiguredOperation operation) {
-    return key.startsWith(resource)
+    return key.startsWith(operation.name(), resource.length() + 1)
         && key.equals(Task.key(resource, operation.name(), operation.interval()));
   }
 
