@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException.NoNodeException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -76,6 +77,17 @@ class DamagedDocumentTest {
       create(DocumentKey.node(node), new NodeDocument(false, false, ImmutableSortedMap.of(), null));
       create(DocumentKey.fencing(node), new FencingDocument(List.of()));
     }
+  }
+
+  /** A node that joined again in the test before gets its share back, which moves resources. */
+  @BeforeEach
+  void awaitRest() {
+    EvidenceCluster.patiently()
+        .untilAsserted(
+            () -> {
+              assertThat(cluster.active().values()).extracting(Set::size).containsExactly(2, 2, 2);
+              assertThat(client.view().forecast().actions()).isEmpty();
+            });
   }
 
   @AfterAll
@@ -148,10 +160,13 @@ class DamagedDocumentTest {
     // What only an administrator writes, only an administrator can mend.
     boolean lasts = kind == Kind.CONFIG || kind == Kind.NODE || kind == Kind.FENCING;
     if (lasts) {
-      assertThat(warnings()).anyMatch(warning -> warning.contains(key.path()));
-      EvidenceCluster.pass(LEASE);
-      assertThat(cluster.active()).isEqualTo(active);
-      raw.client().setData(path(key), before, -1);
+      try {
+        assertThat(warnings()).anyMatch(warning -> warning.contains(key.path()));
+        EvidenceCluster.pass(LEASE);
+        assertThat(cluster.active()).isEqualTo(active);
+      } finally {
+        raw.client().setData(path(key), before, -1);
+      }
     } else if (kind == Kind.LEASE) {
       assertThat(warnings()).anyMatch(warning -> warning.contains(key.path()));
     }
