@@ -25,19 +25,31 @@ final class DecisionThread implements BiFunction<Cib, Instant, Transition>, Auto
 
   private final BiFunction<Cib, Instant, Transition> scheduler;
   private final Duration longest;
+  private final Runnable ready;
   private final ThreadPoolExecutor thread;
 
-  /** The last decision, which may still be under way. Only the controller's thread uses it. */
-  private @Nullable FutureTask<Transition> last;
+  /**
+   * The last decision if it took too long; it may still be under way. Only the controller's thread
+   * uses it.
+   */
+  private @Nullable Late late;
+
+  private record Late(Cib cib, Instant at, FutureTask<Transition> decision) {}
 
   /**
    * Creates the thread, which starts with the first decision.
    *
    * @param longest how long the controller waits for a decision
+   * @param ready called when a decision has ended that took longer
    */
-  DecisionThread(String cluster, BiFunction<Cib, Instant, Transition> scheduler, Duration longest) {
+  DecisionThread(
+      String cluster,
+      BiFunction<Cib, Instant, Transition> scheduler,
+      Duration longest,
+      Runnable ready) {
     this.scheduler = scheduler;
     this.longest = longest;
+    this.ready = ready;
     this.thread =
         new ThreadPoolExecutor(
             1,
@@ -60,15 +72,19 @@ final class DecisionThread implements BiFunction<Cib, Instant, Transition>, Auto
    */
   @Override
   public Transition apply(Cib cib, Instant now) {
-    if (last != null && !last.isDone()) {
-      throw new IllegalStateException("an earlier decision still takes its time");
-    }
     FutureTask<Transition> decision = new FutureTask<>(() -> scheduler.apply(cib, now));
-    last = decision;
     try {
+      Transition known = lateResult(cib, now);
+      if (known != null) {
+        return known;
+      }
+      late = null;
       thread.execute(decision);
       return decision.get(longest.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
+      late = new Late(cib, now, decision);
+      thread.execute(ready); // The only thread runs this after the decision.
+
       throw new IllegalStateException(
           "the decision takes longer than "
               + Durations.format(longest)
@@ -80,6 +96,24 @@ final class DecisionThread implements BiFunction<Cib, Instant, Transition>, Auto
       Thread.currentThread().interrupt();
       throw new IllegalStateException("the controller was interrupted while it decided", e);
     }
+  }
+
+  /**
+   * Returns the result of the late decision if nothing has changed since. A new one could be late
+   * again.
+   */
+  private @Nullable Transition lateResult(Cib cib, Instant now)
+      throws ExecutionException, InterruptedException {
+    Late last = late;
+    if (last != null && !last.decision().isDone()) {
+      throw new IllegalStateException("an earlier decision still takes its time");
+    }
+    if (last == null || now.isBefore(last.at()) || !last.cib().equals(cib)) {
+      return null;
+    }
+    Transition result = last.decision().get();
+    Instant until = result.recheckAt();
+    return until == null || now.isBefore(until) ? result : null;
   }
 
   private static RuntimeException rethrown(@Nullable Throwable cause) {

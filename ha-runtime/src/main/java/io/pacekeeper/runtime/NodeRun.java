@@ -96,7 +96,10 @@ final class NodeRun {
     String cluster = settings.cluster();
     this.decisions =
         new DecisionThread(
-            cluster, Scheduler::schedule, longestDecision(settings.options().lease()));
+            cluster,
+            Scheduler::schedule,
+            longestDecision(settings.options().lease()),
+            () -> post(new Input.DecisionReady()));
     Controller controller = new Controller(options, decisions);
     this.settings = settings;
     this.callbacks = callbacks;

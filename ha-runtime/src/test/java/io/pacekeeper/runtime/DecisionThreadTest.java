@@ -12,6 +12,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +23,7 @@ class DecisionThreadTest {
 
   private static DecisionThread thread(
       BiFunction<Cib, Instant, Transition> scheduler, Duration longest) {
-    return new DecisionThread("shop", scheduler, longest);
+    return new DecisionThread("shop", scheduler, longest, () -> {});
   }
 
   @Test
@@ -59,6 +61,27 @@ class DecisionThreadTest {
         };
     try (DecisionThread thread = thread(broken, Duration.ofSeconds(30))) {
       assertThatThrownBy(() -> thread.apply(CIB, Instant.EPOCH)).isSameAs(thrown);
+    }
+  }
+
+  @Test
+  void aLateDecisionIsAnnouncedAndUsedUnlessTheClusterHasChanged() {
+    Semaphore mayDecide = new Semaphore(0);
+    AtomicBoolean ready = new AtomicBoolean();
+    BiFunction<Cib, Instant, Transition> slow =
+        (cib, now) -> {
+          mayDecide.acquireUninterruptibly();
+          return NOTHING;
+        };
+    try (DecisionThread thread =
+        new DecisionThread("shop", slow, Duration.ofMillis(20), () -> ready.set(true))) {
+      assertThatThrownBy(() -> thread.apply(CIB, Instant.EPOCH)).hasMessageContaining("longer");
+      mayDecide.release();
+      await().untilTrue(ready);
+      assertThat(thread.apply(CIB, Instant.EPOCH.plusSeconds(1))).isSameAs(NOTHING);
+      Cib changed = CIB.withOptions(CIB.options().withMaintenanceMode(true));
+      assertThatThrownBy(() -> thread.apply(changed, Instant.EPOCH)).hasMessageContaining("longer");
+      mayDecide.release();
     }
   }
 }

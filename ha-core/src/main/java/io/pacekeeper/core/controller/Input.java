@@ -168,6 +168,9 @@ public sealed interface Input {
    */
   record AttributeSet(String name, @Nullable String value) implements Input {}
 
+  /** A decision that the controller could not wait for is ready now. */
+  record DecisionReady() implements Input {}
+
   /** Time has passed. */
   record Tick() implements Input {}
 }

@@ -236,6 +236,8 @@ public final class Controller {
       if (duties != null) {
         duties.fenced(fenced, now);
       }
+    } else if (input instanceof Input.DecisionReady && duties != null) {
+      duties.changed();
     } else if (input instanceof Input.Proved proved) {
       requests.proved(proved, now);
     } else if (input instanceof Input.LeaveRequested leave && self.leaveReason() == null) {

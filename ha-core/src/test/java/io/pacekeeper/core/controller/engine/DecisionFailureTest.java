@@ -8,6 +8,7 @@ import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HistoryDocument;
@@ -162,6 +163,17 @@ class DecisionFailureTest {
     cluster.scheduler = Scheduler::schedule;
     standby("n1", false);
     pass(1000);
+    assertThat(cluster.home("a").name).isEqualTo("n3");
+  }
+
+  @Test
+  void aDecisionThatWasLateIsCarriedOutAsSoonAsItIsReady() {
+    breakDeciding(new IllegalStateException("too slow"));
+    standby("n2", true);
+    pass(3000);
+    cluster.scheduler = Scheduler::schedule;
+    cluster.node("n1").tell(new Input.DecisionReady());
+    pass(100);
     assertThat(cluster.home("a").name).isEqualTo("n3");
   }
 }
