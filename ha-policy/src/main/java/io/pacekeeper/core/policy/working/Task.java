@@ -28,13 +28,6 @@ public final class Task {
 
   /** Returns the name of an operation: resource, task and interval in milliseconds. */
   public static String key(String resource, String task, long interval) {
-    // With the right capacity nothing is copied twice; every action needs a key.
-    return new StringBuilder(resource.length() + task.length() + 8)
-        .append(resource)
-        .append('_')
-        .append(task)
-        .append('_')
-        .append(interval)
-        .toString();
+    return resource + '_' + task + '_' + interval;
   }
 }
