@@ -14,6 +14,8 @@
   <description>Micro-benchmarks of the scheduler and failover times beside those of its peers. Not published.</description>
 
   <properties>
+    <!-- All tests here are thorough ones. -->
+    <module.tested>${tests.thorough}</module.tested>
     <module.name>io.pacekeeper.benchmarks</module.name>
     <skipTests>${skip.processes}</skipTests>
     <module.program>true</module.program>

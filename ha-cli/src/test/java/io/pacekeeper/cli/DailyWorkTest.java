@@ -228,6 +228,7 @@ class DailyWorkTest {
   }
 
   @Test
+  @Tag("thorough")
   void aPropertyThatIsNotPossibleChangesNothing() {
     assertThat(shop.refusedWithoutTrace("property", "set", "stonith-enabled=false"))
         .startsWith("unknown property stonith-enabled; known properties: batch-limit, ");

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the server. Renewals of leases and closed sessions are not counted, and neither is what is
  * written for the history alone, some time later.
  */
+@Tag("thorough")
 class TransactionsPerFailoverTest {
   private static final int SERVICES = 1000;
   private static final int SURVIVORS = Participants.COUNT - 1;
@@ -53,13 +54,11 @@ class TransactionsPerFailoverTest {
   }
 
   @Test
-  @Tag("thorough")
   void aCrashOfTheDcCostsOneMore() throws Exception {
     expect(Step.CRASH_DC, 2 * SURVIVORS + 3);
   }
 
   @Test
-  @Tag("thorough")
   void aGracefulLeaveCostsTwoForEachSurvivorAndSixMore() throws Exception {
     expect(Step.LEAVE, 2 * SURVIVORS + 6);
   }
