@@ -33,6 +33,7 @@
     <module>ha-zookeeper</module>
     <module>ha-testkit</module>
     <module>integrations/ha-jdbc</module>
+    <module>integrations/ha-agents</module>
     <module>integrations/ha-pacemaker</module>
     <module>integrations/ha-micrometer</module>
     <module>integrations/ha-spring-boot</module>

@@ -47,6 +47,11 @@
       </dependency>
       <dependency>
         <groupId>io.pacekeeper</groupId>
+        <artifactId>ha-agents</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pacekeeper</groupId>
         <artifactId>ha-pacemaker</artifactId>
         <version>${project.version}</version>
       </dependency>

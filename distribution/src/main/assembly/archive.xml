@@ -47,5 +47,10 @@
       <filtered>true</filtered>
       <fileMode>0644</fileMode>
     </file>
+    <file>
+      <source>src/main/files/pacekeeper.service</source>
+      <outputDirectory>systemd</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
   </files>
 </assembly>

@@ -67,6 +67,25 @@ public final class Resource {
     return new Builder(id, agents);
   }
 
+  /**
+   * Returns a builder of a resource that runs on the host, outside the JVM. This needs {@code
+   * ha-agents}.
+   *
+   * @throws IllegalArgumentException if a required parameter of the agent is missing
+   */
+  public static Builder of(String id, ExternalAgent agent) {
+    Builder builder =
+        new Builder(
+            id,
+            () -> {
+              throw new IllegalStateException(
+                  id + " has no Java agent: a node runs " + agent.name());
+            });
+    builder.handling =
+        builder.handling.withAgent(new AgentDefinition(agent.name(), agent.parameters()));
+    return builder;
+  }
+
   /** Returns a resource with this definition that an agent starts and stops. */
   public static Resource of(
       ResourceDefinition definition, Supplier<? extends ResourceAgent> agents) {

@@ -231,6 +231,11 @@ public record ResourceDefinition(
     }
   }
 
+  /** Returns the external agent that runs the resource, or null if Java code does. */
+  public @Nullable AgentDefinition agent() {
+    return handling.agent();
+  }
+
   /** Returns whether the cluster promotes instances of this resource. */
   public boolean isPromotable() {
     return cloning != null && cloning.isPromotable();

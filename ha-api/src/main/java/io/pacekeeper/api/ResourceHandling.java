@@ -11,11 +11,13 @@ import org.jspecify.annotations.Nullable;
  * @param migration how it takes its state along when it moves, or null if it does not
  * @param notifyTimeout the timeout of {@link ResourceAgent#notified}, or null if it gets no
  *     notifications
+ * @param agent the external agent that runs it, or null if Java code does
  */
 public record ResourceHandling(
     MultipleActive multipleActive,
     @Nullable MigrationPolicy migration,
-    @Nullable Duration notifyTimeout) {
+    @Nullable Duration notifyTimeout,
+    @Nullable AgentDefinition agent) {
   /** Restarted if it is active twice; no live migration, and no notifications. */
   public static final ResourceHandling DEFAULTS =
       new ResourceHandling(MultipleActive.STOP_START, null, null);
@@ -26,22 +28,43 @@ public record ResourceHandling(
         notifyTimeout == null ? null : OperationDefinition.checkedTimeout(notifyTimeout);
   }
 
+  /** Creates the handling of a resource that Java code runs. */
+  public ResourceHandling(
+      MultipleActive multipleActive,
+      @Nullable MigrationPolicy migration,
+      @Nullable Duration notifyTimeout) {
+    this(multipleActive, migration, notifyTimeout, null);
+  }
+
+  /** Returns a copy with another external agent. */
+  public ResourceHandling withAgent(AgentDefinition other) {
+    return new ResourceHandling(multipleActive, migration, notifyTimeout, other);
+  }
+
   /** Returns a copy with another response to being active on several nodes. */
   public ResourceHandling withMultipleActive(MultipleActive other) {
-    return new ResourceHandling(other, migration, notifyTimeout);
+    return new ResourceHandling(other, migration, notifyTimeout, agent);
   }
 
   /** Returns a copy with another live migration, or with none. */
   public ResourceHandling withMigration(@Nullable MigrationPolicy other) {
-    return new ResourceHandling(multipleActive, other, notifyTimeout);
+    return new ResourceHandling(multipleActive, other, notifyTimeout, agent);
   }
 
   /** Returns a copy with another timeout of notifications, or without notifications. */
   public ResourceHandling withNotifyTimeout(@Nullable Duration other) {
-    return new ResourceHandling(multipleActive, migration, other);
+    return new ResourceHandling(multipleActive, migration, other, agent);
   }
 
   void requirePossible(String id, @Nullable ClonePolicy cloning) {
+    if (agent != null && migration != null) {
+      throw new IllegalArgumentException(
+          "resource " + id + ": external agents cannot migrate: remove the live migration");
+    }
+    if (agent != null && cloning != null && cloning.globallyUnique() && cloning.max() == 0) {
+      throw new IllegalArgumentException(
+          "resource " + id + ": each numbered instance is probed, so set clone-max");
+    }
     if (notifyTimeout != null && cloning == null) {
       throw new IllegalArgumentException(
           "resource " + id + ": only clones get notifications: clone it, or remove them");

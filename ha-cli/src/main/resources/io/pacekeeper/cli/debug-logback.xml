@@ -5,6 +5,7 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{0}: %msg%n</pattern>
     </encoder>
   </appender>
+  <logger name="io.pacekeeper.agents" level="DEBUG"/>
   <root level="INFO">
     <appender-ref ref="ERR"/>
   </root>

@@ -34,6 +34,7 @@ class PkScriptTest {
           "ha-core",
           "ha-runtime",
           "ha-zookeeper",
+          "integrations/ha-agents",
           "integrations/ha-pacemaker",
           "ha-cli");
 

@@ -31,6 +31,7 @@ class ArchitectureTest {
   private static final String CORE = "io.pacekeeper.core..";
   private static final String CONTROLLER = "io.pacekeeper.core.controller";
   private static final String PACEMAKER = "io.pacekeeper.pacemaker..";
+  private static final String AGENTS = "io.pacekeeper.agents..";
   private static final String MICROMETER = "io.pacekeeper.micrometer..";
   private static final String SPRING = "io.pacekeeper.spring..";
   private static final String RUNTIME = "io.pacekeeper.runtime..";
@@ -67,6 +68,7 @@ class ArchitectureTest {
             JDBC,
             CORE,
             PACEMAKER,
+            AGENTS,
             MICROMETER,
             SPRING,
             RUNTIME,
@@ -212,7 +214,8 @@ class ArchitectureTest {
   void noLibraryShowsThroughAPublicSignature() {
     classes()
         .that()
-        .resideInAnyPackage(API, JDBC, CORE, PACEMAKER, MICROMETER, SPRING, RUNTIME, TESTKIT)
+        .resideInAnyPackage(
+            API, JDBC, CORE, PACEMAKER, AGENTS, MICROMETER, SPRING, RUNTIME, TESTKIT)
         .or()
         .resideInAnyPackage("io.pacekeeper.zookeeper", "io.pacekeeper.zookeeper.embedded")
         .should(
@@ -236,6 +239,8 @@ class ArchitectureTest {
         .definedBy(describe("core without policy", ArchitectureTest::isCoreAlone))
         .layer("pacemaker")
         .definedBy(PACEMAKER)
+        .layer("agents")
+        .definedBy(AGENTS)
         .layer("micrometer")
         .definedBy(MICROMETER)
         .layer("spring")
@@ -258,6 +263,8 @@ class ArchitectureTest {
         .mayOnlyAccessLayers("api", "policy")
         .whereLayer("pacemaker")
         .mayOnlyAccessLayers("api", "policy")
+        .whereLayer("agents")
+        .mayOnlyAccessLayers("api", "core", "runtime")
         .whereLayer("micrometer")
         .mayOnlyAccessLayers("api")
         .whereLayer("spring")

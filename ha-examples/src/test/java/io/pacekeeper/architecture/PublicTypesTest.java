@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class PublicTypesTest {
   private static final Set<String> PACKAGES_FOR_APPLICATIONS =
       Set.of(
+          "io.pacekeeper.agents",
           "io.pacekeeper.api",
           "io.pacekeeper.api.annotation",
           "io.pacekeeper.api.fencing",

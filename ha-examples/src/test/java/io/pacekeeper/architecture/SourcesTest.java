@@ -26,6 +26,7 @@ class SourcesTest {
           "ha-zookeeper",
           "ha-testkit",
           "integrations/ha-jdbc",
+          "integrations/ha-agents",
           "integrations/ha-pacemaker",
           "integrations/ha-micrometer",
           "integrations/ha-spring-boot",

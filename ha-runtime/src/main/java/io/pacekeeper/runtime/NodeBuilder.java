@@ -9,24 +9,22 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.JoinException;
 import io.pacekeeper.api.Names;
 import io.pacekeeper.api.Resource;
-import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDevice;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingTopology;
 import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.NodeOptions;
-import io.pacekeeper.runtime.annotation.AnnotatedResource;
 import io.pacekeeper.runtime.companion.CompanionLaunch;
 import io.pacekeeper.runtime.event.AlertRunner;
+import io.pacekeeper.runtime.external.AgentHost;
+import io.pacekeeper.runtime.external.AgentSettings;
 import io.pacekeeper.runtime.fencing.FencingSettings;
 import io.pacekeeper.runtime.lease.Halter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -64,14 +62,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   private Halter halter = Halter.jvm();
   private final List<ClusterListener> listeners = new ArrayList<>();
 
-  /** The resources by id, and a description of the origin of each. */
-  private final Map<String, Resource> resources = new LinkedHashMap<>();
-
-  private final Map<String, String> origins = new LinkedHashMap<>();
-
-  private final Map<String, FencingDevice> fencingDevices = new LinkedHashMap<>();
-  private final List<FencingDeviceDefinition> fencingDefinitions = new ArrayList<>();
-  private final List<FencingTopology> fencingTopologies = new ArrayList<>();
+  private final Declarations declared = new Declarations();
+  private AgentSettings agents = new AgentSettings(false, null);
   private int fencingThreads = FencingSettings.DEFAULT_THREADS;
   private final List<AlertScript> alerts = new ArrayList<>();
   private int alertThreads = AlertRunner.DEFAULT_THREADS;
@@ -131,15 +123,29 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * @throws IllegalArgumentException if an annotation is wrong, or the id is already used
    */
   public B resource(Object resource) {
-    Resource added = AnnotatedResource.of(resource);
-    String origin = resource instanceof Resource ? "a Resource" : resource.getClass().getName();
-    String other = origins.putIfAbsent(added.id(), origin);
-    if (other != null) {
-      throw new IllegalArgumentException(
-          "two resources have the id %s, %s and %s: give one of them another"
-              .formatted(added.id(), other, origin));
+    declared.addResource(resource);
+    return self();
+  }
+
+  /**
+   * Sets whether the node runs every external agent of the cluster that its host has, including the
+   * resources and fencing devices that administrators make. They can then run programs as this
+   * JVM's user. Default false: it runs only what its application declares.
+   */
+  public B hostAgents(boolean wanted) {
+    if (wanted && AgentHost.provider() == null) {
+      throw new IllegalArgumentException("hostAgents needs io.pacekeeper:ha-agents: add it");
     }
-    resources.put(added.id(), added);
+    agents = new AgentSettings(wanted, agents.base());
+    return self();
+  }
+
+  /**
+   * Sets the local folder in which the node notes what external agents have started. Default {@code
+   * /var/lib/pacekeeper} for root, and {@code ~/.local/state/pacekeeper} for others.
+   */
+  public B agentFolder(Path folder) {
+    agents = new AgentSettings(agents.everything(), folder.toAbsolutePath());
     return self();
   }
 
@@ -315,12 +321,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * @throws IllegalArgumentException if the id is already used
    */
   public B fencingDevice(FencingDeviceDefinition definition, FencingDevice device) {
-    Objects.requireNonNull(device, "device");
-    if (fencingDevices.putIfAbsent(definition.id(), device) != null) {
-      throw new IllegalArgumentException(
-          "two fencing devices have the id " + definition.id() + ": give one of them another");
-    }
-    fencingDefinitions.add(definition);
+    declared.addDevice(definition, device);
     return self();
   }
 
@@ -329,10 +330,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * pattern. Without a topology, the devices that can fence the node are tried by id.
    */
   public B fencingTopology(FencingTopology topology) {
-    List<FencingTopology> all = new ArrayList<>(fencingTopologies);
-    all.add(topology);
-    FencingDefinition.of(List.of(), all);
-    fencingTopologies.add(topology);
+    declared.addTopology(topology);
     return self();
   }
 
@@ -391,17 +389,10 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
         requireNamed("cluster", cluster),
         requireNamed("node", node),
         options,
-        List.copyOf(resources.values()),
+        declared.resources(),
         List.copyOf(listeners),
-        fencing(),
+        declared.fencing(fencingThreads),
         this::newLayer);
-  }
-
-  private FencingSettings fencing() {
-    return new FencingSettings(
-        FencingDefinition.of(fencingDefinitions, fencingTopologies),
-        fencingDevices,
-        fencingThreads);
   }
 
   /**
@@ -421,7 +412,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
             joinTimeout,
             readTimeout,
             shutdownHook,
-            fencing(),
+            declared.fencing(fencingThreads),
+            agents,
             clock,
             halter,
             companion,
@@ -429,7 +421,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
             () -> newLayer(clusterName, nodeName, lease));
     return new RuntimeNode(
         settings,
-        resources.values(),
+        declared.resources(),
         listeners,
         alerts.isEmpty()
             ? null

@@ -6,6 +6,7 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.runtime.companion.CompanionLaunch;
 import io.pacekeeper.runtime.companion.CompanionProcess;
 import io.pacekeeper.runtime.companion.OuterGuard;
+import io.pacekeeper.runtime.external.AgentHost;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,7 +58,9 @@ final class NodeCompanion {
             new CompanionProcess(
                 settings.cluster(),
                 settings.node(),
-                launch,
+                AgentHost.provider() == null
+                    ? launch
+                    : launch.withAgents(settings.node(), settings.agentFolder()),
                 CompanionProcess.Terms.ofLease(settings.options().lease().length()),
                 listener(required, mailbox));
       }

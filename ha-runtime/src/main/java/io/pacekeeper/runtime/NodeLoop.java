@@ -160,6 +160,8 @@ public final class NodeLoop {
       handlers.fencer().fence(fence.call(), this::post);
     } else if (effect instanceof Effect.InterruptFencing interrupt) {
       handlers.fencer().interrupt(interrupt.call());
+    } else if (effect instanceof Effect.UseDevices use) {
+      handlers.fencer().use(use.devices());
     } else if (effect instanceof Effect.Prove prove) {
       handlers.layer().prove(prove, this::post);
     } else if (effect instanceof Effect.Guard deadlines) {

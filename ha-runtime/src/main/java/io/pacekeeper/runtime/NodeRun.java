@@ -14,6 +14,7 @@ import io.pacekeeper.core.controller.engine.Controller;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.SchedulerRun;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.runtime.external.AgentHost;
 import io.pacekeeper.runtime.fencing.DeviceCalls;
 import io.pacekeeper.runtime.fencing.DeviceMonitors;
 import io.pacekeeper.runtime.fencing.FencingSettings;
@@ -51,6 +52,7 @@ final class NodeRun {
   private final LeaseGuard guard;
   private final OperationThreads threads;
   private final ThreadedOperationRunner runner;
+  private final @Nullable AgentHost agents;
   private final DeviceCalls deviceCalls;
   private final DeviceMonitors deviceMonitors;
   private final ClusterLayer layer;
@@ -120,12 +122,19 @@ final class NodeRun {
         new ThreadedOperationRunner(
             settings.log(), guard, threads, callbacks.active(), callbacks.observers());
     resources.forEach(runner::add);
+    AgentHost.Provider provider = AgentHost.provider();
+    this.agents =
+        provider == null
+            ? null
+            : provider.open(settings.node(), settings.agentFolder(), this::setAttribute);
+    runner.use(agents);
     FencingSettings fencing = settings.fencing();
     this.deviceCalls = new DeviceCalls(cluster, fencing.threads(), KEEP_IDLE_THREADS);
     this.deviceMonitors =
         new DeviceMonitors(settings.node(), fencing, deviceCalls, callbacks.events(), this::post);
     ThreadedFencer fencer =
         new ThreadedFencer(fencing.devices(), deviceCalls, deviceMonitors, guard::mayBegin);
+    fencer.runAgentsOn(agents);
     this.thread = new NodeThread(cluster, settings.clock(), guard, this::died);
     this.loop =
         new NodeLoop(
@@ -327,6 +336,9 @@ final class NodeRun {
       decisions.close();
       deviceCalls.close();
       threads.close();
+      if (agents != null) {
+        agents.close();
+      }
       companion.end();
       guard.close();
       callbacks.ended().accept(cause);

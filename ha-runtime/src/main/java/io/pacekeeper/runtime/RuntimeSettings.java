@@ -5,12 +5,14 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.runtime.companion.CompanionLaunch;
+import io.pacekeeper.runtime.external.AgentSettings;
 import io.pacekeeper.runtime.fencing.FencingSettings;
 import io.pacekeeper.runtime.lease.Halter;
 import io.pacekeeper.runtime.log.LogContext;
 import java.lang.module.ModuleDescriptor;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param readTimeout how long the application waits for the cluster's documents
  * @param shutdownHook whether the node is closed when the JVM shuts down
  * @param fencing the fencing devices that the node has code for
+ * @param agents how the node runs external agents
  * @param clock the clock
  * @param halter halts the JVM
  * @param companion whether the node has a companion
@@ -42,6 +45,7 @@ record RuntimeSettings(
     Duration readTimeout,
     boolean shutdownHook,
     FencingSettings fencing,
+    AgentSettings agents,
     Clock clock,
     Halter halter,
     Companion companion,
@@ -58,7 +62,13 @@ record RuntimeSettings(
         () -> UUID.randomUUID().toString(),
         resources.stream().map(Resource::definition).toList(),
         fencing.definition(),
-        options);
+        options,
+        agents.everything());
+  }
+
+  /** Returns where the node notes what its external agents have started. */
+  Path agentFolder() {
+    return agents.folder(cluster, node);
   }
 
   /** Returns what the log knows of this node. */

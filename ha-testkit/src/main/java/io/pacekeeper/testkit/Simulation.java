@@ -35,6 +35,7 @@ public final class Simulation {
   private int excused;
   private boolean anything;
   private boolean allFeatures;
+  private boolean external;
   private final List<Consumer<? super String>> listeners = new ArrayList<>();
   private final List<Invariant> invariants = new ArrayList<>();
 
@@ -58,6 +59,12 @@ public final class Simulation {
    */
   public Simulation useAllFeatures() {
     allFeatures = true;
+    return this;
+  }
+
+  /** Adds resources that outlive their JVM, as those of external agents do. */
+  public Simulation useExternalAgents() {
+    external = true;
     return this;
   }
 
@@ -96,6 +103,9 @@ public final class Simulation {
   }
 
   private void run(SimulatedCluster cluster, SeededRandom random) {
+    if (external) {
+      cluster.hosts().declareAddresses();
+    }
     cluster.configure();
     for (SimulatedNode node : cluster.nodes()) {
       cluster.queue().after(random.between(0, 3_000_000_000L), node::start);
@@ -145,13 +155,16 @@ public final class Simulation {
     text.append(cluster.options()).append('\n');
     cluster.history().tail().forEach(line -> text.append(line).append('\n'));
     return text.append(
-            "replay: mvn -q test -pl ha-testkit -am -Dtest="
-                + (allFeatures
-                    ? "AllFeaturesTest"
-                    : anything ? "ContradictionsTest" : "SimulationTest")
-                + " -Dpacekeeper.seed=")
+            "replay: mvn -q test -pl ha-testkit -am -Dtest=" + test() + " -Dpacekeeper.seed=")
         .append(seed)
         .append(" -Dsurefire.failIfNoSpecifiedTests=false")
         .toString();
+  }
+
+  private String test() {
+    if (external) {
+      return "ExternalAgentsTest";
+    }
+    return allFeatures ? "AllFeaturesTest" : anything ? "ContradictionsTest" : "SimulationTest";
   }
 }

@@ -1,9 +1,13 @@
 package io.pacekeeper.zookeeper;
 
+import com.google.common.collect.Maps;
+import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
+import io.pacekeeper.core.cib.DefinitionChanges;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.cib.SchedulerInput;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -35,7 +39,7 @@ import java.util.TreeMap;
 /**
  * How a run of the scheduler is kept: as JSON, with the documents that it decided from as they are
  * in ZooKeeper. What it did not decide from and what could be secret is left out: the fencing
- * devices, and what services said when they failed.
+ * devices, the parameters of agents, and what services said when they failed.
  */
 @ToolApi
 public final class SavedInputs {
@@ -78,8 +82,19 @@ public final class SavedInputs {
     SortedMap<String, Application> applications = new TreeMap<>(config.applications());
     applications.replaceAll(
         (name, of) ->
-            new Application(of.version(), of.resources(), FencingDefinition.NONE, of.properties()));
+            new Application(
+                of.version(),
+                Maps.transformValues(of.resources(), SavedInputs::withoutParameters),
+                FencingDefinition.NONE,
+                of.properties()));
     return config.withApplications(applications);
+  }
+
+  private static ResourceDefinition withoutParameters(ResourceDefinition definition) {
+    AgentDefinition agent = definition.agent();
+    return agent == null
+        ? definition
+        : DefinitionChanges.withAgent(definition, new AgentDefinition(agent.name()));
   }
 
   private static void facts(JsonWriter out, NodeFacts facts) {

@@ -1,5 +1,6 @@
 package io.pacekeeper.api.fencing;
 
+import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.Names;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The definition of a fencing device, which the cluster stores: everything but the code. Build it
@@ -29,6 +31,8 @@ import java.util.regex.Pattern;
  * @param attempts the most attempts at one level, including the first ({@code pcmk_off_retries})
  * @param actionLimit the most simultaneous calls, or 0 for no limit ({@code pcmk_action_limit})
  * @param monitorInterval how often each node that has the code checks the device; zero for never
+ * @param agent the fence agent of a device that an administrator made, or null if nodes bring its
+ *     code
  */
 public record FencingDeviceDefinition(
     String id,
@@ -40,7 +44,8 @@ public record FencingDeviceDefinition(
     Duration timeout,
     int attempts,
     int actionLimit,
-    Duration monitorInterval) {
+    Duration monitorInterval,
+    @Nullable AgentDefinition agent) {
   /** The default number of attempts at one level: 2, as in Pacemaker. */
   public static final int DEFAULT_ATTEMPTS = 2;
 
@@ -91,6 +96,48 @@ public record FencingDeviceDefinition(
         monitorInterval.isZero() || monitorInterval.compareTo(SHORTEST_MONITOR_INTERVAL) >= 0,
         "monitorInterval must be zero (never) or 100 ms or longer, but it is "
             + Durations.format(monitorInterval));
+  }
+
+  /** Creates the definition of a device whose code the nodes bring. */
+  public FencingDeviceDefinition(
+      String id,
+      SortedSet<String> hosts,
+      SortedMap<String, String> ports,
+      Duration delayBase,
+      SortedMap<String, Duration> delays,
+      Duration delayMax,
+      Duration timeout,
+      int attempts,
+      int actionLimit,
+      Duration monitorInterval) {
+    this(
+        id,
+        hosts,
+        ports,
+        delayBase,
+        delays,
+        delayMax,
+        timeout,
+        attempts,
+        actionLimit,
+        monitorInterval,
+        null);
+  }
+
+  /** Returns a copy that this fence agent runs. */
+  public FencingDeviceDefinition withAgent(AgentDefinition other) {
+    return new FencingDeviceDefinition(
+        id,
+        hosts,
+        ports,
+        delayBase,
+        delays,
+        delayMax,
+        timeout,
+        attempts,
+        actionLimit,
+        monitorInterval,
+        other);
   }
 
   /** Returns a builder of a definition. */

@@ -1,5 +1,6 @@
 package io.pacekeeper.cli.access;
 
+import io.pacekeeper.cli.agents.HostRun;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.CommandInput;
@@ -21,9 +22,9 @@ import picocli.CommandLine.Spec;
 /** {@code pk host}: the JVMs of nodes. */
 @Command(
     name = "host",
-    description = "Checks the JVMs of nodes.",
+    description = "Runs a node on a plain host, and checks the JVMs of nodes.",
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = HostCommand.Auth.class)
+    subcommands = {HostRun.class, HostCommand.Auth.class})
 public final class HostCommand extends CommandGroup {
   @ParentCommand private RootCommand pk;
 

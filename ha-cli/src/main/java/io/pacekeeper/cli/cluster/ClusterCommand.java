@@ -1,5 +1,6 @@
 package io.pacekeeper.cli.cluster;
 
+import io.pacekeeper.cli.agents.ClusterImport;
 import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.RootCommand;
@@ -17,6 +18,7 @@ import picocli.CommandLine.ParentCommand;
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       ClusterSetup.class,
+      ClusterImport.class,
       ClusterStart.Start.class,
       ClusterStart.Stop.class,
       ClusterEnable.Enable.class,

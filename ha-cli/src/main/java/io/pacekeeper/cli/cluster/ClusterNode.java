@@ -7,6 +7,7 @@ import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.HostDocument;
@@ -171,11 +172,16 @@ final class ClusterNode extends CommandGroup {
         client.requireFeatureSet(ClusterStart.NEEDED);
         NodeSnapshot current = snapshot.node(node);
         requireOthers(snapshot.config());
+        NodeState state = client.view().cib().nodes().get(node);
+        // Its lease may be over while its host still runs what external agents have started.
+        boolean unclean =
+            current.state() == NodeSnapshot.State.UNCLEAN
+                || (state != null && state.membership() == NodeState.Membership.UNCLEAN);
         if (!force) {
-          requireNotActive(current);
+          requireNotActive(current, unclean);
         }
         ChangeNote note = CommandAuthor.note(spec, "node delete " + node);
-        if (current.state() == NodeSnapshot.State.UNCLEAN && current.process() == null) {
+        if (unclean && current.process() == null) {
           confirm(client, out);
         } else {
           new ParticipationProgress(client, out, note).stop(List.of(node), limit);
@@ -187,7 +193,7 @@ final class ClusterNode extends CommandGroup {
       return ExitStatus.DONE;
     }
 
-    private void requireNotActive(NodeSnapshot current) {
+    private void requireNotActive(NodeSnapshot current, boolean unclean) {
       if (current.state() == NodeSnapshot.State.STARTED) {
         throw new HaException(
             "%s takes part%s; stop it first with pk cluster stop %s, or use --force"
@@ -198,7 +204,7 @@ final class ClusterNode extends CommandGroup {
                         : " and runs " + String.join(", ", current.active()),
                     node));
       }
-      if (current.state() == NodeSnapshot.State.UNCLEAN) {
+      if (unclean) {
         throw new HaException(
             "%s is unclean: its resources may still be active, and could run twice; wait until it is confirmed dead, or check that its JVM is gone or its host is off and use --force"
                 .formatted(node));

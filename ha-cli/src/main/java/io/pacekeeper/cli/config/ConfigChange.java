@@ -1,6 +1,7 @@
 package io.pacekeeper.cli.config;
 
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.cli.agents.ResourceDefaults;
 import io.pacekeeper.cli.resource.MoveConstraints;
 import io.pacekeeper.cli.resource.ResourceEdit;
 import io.pacekeeper.cli.shared.ClusterLookup;
@@ -31,7 +32,9 @@ final class ConfigChange {
         .resources()
         .forEach(
             (resource, overrides) -> {
-              if (!overrides.equals(before.overrides().get(resource))) {
+              if (resource.equals(ConfigDocument.ADMINISTRATOR)) {
+                ResourceDefaults.check(overrides);
+              } else if (!overrides.equals(before.overrides().get(resource))) {
                 ResourceEdit.requirePossible(ClusterLookup.resource(view, resource), overrides);
               }
             });

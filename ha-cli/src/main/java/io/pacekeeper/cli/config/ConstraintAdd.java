@@ -10,12 +10,12 @@ import io.pacekeeper.api.Score;
 import io.pacekeeper.cli.resource.ResourceEdit;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandInput;
+import io.pacekeeper.cli.shared.ConfigChecks;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.ResourceTarget;
 import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.cib.AttributeValue;
-import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.status.ClusterView;
@@ -104,6 +104,10 @@ final class ConstraintAdd {
 
     @Override
     public Integer call() {
+      return add(spec, words);
+    }
+
+    static int add(CommandSpec spec, List<String> words) {
       Phrase said = Phrase.of(spec, words, "then", List.of("kind", "symmetrical", "id"));
       String action = Phrase.before(said.left(), "start");
       if (!List.of("start", "promote").contains(action)
@@ -188,6 +192,8 @@ final class ConstraintAdd {
       ClusterView view = client.view();
       ResourceTarget target = ResourceTarget.of(view, of);
       ResourceTarget whole = target.whole(view);
+      // A clone may have been named as in pcs.
+      String value = added.format().replaceFirst(" \\S+", " " + ResourceTarget.of(view, on).name());
       if (whole.ids().stream().anyMatch(ResourceTarget.of(view, on).ids()::contains)) {
         throw new HaException(
             of.equals(on)
@@ -199,7 +205,7 @@ final class ConstraintAdd {
       // Nodes of every version keep what is said of a group's first member.
       String resource = target.first().id();
       SortedMap<String, String> override = new TreeMap<>();
-      override.put(AddedConstraint.PREFIX + id, added.format());
+      override.put(AddedConstraint.PREFIX + id, value);
       ResourceEdit.requirePossible(target.first(), override);
       client.change(
           DocumentKey.CONFIG,
@@ -213,19 +219,9 @@ final class ConstraintAdd {
                 ResourceEdit.edited(before.overrides(), resource, override);
             return all.equals(before.overrides())
                 ? before
-                : withoutNewWarnings(before, before.withOverrides(all))
+                : ConfigChecks.withoutNewWarnings(before, before.withOverrides(all))
                     .with(CommandAuthor.note(spec, "constraint " + id));
           });
     }
-  }
-
-  /** Complains if a constraint contradicts others, or cannot hold. */
-  private static ConfigDocument withoutNewWarnings(ConfigDocument before, ConfigDocument after) {
-    List<String> warnings = new ArrayList<>(EffectiveResources.of(after).warnings());
-    warnings.removeAll(EffectiveResources.of(before).warnings());
-    if (!warnings.isEmpty()) {
-      throw new HaException("nothing changed: " + warnings.get(0));
-    }
-    return after;
   }
 }

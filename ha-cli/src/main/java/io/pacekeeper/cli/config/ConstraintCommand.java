@@ -38,6 +38,7 @@ import picocli.CommandLine.Spec;
       ConstraintCommand.Location.class,
       ConstraintCommand.Order.class,
       ConstraintCommand.Colocation.class,
+      ConstraintForms.Ticket.class,
       ConstraintRemove.class
     })
 public final class ConstraintCommand extends CommandGroup {
@@ -68,11 +69,24 @@ public final class ConstraintCommand extends CommandGroup {
   /** {@code pk constraint location}. */
   @Command(
       name = "location",
-      description = "Adds and removes location constraints.",
+      description = {
+        "Adds and removes location constraints, also in the words of pcs:",
+        "RESOURCE prefers|avoids NODE[=SCORE]... [role=promoted]",
+        "RESOURCE rule [score=SCORE] [role=promoted] EXPRESSION"
+      },
       synopsisSubcommandLabel = "COMMAND",
       subcommands = {ConstraintCommand.Add.class, ConstraintRemove.class})
-  static final class Location extends CommandGroup {
+  static final class Location implements Callable<Integer> {
     @ParentCommand private ConstraintCommand parent;
+    @Spec private CommandSpec spec;
+
+    @Parameters(paramLabel = "WORD", description = "The constraint.")
+    private List<String> words = new ArrayList<>();
+
+    @Override
+    public Integer call() {
+      return ConstraintForms.location(spec, words);
+    }
   }
 
   /** {@code pk constraint order}. */
@@ -80,22 +94,40 @@ public final class ConstraintCommand extends CommandGroup {
       name = "order",
       description = "Adds and removes orders: which resource starts after which.",
       synopsisSubcommandLabel = "COMMAND",
-      subcommands = {ConstraintAdd.Order.class, ConstraintRemove.class})
-  static final class Order extends CommandGroup {}
+      subcommands = {
+        ConstraintAdd.Order.class,
+        ConstraintForms.Chain.class,
+        ConstraintRemove.class
+      })
+  static final class Order implements Callable<Integer> {
+    @Spec private CommandSpec spec;
+
+    @Parameters(paramLabel = "WORD", description = "The constraint.")
+    private List<String> words = new ArrayList<>();
+
+    @Override
+    public Integer call() {
+      return ConstraintAdd.Order.add(spec, words);
+    }
+  }
 
   /** {@code pk constraint colocation}. */
   @Command(
       name = "colocation",
       description = "Adds and removes colocations: which resources share a node, or avoid that.",
       synopsisSubcommandLabel = "COMMAND",
-      subcommands = {ConstraintAdd.Colocation.class, ConstraintRemove.class})
+      subcommands = {
+        ConstraintAdd.Colocation.class,
+        ConstraintForms.Chain.class,
+        ConstraintRemove.class
+      })
   static final class Colocation extends CommandGroup {}
 
   /** {@code pk constraint location add}. */
   @Command(
       name = "add",
       sortOptions = false,
-      description = "Makes a resource prefer a node, or avoid it if invalid score is negative.")
+      description = "Makes a resource prefer a node, or avoid it if the score is negative.")
   static final class Add implements Callable<Integer> {
     @Spec private CommandSpec spec;
     @ParentCommand private Location parent;

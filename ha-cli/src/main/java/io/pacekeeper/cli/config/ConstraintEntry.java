@@ -102,7 +102,10 @@ record ConstraintEntry(
       AddedConstraint one = AddedConstraint.parse(value);
       OrderConstraint order = one.order();
       ColocationConstraint colocation = one.colocation();
-      if (order != null) {
+      TicketConstraint ticket = one.ticket();
+      if (ticket != null) {
+        return ticket(resource, ticket, id, ADMINISTRATOR, null);
+      } else if (order != null) {
         return order(resource, order, id, ADMINISTRATOR, null);
       } else if (colocation != null) {
         return colocation(resource, colocation, id, ADMINISTRATOR, null);
@@ -134,10 +137,18 @@ record ConstraintEntry(
     for (OrderConstraint one : definition.constraints().orders()) {
       all.add(order(of, one, null, CODE, application));
     }
-    definition.constraints().tickets().forEach(one -> all.add(ticket(of, one, application)));
+    definition
+        .constraints()
+        .tickets()
+        .forEach(one -> all.add(ticket(of, one, null, CODE, application)));
   }
 
-  private static ConstraintEntry ticket(String of, TicketConstraint one, String application) {
+  private static ConstraintEntry ticket(
+      String of,
+      TicketConstraint one,
+      @Nullable String id,
+      String source,
+      @Nullable String application) {
     String policy = AttributeValue.wordOf(one.lossPolicy());
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("ticket", one.ticket())
@@ -146,7 +157,7 @@ record ConstraintEntry(
     String text =
         "%sresource '%s' depends on ticket '%s' loss-policy=%s"
             .formatted(role("", one.role(), " "), of, one.ticket(), policy);
-    return new ConstraintEntry(Kind.TICKET, null, of, CODE, application, null, text, json);
+    return new ConstraintEntry(Kind.TICKET, id, of, source, application, null, text, json);
   }
 
   private static ConstraintEntry location(ResourceLocation of, String source) {

@@ -2,6 +2,7 @@ package io.pacekeeper.cli.fence;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.fencing.FencingAction;
+import io.pacekeeper.cli.agents.DeviceCommand;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.CommandInput;
@@ -37,7 +38,8 @@ import picocli.CommandLine.Spec;
       FenceCommand.Node.class,
       FenceCommand.Withdraw.class,
       FenceCommand.History.class,
-      FenceCommand.Confirm.class
+      FenceCommand.Confirm.class,
+      DeviceCommand.class
     })
 public final class FenceCommand extends CommandGroup {
   @ParentCommand private RootCommand pk;
@@ -218,7 +220,8 @@ public final class FenceCommand extends CommandGroup {
 
     @Option(
         names = "--force",
-        description = "I have checked that the host is off or the JVM is gone.")
+        description =
+            "I have checked that the host is off, or that the JVM and all that its agents started are gone.")
     private boolean force;
 
     @Override
@@ -227,7 +230,14 @@ public final class FenceCommand extends CommandGroup {
       try (ZooKeeperClusterClient client = parent.pk.connect()) {
         ManualConfirmation confirmation = new ManualConfirmation(client, node);
         long millis = confirmation.watchFor().toMillis();
-        if (!force) {
+        if (!force
+            && client.view().cib().resources().values().stream()
+                .anyMatch(one -> one.agent() != null)) {
+          throw new HaException(
+              "what agents have started outlives the JVM of "
+                  + node
+                  + ": check that its host is off or runs none of it, and use --force");
+        } else if (!force) {
           throw new HaException(
               "if "
                   + node

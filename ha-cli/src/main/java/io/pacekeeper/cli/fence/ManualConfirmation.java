@@ -3,6 +3,7 @@ package io.pacekeeper.cli.fence;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.DisplayText;
+import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.FencingDocument.Confirmation;
@@ -11,6 +12,7 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient.CommitResult;
 import java.time.Duration;
@@ -65,7 +67,7 @@ public final class ManualConfirmation {
     List<Transaction.Step> steps = new ArrayList<>();
     steps.add(
         new Transaction.Set(
-            seen.stored().key(), seen.stored().version(), lease.with(LeaseDocument.State.DEAD)));
+            seen.stored().key(), seen.stored().version(), lease.dead(LeaseDocument.Host.OFF)));
     steps.add(confirmation(documents, lease.incarnation(), by));
     Stored member = find(documents, DocumentKey.member(node));
     MemberDocument shown = member == null ? null : member.as(MemberDocument.class);
@@ -132,7 +134,9 @@ public final class ManualConfirmation {
               + " cannot be read, so there is no incarnation to confirm; the cluster waits until it"
               + " has ended, for max-lease and a tenth");
     }
-    if (lease.state().isOver()) {
+    NodeState state = ClusterView.of(documents, Instant.now()).cib().nodes().get(node);
+    boolean unclean = state != null && state.membership() == NodeState.Membership.UNCLEAN;
+    if (lease.state().isOver() && !unclean) {
       throw new HaException(
           "nothing to confirm: the lease of " + node + " is " + DisplayText.word(lease.state()));
     }

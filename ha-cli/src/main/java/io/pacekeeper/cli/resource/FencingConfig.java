@@ -50,6 +50,9 @@ record FencingConfig(String kind, String id, String application, Map<String, Str
   private static Map<String, String> settings(
       ConfigDocument config, FencingDeviceDefinition device) {
     Map<String, String> settings = new LinkedHashMap<>();
+    if (device.agent() != null) {
+      settings.put("agent", device.agent().toString());
+    }
     List<String> hosts = new ArrayList<>(device.hosts());
     device.ports().forEach((node, port) -> hosts.add(node + ":" + port));
     settings.put("hosts", hosts.isEmpty() ? "all" : String.join(",", hosts));
@@ -71,7 +74,7 @@ record FencingConfig(String kind, String id, String application, Map<String, Str
   }
 
   void show(PrintWriter out) {
-    out.println("Fencing %s: %s (code of application %s)".formatted(kind, id, application));
+    out.println("Fencing %s: %s (%s)".formatted(kind, id, origin(application)));
     settings.forEach((name, value) -> out.println("  " + name + "=" + value));
   }
 
@@ -85,8 +88,20 @@ record FencingConfig(String kind, String id, String application, Map<String, Str
           all.addObject()
               .put("name", name)
               .put("value", inherited ? value.replace(PROPERTY, "") : value)
-              .put("source", inherited ? "property" : "code");
+              .put(
+                  "source",
+                  inherited
+                      ? "property"
+                      : application.equals(ConfigDocument.ADMINISTRATOR)
+                          ? "administrator"
+                          : "code");
         });
     return json;
+  }
+
+  static String origin(String application) {
+    return application.equals(ConfigDocument.ADMINISTRATOR)
+        ? "made by an administrator"
+        : "code of application " + application;
   }
 }

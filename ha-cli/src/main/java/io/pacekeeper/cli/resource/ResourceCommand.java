@@ -3,6 +3,11 @@ package io.pacekeeper.cli.resource;
 import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.cli.agents.AgentCommands;
+import io.pacekeeper.cli.agents.ResourceClones;
+import io.pacekeeper.cli.agents.ResourceCreate;
+import io.pacekeeper.cli.agents.ResourceDefaults;
+import io.pacekeeper.cli.agents.ResourceGroups;
 import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
@@ -46,7 +51,17 @@ import picocli.CommandLine.Spec;
       ResourceEdit.Meta.class,
       ResourceEdit.Update.class,
       ResourceEdit.Utilization.class,
-      ResourceForget.class
+      ResourceForget.class,
+      ResourceCreate.class,
+      ResourceDelete.class,
+      ResourceGroups.class,
+      ResourceClones.Clone.class,
+      ResourceClones.Promotable.class,
+      ResourceClones.Unclone.class,
+      ResourceDefaults.class,
+      ResourceDefaults.Operations.class,
+      AgentCommands.Agents.class,
+      AgentCommands.Describe.class
     })
 public final class ResourceCommand extends CommandGroup {
   @ParentCommand private RootCommand pk;

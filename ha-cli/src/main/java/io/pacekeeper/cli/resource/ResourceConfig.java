@@ -3,6 +3,7 @@ package io.pacekeeper.cli.resource;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.cli.resource.DeclaredSettings.Operation;
@@ -11,6 +12,7 @@ import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.ResourceTarget;
+import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.status.ClusterView;
@@ -81,12 +83,15 @@ final class ResourceConfig implements Callable<Integer> {
     for (ResourceDefinition definition : target.members()) {
       DeclaredSettings settings = settings(config, definition);
       out.println(
-          "%s%s: %s (code of application %s)"
+          "%s%s: %s (%s)"
               .formatted(
                   indent,
                   definition.cloning() == null ? "Resource" : "Clone",
                   definition.id(),
-                  application(config, definition.id())));
+                  FencingConfig.origin(application(config, definition.id()))));
+      if (definition.agent() != null) {
+        out.println(indent + "  agent: " + definition.agent());
+      }
       for (Setting one : settings.attributes()) {
         if (!one.isDefault() || !one.source().equals(DeclaredSettings.CODE)) {
           out.println("%s  %s=%s%s".formatted(indent, one.name(), one.value(), mark(one.source())));
@@ -122,7 +127,11 @@ final class ResourceConfig implements Callable<Integer> {
     ResourceDefinition declared =
         application == null ? null : application.resources().get(effective.id());
     return DeclaredSettings.of(
-        declared == null ? effective : declared,
+        declared == null
+            ? effective
+            : config.administered().resources().containsKey(declared.id())
+                ? Overrides.withDefaults(declared, config)
+                : declared,
         effective,
         config.overrides().getOrDefault(effective.id(), new TreeMap<>()));
   }
@@ -147,6 +156,11 @@ final class ResourceConfig implements Callable<Integer> {
         one.put("application", application(config, definition.id()));
         one.put("group", group == null ? null : group.name());
         one.put("cloned", definition.cloning() != null);
+        AgentDefinition agent = definition.agent();
+        if (agent != null) {
+          ObjectNode parameters = one.put("agent", agent.name()).putObject("parameters");
+          agent.masked().parameters().forEach(parameters::put);
+        }
         DeclaredSettings settings = settings(config, definition);
         ArrayNode attributes = one.putArray("attributes");
         for (Setting each : settings.attributes()) {

@@ -2,6 +2,8 @@ package io.pacekeeper.cli.resource;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.cli.agents.ResourceCreate;
+import io.pacekeeper.cli.agents.ResourceWords;
 import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandInput;
@@ -17,6 +19,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,6 +27,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
@@ -92,6 +96,8 @@ public final class ResourceEdit {
   private static String current(String name) {
     return switch (name) {
       case "target-role" -> "Started";
+      case "multiple-active" -> "block";
+      case "allow-migrate" -> "false";
       case "is-managed", "maintenance", "allow-unhealthy-nodes", "interleave", "ordered" -> "true";
       case "clone-max", "clone-node-max", "clone-min", "promoted-max", "promoted-node-max" -> "1";
       case "priority", "resource-stickiness", "migration-threshold" -> "0";
@@ -245,9 +251,11 @@ public final class ResourceEdit {
   @Command(
       name = "update",
       sortOptions = false,
-      description =
-          "Changes timeout, interval or on-fail of an operation: pk resource update ledger op start"
-              + " timeout=1m")
+      description = {
+        "Changes timeout, interval or on-fail of an operation, or the parameters of an agent.",
+        "pk resource update ledger op start timeout=1m",
+        "pk resource update address ip=192.168.90.201"
+      })
   static final class Update implements Callable<Integer> {
     @Spec private CommandSpec spec;
     @ParentCommand private ResourceCommand parent;
@@ -255,34 +263,40 @@ public final class ResourceEdit {
     @Parameters(index = "0", paramLabel = "RESOURCE", description = "The resource.")
     private String resource;
 
-    @Parameters(index = "1", paramLabel = "op", description = "The word op.")
-    private String word;
-
     @Parameters(
-        index = "2",
-        paramLabel = "OPERATION",
-        description =
-            "start, stop or monitor; for promotable resources also promote, demote or"
-                + " promoted-monitor.")
-    private String operation;
-
-    @Parameters(
-        index = "3..*",
+        index = "1..*",
         arity = "1..*",
-        paramLabel = "NAME=VALUE",
-        description = "timeout, on-fail or interval; NAME= restores the value from the code.")
-    private List<String> settings;
+        paramLabel = "WORD",
+        description =
+            "[NAME=VALUE]... [op OPERATION NAME=VALUE...]... [meta NAME=VALUE...]. The operations are"
+                + " start, stop, monitor, promote, demote and promoted-monitor. NAME= removes a value.")
+    private List<String> words = new ArrayList<>();
+
+    @Option(
+        names = "--force",
+        description = "Does not check the agent, for one that this host does not have.")
+    private boolean force;
 
     @Override
     public Integer call() {
-      if (!word.equals("op")) {
+      String word = words.get(0);
+      if (!word.contains("=") && !word.equals("op") && !word.equals("meta")) {
         throw new ParameterException(
             spec.commandLine(), "expected the word op after the resource, not '" + word + "'");
       }
-      SortedMap<String, String> limits = new TreeMap<>();
-      CommandInput.pairs(settings)
-          .forEach((name, value) -> limits.put("op." + operation + "." + name, value));
-      return change(parent, spec, resource, limits);
+      ResourceWords said = ResourceWords.parse(words);
+      if (said.cloning() != null) {
+        throw new HaException("update does not clone: use pk resource " + said.cloning());
+      }
+      return said.parameters().isEmpty() && !isAdministered()
+          ? change(parent, spec, resource, said.settings())
+          : ResourceCreate.update(spec, resource, said, force);
+    }
+
+    private boolean isAdministered() {
+      try (ZooKeeperClusterClient client = parent.connectToAny()) {
+        return ClusterLookup.config(client.view()).administered().resources().containsKey(resource);
+      }
     }
   }
 }

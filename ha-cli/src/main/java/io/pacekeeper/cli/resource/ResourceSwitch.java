@@ -7,6 +7,7 @@ import io.pacekeeper.cli.shared.ClaimOptions;
 import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandInput;
+import io.pacekeeper.cli.shared.ConfigEdit;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.Interruption;
 import io.pacekeeper.cli.shared.ReleaseOptions;
@@ -20,6 +21,7 @@ import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -173,11 +175,27 @@ final class ResourceSwitch {
       Duration limit = limit(patience);
       try (ZooKeeperClusterClient client = parent.connect()) {
         release(client, options, ClaimEditor::disabled);
+        enableAdministered(client);
         ClusterView view = client.view();
         ids(view).forEach(resource -> requireWanted(view, resource));
         await(client, limit, "started", "", ResourceSwitch::isStarted);
       }
       return ExitStatus.DONE;
+    }
+
+    /** Ends the target role of what was created or imported as disabled. */
+    private void enableAdministered(ZooKeeperClusterClient client) {
+      ClusterView view = client.view();
+      ConfigEdit known = new ConfigEdit(ClusterLookup.config(view));
+      for (String id : ids(view)) {
+        if (known.config().administered().resources().containsKey(id)
+            && "stopped".equalsIgnoreCase(known.settings(id).get("target-role"))) {
+          ConfigEdit.apply(
+              spec,
+              id + " has the target role Started",
+              (edit, now) -> edit.set(id, Map.of("target-role", "Started")));
+        }
+      }
     }
 
     private static void requireWanted(ClusterView view, String resource) {

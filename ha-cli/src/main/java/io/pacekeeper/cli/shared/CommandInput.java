@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Reads values from the command line. Bad ones are reported in one sentence. */
@@ -67,6 +68,15 @@ public final class CommandInput {
       return supplier.get();
     } catch (IllegalArgumentException e) {
       throw new HaException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** Reads the value of a setting, and names both if that fails. */
+  public static <T> T value(String name, String text, Function<String, T> parser) {
+    try {
+      return parser.apply(text);
+    } catch (IllegalArgumentException e) {
+      throw new HaException("invalid %s '%s': %s".formatted(name, text, e.getMessage()), e);
     }
   }
 }

@@ -2,12 +2,14 @@ package io.pacekeeper.cli.shared;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.cib.AttributeValue;
+import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.FeatureNeeds;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Checks a configuration before it is written. */
@@ -56,5 +58,15 @@ public final class ConfigChecks {
               .formatted(config.featureSet(), needed));
     }
     return config;
+  }
+
+  /** Complains if a change contradicts the rest of the configuration, or cannot hold. */
+  public static ConfigDocument withoutNewWarnings(ConfigDocument before, ConfigDocument after) {
+    List<String> warnings = new ArrayList<>(EffectiveResources.of(after).warnings());
+    warnings.removeAll(EffectiveResources.of(before).warnings());
+    if (!warnings.isEmpty()) {
+      throw new HaException("nothing changed: " + warnings.get(0));
+    }
+    return after;
   }
 }

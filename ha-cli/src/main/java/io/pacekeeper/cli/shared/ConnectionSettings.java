@@ -2,6 +2,7 @@ package io.pacekeeper.cli.shared;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.connection.Credentials;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,22 @@ public record ConnectionSettings(
     } catch (IllegalArgumentException e) {
       throw new HaException(String.valueOf(e.getMessage()), e);
     }
+  }
+
+  /** Returns a builder of a node of the cluster. */
+  public ZooKeeperNode.Builder node() {
+    if (cluster == null) {
+      throw new HaException(
+          "the cluster has no name: use --cluster NAME, or set PACEKEEPER_CLUSTER");
+    }
+    ZooKeeperNode.Builder builder =
+        ZooKeeperNode.builder(zooKeeper == null ? DEFAULT_ZOOKEEPER : zooKeeper).cluster(cluster);
+    if (chroot != null) {
+      builder.chroot(chroot);
+    }
+    return credentials == null
+        ? builder
+        : builder.credentials(credentials.user(), credentials.password());
   }
 
   private ZooKeeperClusterClient.Builder builder() {

@@ -24,4 +24,10 @@ public final class Logging {
     System.setProperty("pk.log", file.toString());
     System.setProperty(CONFIGURATION, FOLDER + "file-logback.xml");
   }
+
+  /** Logs to the standard error output, for commands that run until they are stopped. */
+  public static void toConsole() {
+    System.getProperties()
+        .replace(CONFIGURATION, FOLDER + "quiet-logback.xml", FOLDER + "console-logback.xml");
+  }
 }

@@ -94,7 +94,12 @@ public abstract class RootCommand extends CommandGroup {
 
   /** Connects to the cluster that the options, the environment and the defaults name. */
   public ZooKeeperClusterClient connect() {
-    return settings(setting(cluster, "PACEKEEPER_CLUSTER")).connect();
+    return settings().connect();
+  }
+
+  /** Returns the cluster that the options and the environment name, and how it is reached. */
+  public ConnectionSettings settings() {
+    return settings(setting(cluster, "PACEKEEPER_CLUSTER"));
   }
 
   /** Connects to a cluster, and complains if any node is too old for directives and requests. */

@@ -1,11 +1,13 @@
 package io.pacekeeper.core.cib;
 
 import io.pacekeeper.api.ColocationConstraint;
+import io.pacekeeper.api.LossPolicy;
 import io.pacekeeper.api.OrderConstraint;
 import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.api.TicketConstraint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -13,21 +15,30 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An order or a colocation that an administrator added to a resource. It is stored as an override
- * such as {@code constraint.o1=after database kind=optional}: older nodes keep it, ignore it and
- * warn.
+ * An order, a colocation or a ticket that an administrator added to a resource. It is stored as an
+ * override such as {@code constraint.o1=after database kind=optional}: older nodes keep it, ignore
+ * it and warn.
  *
  * @param order the order, or null
  * @param colocation the colocation, or null
+ * @param ticket the ticket, or null
  */
 public record AddedConstraint(
-    @Nullable OrderConstraint order, @Nullable ColocationConstraint colocation) {
+    @Nullable OrderConstraint order,
+    @Nullable ColocationConstraint colocation,
+    @Nullable TicketConstraint ticket) {
   /** The prefix of the override; the id of the constraint follows. */
   public static final String PREFIX = "constraint.";
 
   private static final String FORM =
       "it must be 'after RESOURCE', with kind, symmetrical or role, or 'with RESOURCE', with score,"
           + " role or with-role";
+
+  /** Creates an order or a colocation. */
+  public AddedConstraint(
+      @Nullable OrderConstraint order, @Nullable ColocationConstraint colocation) {
+    this(order, colocation, null);
+  }
 
   /**
    * Reads the value of an override.
@@ -59,6 +70,14 @@ public record AddedConstraint(
                       AttributeValue.score(taken(settings, "score", "INFINITY")),
                       role,
                       AttributeValue.word(Role.class, taken(settings, "with-role", "started"))));
+          case "ticket" ->
+              new AddedConstraint(
+                  null,
+                  null,
+                  new TicketConstraint(
+                      words[1],
+                      AttributeValue.word(LossPolicy.class, taken(settings, "loss-policy", "stop")),
+                      role));
           default -> throw new IllegalArgumentException(FORM);
         };
     if (!settings.isEmpty()) {
@@ -94,6 +113,10 @@ public record AddedConstraint(
       add(text, "score", Score.format(colocation.score()), "INFINITY");
       add(text, "role", AttributeValue.wordOf(colocation.role()), "started");
       add(text, "with-role", AttributeValue.wordOf(colocation.withRole()), "started");
+    } else if (ticket != null) {
+      text.append("ticket ").append(ticket.ticket());
+      add(text, "loss-policy", AttributeValue.wordOf(ticket.lossPolicy()), "stop");
+      add(text, "role", AttributeValue.wordOf(ticket.role()), "started");
     }
     return text.toString();
   }
@@ -113,6 +136,10 @@ public record AddedConstraint(
     if (colocation != null) {
       colocations.add(colocation);
     }
-    return new ResourceConstraints(colocations, orders, declared.tickets());
+    List<TicketConstraint> tickets = new ArrayList<>(declared.tickets());
+    if (ticket != null) {
+      tickets.add(ticket);
+    }
+    return new ResourceConstraints(colocations, orders, tickets);
   }
 }

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.ResourceHandling;
+import io.pacekeeper.api.Role;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ClusterOptions;
@@ -101,7 +102,9 @@ public record EffectiveResources(
       for (ResourceDefinition definition : application.getValue().resources().values()) {
         String owner = owners.putIfAbsent(definition.id(), application.getKey());
         if (owner == null) {
-          definitions.put(definition.id(), definition);
+          boolean made = application.getKey().equals(ConfigDocument.ADMINISTRATOR);
+          definitions.put(
+              definition.id(), made ? Overrides.withDefaults(definition, config) : definition);
         } else {
           warnings.add(
               "resource %s is declared by the applications %s and %s: that of %s holds; rename one"
@@ -111,13 +114,13 @@ public record EffectiveResources(
     }
     for (Map.Entry<String, SortedMap<String, String>> override : config.overrides().entrySet()) {
       ResourceDefinition definition = definitions.get(override.getKey());
-      if (definition == null) {
+      if (definition != null) {
+        definitions.put(
+            override.getKey(), Overrides.apply(definition, override.getValue(), warnings));
+      } else if (!override.getKey().equals(ConfigDocument.ADMINISTRATOR)) {
         warnings.add(
             "config has overrides for resource %s, which no application declares"
                 .formatted(override.getKey()));
-      } else {
-        definitions.put(
-            override.getKey(), Overrides.apply(definition, override.getValue(), warnings));
       }
     }
     Instant nextEnd = directives.nextEnd(now);
@@ -137,6 +140,12 @@ public record EffectiveResources(
     ClonedGroups.unify(definitions, config.featureSet(), warnings);
     if (config.featureSet() < FeatureSet.CLONES) {
       definitions.replaceAll((id, definition) -> held(definition, config, warnings));
+    }
+    if (config.featureSet() < FeatureSet.AGENTS
+        && definitions.values().stream().anyMatch(one -> one.agent() != null)) {
+      warnings.add(
+          "no external agent runs as long as the cluster works at feature set %d: bring every node to a version that knows feature set %d"
+              .formatted(config.featureSet(), FeatureSet.AGENTS));
     }
     if (config.featureSet() < FeatureSet.FULL_POLICY) {
       definitions.replaceAll((id, definition) -> withoutFullPolicy(definition, config, warnings));
@@ -226,7 +235,10 @@ public record EffectiveResources(
     if (Claim.anyHolds(DirectivesDocument.of(directives.stopped(), id), now)) {
       edited.targetRole = TargetRole.STOPPED;
     }
-    edited.locations.addAll(constraints);
+    // A clone may not be promotable any more.
+    constraints.stream()
+        .filter(one -> one.role() == Role.STARTED || definition.isPromotable())
+        .forEach(edited.locations::add);
     return edited.build();
   }
 }

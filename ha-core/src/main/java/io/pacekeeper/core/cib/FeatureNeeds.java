@@ -29,6 +29,13 @@ public final class FeatureNeeds {
 
   /** Returns the lowest {@link FeatureSet} that supports everything in a configuration. */
   public static int of(ConfigDocument config) {
+    if (config.applications().containsKey(ConfigDocument.ADMINISTRATOR)
+        || config.overrides().containsKey(ConfigDocument.ADMINISTRATOR)
+        || config.overrides().values().stream()
+            .flatMap(all -> all.values().stream())
+            .anyMatch(value -> value.startsWith("ticket "))) {
+      return FeatureSet.AGENTS;
+    }
     if (config.options().transition().minMembers() > 0
         || config.overrides().values().stream()
             .anyMatch(all -> all.containsKey("multiple-active"))) {

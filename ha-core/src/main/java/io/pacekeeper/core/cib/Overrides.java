@@ -4,6 +4,8 @@ import io.pacekeeper.api.MultipleActive;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.ResourceNeeds;
 import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.core.document.ConfigDocument;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,6 +19,13 @@ public final class Overrides {
   public static final String UTILIZATION = "utilization.";
 
   private Overrides() {}
+
+  /** Applies those defaults of administrators that fit the resource. */
+  public static ResourceDefinition withDefaults(
+      ResourceDefinition definition, ConfigDocument config) {
+    Map<String, String> defaults = config.overrides().get(ConfigDocument.ADMINISTRATOR);
+    return defaults == null ? definition : apply(definition, defaults, new ArrayList<>());
+  }
 
   /** Returns the definition with the overrides applied. Each invalid one adds a warning. */
   static ResourceDefinition apply(

@@ -33,4 +33,20 @@ public sealed interface Callback {
       return "notification";
     }
   }
+
+  /** Looks whether a resource with an external agent already runs, in place of a monitor. */
+  record Probe() implements Callback {
+    @Override
+    public String name() {
+      return "probe";
+    }
+  }
+
+  /** Passes changed parameters to an external agent, in place of a monitor. */
+  record Reload() implements Callback {
+    @Override
+    public String name() {
+      return "reload";
+    }
+  }
 }

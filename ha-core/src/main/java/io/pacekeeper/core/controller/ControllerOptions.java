@@ -17,6 +17,8 @@ import java.util.function.Supplier;
  * @param resources the resources that this node has code for
  * @param fencing the fencing devices that this node has code for, and their topology
  * @param settings the settings that the application chooses
+ * @param hostAgents whether the node also runs the external agents that its application does not
+ *     declare
  */
 public record ControllerOptions(
     String node,
@@ -26,11 +28,25 @@ public record ControllerOptions(
     Supplier<String> incarnations,
     List<ResourceDefinition> resources,
     FencingDefinition fencing,
-    NodeOptions settings) {
+    NodeOptions settings,
+    boolean hostAgents) {
 
   public ControllerOptions {
     Names.requireValid("node", node);
     resources = List.copyOf(resources);
+  }
+
+  /** Creates the options of a node that runs only what its application declares. */
+  public ControllerOptions(
+      String node,
+      String host,
+      long pid,
+      String version,
+      Supplier<String> incarnations,
+      List<ResourceDefinition> resources,
+      FencingDefinition fencing,
+      NodeOptions settings) {
+    this(node, host, pid, version, incarnations, resources, fencing, settings, false);
   }
 
   /** Returns the node's lease. */

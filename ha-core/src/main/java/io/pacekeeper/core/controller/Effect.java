@@ -4,6 +4,7 @@ import io.pacekeeper.api.ActiveInstance;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Role;
+import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.Transaction;
@@ -80,6 +81,7 @@ public sealed interface Effect {
    *     resource has been active until now
    * @param reason why
    * @param callback what is called in place of the operation's usual method, or null
+   * @param external what its external agent needs to know, or null if Java code runs the resource
    */
   record RunOperation(
       long id,
@@ -87,8 +89,20 @@ public sealed interface Effect {
       String resource,
       Right right,
       String reason,
-      @Nullable Callback callback)
+      @Nullable Callback callback,
+      @Nullable AgentCall external)
       implements Effect {
+    /** Creates an operation of Java code. */
+    public RunOperation(
+        long id,
+        Operation operation,
+        String resource,
+        Right right,
+        String reason,
+        @Nullable Callback callback) {
+      this(id, operation, resource, right, reason, callback, null);
+    }
+
     /** Creates an operation that calls its usual method. */
     public RunOperation(long id, Operation operation, String resource, Right right, String reason) {
       this(id, operation, resource, right, reason, null);
@@ -146,6 +160,13 @@ public sealed interface Effect {
    * has answered or its timeout has passed.
    */
   record Fence(FencingCall call) implements Effect {}
+
+  /** Use these fencing devices of administrators from now on, instead of earlier ones. */
+  record UseDevices(List<FencingDeviceDefinition> devices) implements Effect {
+    public UseDevices {
+      devices = List.copyOf(devices);
+    }
+  }
 
   /** Interrupt a call of a fencing device whose answer is not needed any more. */
   record InterruptFencing(FencingCall call) implements Effect {}

@@ -68,9 +68,16 @@ public sealed interface Input {
    * @param id the operation's id
    * @param failure null if it succeeded, else the error message
    * @param state what {@link Callback.MigrateTo} returned, in Base64; or null
+   * @param agent what an external agent says besides
    */
-  record OperationReturned(long id, @Nullable String failure, @Nullable String state)
+  record OperationReturned(
+      long id, @Nullable String failure, @Nullable String state, AgentResult agent)
       implements Input {
+    /** Creates the result of an operation of Java code. */
+    public OperationReturned(long id, @Nullable String failure, @Nullable String state) {
+      this(id, failure, state, AgentResult.NONE);
+    }
+
     /** Creates the result of an operation that returns no state. */
     public OperationReturned(long id, @Nullable String failure) {
       this(id, failure, null);

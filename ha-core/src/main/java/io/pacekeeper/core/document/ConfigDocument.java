@@ -46,6 +46,12 @@ public record ConfigDocument(
     REVOKED
   }
 
+  /**
+   * The application that holds the resources and devices that administrators made, and the key of
+   * their defaults among the overrides. No real application or resource can have this name.
+   */
+  public static final String ADMINISTRATOR = "(administrator)";
+
   /** Nothing to run, with every option at its default. */
   public static final ConfigDocument EMPTY =
       new ConfigDocument(
@@ -302,5 +308,10 @@ public record ConfigDocument(
         constraints,
         changes,
         all);
+  }
+
+  /** Returns the resources and devices that administrators made. */
+  public Application administered() {
+    return applications.getOrDefault(ADMINISTRATOR, new Application(1, ImmutableSortedMap.of()));
   }
 }

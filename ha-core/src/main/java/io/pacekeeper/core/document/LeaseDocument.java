@@ -12,8 +12,10 @@ import java.util.Objects;
  * @param length L: how long the incarnation may be active after it sent a renewal that was
  *     committed
  * @param margin how much longer an observer waits, because clocks run at different rates
+ * @param host what is known, once the lease is over, of the resources that outlive the JVM
  */
-public record LeaseDocument(State state, String incarnation, Duration length, Duration margin)
+public record LeaseDocument(
+    State state, String incarnation, Duration length, Duration margin, Host host)
     implements Document {
   /** The holder of a lease that replaces a missing one. */
   private static final String NOBODY = "unknown";
@@ -35,6 +37,23 @@ public record LeaseDocument(State state, String incarnation, Duration length, Du
     public boolean isOver() {
       return this == RELEASED || this == REVOKED || this == DEAD;
     }
+  }
+
+  /** What became of the resources that outlive the JVM, such as an address. */
+  public enum Host {
+    /** They may still be active. */
+    UNKNOWN,
+    /** The companion is stopping them. */
+    STOPPING,
+    /** The companion has stopped all that the JVM knew of. */
+    STOPPED,
+    /** A fencing device or an administrator has confirmed that nothing runs on the host. */
+    OFF
+  }
+
+  /** Creates a lease that says nothing of the host. */
+  public LeaseDocument(State state, String incarnation, Duration length, Duration margin) {
+    this(state, incarnation, length, margin, Host.UNKNOWN);
   }
 
   public LeaseDocument {
@@ -69,6 +88,12 @@ public record LeaseDocument(State state, String incarnation, Duration length, Du
 
   /** Returns the same lease in another state. */
   public LeaseDocument with(State next) {
-    return new LeaseDocument(next, incarnation, length, margin);
+    return new LeaseDocument(next, incarnation, length, margin, host);
+  }
+
+  /** Returns the lease of an incarnation whose process is gone, with what is known of its host. */
+  public LeaseDocument dead(Host known) {
+    return new LeaseDocument(
+        state.isOver() ? state : State.DEAD, incarnation, length, margin, known);
   }
 }

@@ -185,23 +185,30 @@ public record MemberDocument(
 
   /** Returns the same without what is said of fencing devices. */
   public MemberDocument withoutDevices() {
-    return with(ImmutableSortedMap.of(), published);
+    return with(agents, ImmutableSortedMap.of(), published);
   }
 
   /** Returns the same with other published values. */
   public MemberDocument withPublished(SortedMap<String, Published> others) {
-    return with(devices, others);
+    return with(agents, devices, others);
+  }
+
+  /** Returns the same with code for other resources. */
+  public MemberDocument withAgents(SortedSet<String> others) {
+    return with(others, devices, published);
   }
 
   private MemberDocument with(
-      SortedMap<String, String> otherDevices, SortedMap<String, Published> others) {
+      SortedSet<String> otherAgents,
+      SortedMap<String, String> otherDevices,
+      SortedMap<String, Published> others) {
     return new MemberDocument(
         incarnation,
         host,
         pid,
         version,
         joined,
-        agents,
+        otherAgents,
         attributes,
         obstacle,
         otherDevices,

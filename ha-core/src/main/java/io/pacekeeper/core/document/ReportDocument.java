@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     then: another node is to run it, if one can
  * @param handovers the states of the resources that have stopped here for a live migration
  * @param notifying the clones whose instances have not yet been told what the newest orders say
+ * @param probes what the node has found out about resources with external agents
  */
 public record ReportDocument(
     String incarnation,
@@ -29,8 +30,36 @@ public record ReportDocument(
     SortedMap<String, ResourceState> resources,
     SortedMap<String, Long> released,
     SortedMap<String, Handover> handovers,
-    SortedSet<String> notifying)
+    SortedSet<String> notifying,
+    Probes probes)
     implements Document {
+
+  /** Whether a node can run a resource with an external agent. */
+  public enum Probe {
+    /** It has not looked yet, so the resource could be active on its host. */
+    PENDING,
+    /** It can, and the report has the state of the resource. */
+    INSTALLED,
+    /** It cannot. */
+    MISSING
+  }
+
+  /**
+   * The resources with external agents that a node looks after.
+   *
+   * @param host the name of its host; empty if it looks after none
+   * @param everything whether it also looks after those that its application does not declare
+   * @param results the resources, by id
+   */
+  public record Probes(String host, boolean everything, SortedMap<String, Probe> results) {
+    /** Of a node that runs only Java code. */
+    public static final Probes NONE = new Probes("", false, ImmutableSortedMap.of());
+
+    public Probes {
+      results = ImmutableSortedMap.copyOfSorted(results);
+    }
+  }
+
   /**
    * What a resource takes along to its next node.
    *
@@ -44,6 +73,18 @@ public record ReportDocument(
     released = ImmutableSortedMap.copyOfSorted(released);
     handovers = ImmutableSortedMap.copyOfSorted(handovers);
     notifying = ImmutableSortedSet.copyOfSorted(notifying);
+  }
+
+  /** Creates the report of a node that runs only Java code. */
+  public ReportDocument(
+      String incarnation,
+      OrderNumber consumed,
+      boolean leaving,
+      SortedMap<String, ResourceState> resources,
+      SortedMap<String, Long> released,
+      SortedMap<String, Handover> handovers,
+      SortedSet<String> notifying) {
+    this(incarnation, consumed, leaving, resources, released, handovers, notifying, Probes.NONE);
   }
 
   /** Creates a report without live migrations and notifications. */
@@ -103,5 +144,11 @@ public record ReportDocument(
       return ImmutableSortedMap.of();
     }
     return report.locked();
+  }
+
+  /** Returns a copy with other probes. */
+  public ReportDocument with(Probes others) {
+    return new ReportDocument(
+        incarnation, consumed, leaving, resources, released, handovers, notifying, others);
   }
 }

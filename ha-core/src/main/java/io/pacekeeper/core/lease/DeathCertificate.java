@@ -5,6 +5,7 @@ import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.FencingDocument.Confirmation;
 import io.pacekeeper.core.document.FencingDocument.Means;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.LeaseDocument.Host;
 import io.pacekeeper.core.document.LeaseDocument.State;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
@@ -22,9 +23,16 @@ import org.jspecify.annotations.Nullable;
 public final class DeathCertificate {
   private final String node;
   private final String incarnation;
+  private final Host host;
 
   /** Creates a certificate for an incarnation whose process has ended. */
   public DeathCertificate(String node, String incarnation) {
+    this(node, incarnation, Host.UNKNOWN);
+  }
+
+  /** Creates one that also says what became of the resources that outlive the process. */
+  public DeathCertificate(String node, String incarnation, Host host) {
+    this.host = host;
     this.node = node;
     this.incarnation = incarnation;
   }
@@ -53,13 +61,13 @@ public final class DeathCertificate {
       return null; // It has left in order, so the end of its process is not a death.
     }
     boolean known = isKnown(fencing);
-    boolean ends = own != null && !own.state().isOver();
+    boolean ends = own != null && own.host() != Host.OFF && !own.equals(own.dead(host));
     if (known && !ends) {
       return null;
     }
     List<Transaction.Step> steps = new ArrayList<>();
     if (lease != null && own != null && ends) {
-      steps.add(new Transaction.Set(lease.key(), lease.version(), own.with(State.DEAD)));
+      steps.add(new Transaction.Set(lease.key(), lease.version(), own.dead(host)));
     } else if (lease != null) {
       steps.add(new Transaction.Check(lease.key(), lease.version()));
     }

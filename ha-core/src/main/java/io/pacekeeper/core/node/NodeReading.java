@@ -15,8 +15,10 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.protocol.InstanceName;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -34,13 +36,16 @@ import org.jspecify.annotations.Nullable;
  * @param unknown whether any resource could be active, so that the node has to report first
  * @param orders the newest orders for this incarnation, or null
  * @param consumed whether the node has reported that it has read those orders
+ * @param ended whether the lease is over; the node is still unclean if it may have left resources
+ *     running
  */
 public record NodeReading(
     NodeFacts facts,
     @Nullable String incarnation,
     boolean unknown,
     @Nullable OrdersDocument orders,
-    boolean consumed) {
+    boolean consumed,
+    boolean ended) {
 
   /**
    * Reads a node.
@@ -58,9 +63,38 @@ public record NodeReading(
     return new Reader(documents, node, config, resources, earlier).read();
   }
 
-  /** Returns the same node after its lease has been revoked: nothing is active there any more. */
-  public NodeReading revoked(Documents documents, String node) {
+  /**
+   * Returns the same node after its lease has been revoked: only what outlives a JVM can be active.
+   */
+  public NodeReading revoked(Documents documents, String node, @Nullable ConfigDocument config) {
+    return switchedOff(documents, node)
+        .withLeftovers(ExternalStates.leftovers(documents, node, config, facts::resources));
+  }
+
+  /** Returns the same node after its host has been switched off: nothing is active there. */
+  public NodeReading switchedOff(Documents documents, String node) {
     return offline(documents, node, facts.node(), incarnation);
+  }
+
+  private NodeReading withLeftovers(SortedMap<String, ResourceState> left) {
+    return left.isEmpty()
+        ? this
+        : new NodeReading(
+            new NodeFacts(Membership.UNCLEAN, facts.node(), null, false, left),
+            incarnation,
+            false,
+            null,
+            true,
+            true);
+  }
+
+  /** Returns the resources that may still be active on the host although the lease is over. */
+  public SortedSet<String> leftovers() {
+    SortedSet<String> ids = new TreeSet<>();
+    if (ended && facts.membership() == Membership.UNCLEAN) {
+      facts.resources().keySet().forEach(name -> ids.add(InstanceName.resource(name)));
+    }
+    return ids;
   }
 
   /** Returns the same node as one that does not take part and is not confirmed dead yet. */
@@ -68,7 +102,7 @@ public record NodeReading(
     NodeFacts all =
         new NodeFacts(
             Membership.UNCLEAN, facts.node(), facts.member(), facts.leaving(), facts.resources());
-    return new NodeReading(all, incarnation, unknown, orders, consumed);
+    return new NodeReading(all, incarnation, unknown, orders, consumed, ended);
   }
 
   /** Returns the resources whose start has been ordered and not reported yet. */
@@ -98,7 +132,7 @@ public record NodeReading(
             documents.get(DocumentKey.lease(node), LeaseDocument.class),
             documents.get(DocumentKey.report(node), ReportDocument.class));
     NodeFacts facts = new NodeFacts(Membership.OFFLINE, settings, null, false, locked);
-    return new NodeReading(facts, incarnation, false, null, true);
+    return new NodeReading(facts, incarnation, false, null, true, true);
   }
 
   /** Reads one node once. */
@@ -112,7 +146,13 @@ public record NodeReading(
     NodeReading read() {
       LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
       if (lease != null && lease.state().isOver()) {
-        return offline(documents, node, settings(), lease.incarnation());
+        return offline(documents, node, settings(), lease.incarnation())
+            .withLeftovers(
+                ExternalStates.leftovers(
+                    documents,
+                    node,
+                    config,
+                    () -> held(lease, lease.incarnation()).facts().resources()));
       }
       if (lease == null && !hasTrace()) {
         return offline(documents, node, settings(), null);
@@ -167,7 +207,13 @@ public record NodeReading(
               report.leaving() || unwanted,
               states,
               report.released());
-      return new NodeReading(facts, incarnation, false, orders, consumed);
+      return new NodeReading(
+          ExternalStates.withProbes(facts, report.probes(), config),
+          incarnation,
+          false,
+          orders,
+          consumed,
+          false);
     }
 
     private Membership membership(LeaseDocument lease, @Nullable MemberDocument member) {
@@ -208,7 +254,7 @@ public record NodeReading(
       SortedMap<String, ResourceState> states = new TreeMap<>();
       resources.forEach(id -> states.put(id, ResourceState.STOPPED.with(Phase.UNKNOWN)));
       NodeFacts facts = new NodeFacts(membership, settings(), member, false, states);
-      return new NodeReading(facts, incarnation, true, orders, false);
+      return new NodeReading(facts, incarnation, true, orders, false, false);
     }
 
     /**

@@ -18,13 +18,15 @@ package io.pacekeeper.core.protocol;
  *
  * <p>5: tickets, promotable and globally unique clones of groups, live migration, notifications,
  * multiple-active, and a minimum of members.
+ *
+ * <p>6: external agents, and resources and fencing devices that administrators make.
  */
 public final class FeatureSet {
   /** The oldest feature set that this version supports. */
   public static final int OLDEST = 1;
 
   /** The newest feature set that this version supports. */
-  public static final int NEWEST = 5;
+  public static final int NEWEST = 6;
 
   /** The first feature set with clones and promotions. */
   public static final int CLONES = 3;
@@ -40,6 +42,9 @@ public final class FeatureSet {
 
   /** The first feature set with tickets, live migration and the rest of Pacemaker's policy. */
   public static final int FULL_POLICY = 5;
+
+  /** The first feature set with external agents. */
+  public static final int AGENTS = 6;
 
   private FeatureSet() {}
 }

@@ -216,7 +216,8 @@ final class History {
       boolean unknown =
           phase == Phase.UNKNOWN || state.promotion().stage() == PromotionState.Stage.UNKNOWN;
       boolean pending = node.membership() == Membership.PENDING;
-      if ((unknown || pending) && !isOneByItself(r, name, pending)) {
+      boolean unprobed = unknown && state.token() == 0 && roster.resources.get(r).agent() != null;
+      if (unprobed || ((unknown || pending) && !isOneByItself(r, name, pending))) {
         if (note.unsure == null) {
           note.unsure =
               new Hold(

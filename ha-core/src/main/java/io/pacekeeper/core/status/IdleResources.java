@@ -152,7 +152,11 @@ record IdleResources(
       Set<String> ids = new TreeSet<>(application.getValue().resources().keySet());
       ids.retainAll(left);
       left.removeAll(ids);
-      if (!ids.isEmpty()) {
+      if (!ids.isEmpty() && application.getKey().equals(ConfigDocument.ADMINISTRATOR)) {
+        warnings.add(
+            "no node can run %s: install its agent and program on a host with pk host run, then run pk resource refresh"
+                .formatted(String.join(", ", ids)));
+      } else if (!ids.isEmpty()) {
         warnings.add(
             "no node has code for %s: if it is not needed any more, run pk resource forget %s, or raise the version of application %s"
                 .formatted(String.join(", ", ids), String.join(" ", ids), application.getKey()));

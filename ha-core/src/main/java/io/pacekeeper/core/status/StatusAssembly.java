@@ -341,6 +341,7 @@ record StatusAssembly(
     warnings.addAll(idle.warnings(config));
     warnings.addAll(new DeviceWarnings(documents, cib.nodes().values()).of(config));
     warnings.addAll(LeaseWarnings.of(documents, now));
+    warnings.addAll(LeftoverWarnings.of(documents, cib.nodes().values()));
     addNotices(warnings);
     addLackingCapacity(warnings);
     addHeldBack(warnings);

@@ -1,5 +1,6 @@
 package io.pacekeeper.runtime.companion;
 
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -18,9 +19,20 @@ public record CompanionLaunch(
   /** The name of the setting for a log file of the companion. By default there is none. */
   public static final String LOG = "log";
 
+  static final String AGENT_NODE = "agents.node";
+  static final String AGENT_FOLDER = "agents.folder";
+
   public CompanionLaunch {
     classPath = List.copyOf(classPath);
     settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
+  }
+
+  /** Returns a copy whose companion also stops what the external agents of a node have started. */
+  public CompanionLaunch withAgents(String node, Path folder) {
+    SortedMap<String, String> more = new TreeMap<>(settings);
+    more.put(AGENT_NODE, node);
+    more.put(AGENT_FOLDER, folder.toString());
+    return new CompanionLaunch(classPath, mainClass, more);
   }
 
   @Override

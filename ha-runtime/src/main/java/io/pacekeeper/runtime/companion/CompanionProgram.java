@@ -90,7 +90,8 @@ public final class CompanionProgram {
       throw new IOException("it was not told which process to watch");
     }
     try (Words words = new Words(settings.get(CompanionLaunch.LOG));
-        DeathRecord record = records.apply(settings)) {
+        DeathRecord record =
+            HostCleanup.around(records.apply(settings), settings, words, patience)) {
       record.open(words);
       System.out.println(PipeProtocol.READY);
       rehearse(target);

@@ -1,5 +1,7 @@
 package io.pacekeeper.runtime.companion;
 
+import io.pacekeeper.core.document.LeaseDocument;
+
 /** Reports the death of a JVM to the cluster. */
 public interface DeathRecord extends AutoCloseable {
   /** Receives log messages, one sentence each. */
@@ -22,6 +24,11 @@ public interface DeathRecord extends AutoCloseable {
    * @return the result, as a sentence
    */
   String confirm(String incarnation, long giveUpAtNanos);
+
+  /** The same, with what became of the resources that outlive the process. */
+  default String confirm(String incarnation, LeaseDocument.Host host, long giveUpAtNanos) {
+    return confirm(incarnation, giveUpAtNanos);
+  }
 
   @Override
   void close();

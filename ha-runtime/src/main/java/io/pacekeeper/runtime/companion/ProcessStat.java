@@ -13,7 +13,7 @@ import java.nio.file.Path;
  * @param threads the number of threads
  * @param startTicks the start time, in clock ticks since the host started
  */
-record ProcessStat(long pid, char state, int threads, long startTicks) {
+public record ProcessStat(long pid, char state, int threads, long startTicks) {
   private static final Path PROC = Path.of("/proc");
 
   /**
@@ -32,7 +32,7 @@ record ProcessStat(long pid, char state, int threads, long startTicks) {
    * @throws java.nio.file.NoSuchFileException if there is no such process
    * @throws IOException if the file cannot be read or parsed
    */
-  static ProcessStat read(String name) throws IOException {
+  public static ProcessStat read(String name) throws IOException {
     return parse(
         new String(Files.readAllBytes(PROC.resolve(name).resolve("stat")), StandardCharsets.UTF_8));
   }
@@ -58,7 +58,7 @@ record ProcessStat(long pid, char state, int threads, long startTicks) {
    * Returns whether no thread of the process can run any more. A zombie may still have running
    * threads if only its main thread has ended.
    */
-  boolean isGone() {
+  public boolean isGone() {
     return state == 'X' || state == 'x' || (state == 'Z' && threads <= 1);
   }
 }

@@ -74,10 +74,39 @@ public final class DeviceMonitors {
 
   /** Checks each device now, and again one interval after each result. */
   public void begin() {
-    for (Monitored monitored : devices.values()) {
-      if (!monitored.definition.monitorInterval().isZero()) {
-        calls.after(Duration.ZERO, () -> ask(monitored));
-      }
+    lock.lock();
+    try {
+      devices.values().forEach(this::begin);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void begin(Monitored monitored) {
+    if (!monitored.definition.monitorInterval().isZero()) {
+      calls.after(Duration.ZERO, () -> ask(monitored));
+    }
+  }
+
+  /** Checks one more device from now on. */
+  void add(FencingDeviceDefinition definition, FencingDevice device) {
+    Monitored monitored = new Monitored(definition, device);
+    lock.lock();
+    try {
+      devices.put(definition.id(), monitored);
+      begin(monitored);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Ends the checks of a device. */
+  void remove(String id) {
+    lock.lock();
+    try {
+      devices.remove(id);
+    } finally {
+      lock.unlock();
     }
   }
 
@@ -104,7 +133,7 @@ public final class DeviceMonitors {
     lock.lock();
     try {
       Monitored monitored = devices.get(id);
-      if (monitored != null) {
+      if (monitored != null && monitored.uses > 0) {
         monitored.uses--;
       }
     } finally {
@@ -117,7 +146,7 @@ public final class DeviceMonitors {
     try {
       if (monitored.uses > 0) {
         askLater(monitored);
-      } else {
+      } else if (devices.containsValue(monitored)) {
         check(monitored, checks(monitored));
       }
     } finally {
@@ -180,7 +209,7 @@ public final class DeviceMonitors {
         askLater(monitored);
       } else if (result.isSuccess() && !left.isEmpty()) {
         check(monitored, left);
-      } else {
+      } else if (devices.containsValue(monitored)) {
         changed = monitored.usable != result.isSuccess();
         monitored.usable ^= changed;
         askLater(monitored);

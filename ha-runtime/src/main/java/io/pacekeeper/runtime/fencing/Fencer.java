@@ -1,7 +1,9 @@
 package io.pacekeeper.runtime.fencing;
 
+import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.fencing.FencingCall;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Calls fencing devices, without blocking the loop. */
@@ -14,4 +16,7 @@ public interface Fencer {
 
   /** Interrupts a call if it has no result yet. */
   void interrupt(FencingCall call);
+
+  /** Sets the devices that administrators have made. A fencer without fence agents ignores them. */
+  default void use(List<FencingDeviceDefinition> devices) {}
 }

@@ -1,16 +1,21 @@
 package io.pacekeeper.runtime.fencing;
 
+import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.fencing.FencingDevice;
+import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.api.fencing.FencingTarget;
 import io.pacekeeper.api.fencing.PowerState;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.fencing.FencingCall;
+import io.pacekeeper.runtime.external.AgentHost;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Calls fencing devices on their own threads. Immediately before each call it checks the node's
@@ -23,6 +28,11 @@ public final class ThreadedFencer implements Fencer {
   private final BooleanSupplier mayBegin;
   private final Map<FencingCall, DeviceCalls.Call> open = new ConcurrentHashMap<>();
 
+  private volatile @Nullable AgentHost host;
+
+  /** The devices of administrators. Only the loop uses this. */
+  private List<FencingDeviceDefinition> administered = List.of();
+
   /**
    * Creates a fencer.
    *
@@ -34,10 +44,35 @@ public final class ThreadedFencer implements Fencer {
       DeviceCalls calls,
       DeviceMonitors monitors,
       BooleanSupplier mayBegin) {
-    this.devices = devices;
+    this.devices = new ConcurrentHashMap<>(devices);
     this.calls = calls;
     this.monitors = monitors;
     this.mayBegin = mayBegin;
+  }
+
+  /** Sets what runs the fence agents of administrators. */
+  public void runAgentsOn(@Nullable AgentHost agents) {
+    host = agents;
+  }
+
+  @Override
+  public void use(List<FencingDeviceDefinition> wanted) {
+    for (FencingDeviceDefinition old : administered) {
+      if (!wanted.contains(old)) {
+        devices.remove(old.id());
+        monitors.remove(old.id());
+      }
+    }
+    AgentHost agents = host;
+    for (FencingDeviceDefinition definition : wanted) {
+      AgentDefinition agent = definition.agent();
+      if (agents != null && agent != null && !administered.contains(definition)) {
+        FencingDevice device = agents.device(agent);
+        devices.put(definition.id(), device);
+        monitors.add(definition, device);
+      }
+    }
+    administered = wanted;
   }
 
   @Override

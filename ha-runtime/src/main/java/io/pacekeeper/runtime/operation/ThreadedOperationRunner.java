@@ -1,14 +1,20 @@
 package io.pacekeeper.runtime.operation;
 
+import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.MigrationPolicy;
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
+import io.pacekeeper.api.Role;
+import io.pacekeeper.core.controller.AgentResult;
+import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.runtime.external.AgentFailure;
+import io.pacekeeper.runtime.external.AgentHost;
 import io.pacekeeper.runtime.lease.OperationGuard;
 import io.pacekeeper.runtime.log.LogContext;
 import java.util.Base64;
@@ -17,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +56,9 @@ public final class ThreadedOperationRunner implements OperationRunner {
 
   /** How many characters the services of this node have published. */
   private final AtomicInteger published = new AtomicInteger();
+
+  /** Runs external agents; null if this node cannot. */
+  private volatile @Nullable AgentHost host;
 
   /**
    * An activation and its agent. The fields need no lock, because operations of a resource never
@@ -87,7 +97,14 @@ public final class ThreadedOperationRunner implements OperationRunner {
 
   /** Adds a resource, or replaces one with the same id. */
   public void add(Resource resource) {
-    resources.put(resource.id(), resource);
+    if (resource.definition().agent() == null) {
+      resources.put(resource.id(), resource);
+    }
+  }
+
+  /** Sets what runs external agents. Without it, they all count as not installed. */
+  public void use(@Nullable AgentHost agents) {
+    host = agents;
   }
 
   /** Removes a resource. If it is active, the agent that started it still stops it. */
@@ -99,7 +116,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
   public void run(Effect.RunOperation operation, Consumer<? super Input> mailbox) {
     OperationCall call = new OperationCall(operation);
     calls.put(operation.id(), call);
-    if (operation.operation() == Operation.START) {
+    if (activates(operation)) {
       // Created here, not on the operation's thread, so that a revocation finds it from now on.
       active.computeIfAbsent(
           operation.resource(), resource -> new ActiveResource(activation(operation, mailbox)));
@@ -110,6 +127,11 @@ public final class ThreadedOperationRunner implements OperationRunner {
       }
     }
     threads.execute(() -> answerLogged(call, mailbox));
+  }
+
+  private static boolean activates(Effect.RunOperation operation) {
+    return operation.operation() == Operation.START
+        || operation.callback() instanceof Callback.Probe;
   }
 
   private LeasedActivation activation(
@@ -179,6 +201,9 @@ public final class ThreadedOperationRunner implements OperationRunner {
     Throwable thrown = null;
     try {
       answer = perform(call);
+    } catch (AgentFailure e) {
+      thrown = e;
+      answer = new Input.OperationReturned(operation.id(), shortened(e.reason()), null, e.result());
     } catch (Throwable e) {
       thrown = e;
       LOG.warn(
@@ -189,13 +214,39 @@ public final class ThreadedOperationRunner implements OperationRunner {
               ? callback.name()
               : operation.operation().name().toLowerCase(Locale.ROOT),
           e);
-      answer = new Input.OperationReturned(operation.id(), describe(e));
+      answer = new Input.OperationReturned(operation.id(), shortened(e.toString()));
+    }
+    if (callback instanceof Callback.Probe) {
+      probed(operation, answer, mailbox);
     }
     calls.remove(operation.id());
     if (answer != null) {
       mailbox.accept(answer);
     }
     running.ended(outcome(call, answer), thrown);
+  }
+
+  /** Shows the application what a probe has found, or forgets the activation if that is nothing. */
+  private void probed(
+      Effect.RunOperation probe, @Nullable Input answer, Consumer<? super Input> mailbox) {
+    Found found =
+        answer instanceof Input.OperationReturned result ? result.agent().found() : Found.STOPPED;
+    ActiveResource probed = active.get(probe.resource());
+    if (probed == null || !found.isPossiblyActive()) {
+      active.remove(probe.resource());
+    } else if (found != Found.UNKNOWN) {
+      shown.started(probe.resource(), probed.activation);
+      if (found == Found.PROMOTED) {
+        Effect.Right right = new Effect.Right(Role.PROMOTED, probe.token(), true);
+        LeasedActivation promotion =
+            activation(
+                new Effect.RunOperation(
+                    probe.id(), Operation.PROMOTE, probe.resource(), right, probe.reason()),
+                mailbox);
+        probed.promotion = promotion;
+        shown.promoted(probe.resource(), probed.activation, promotion);
+      }
+    }
   }
 
   private static NodeObserver.Outcome outcome(OperationCall call, @Nullable Input answer) {
@@ -214,6 +265,10 @@ public final class ThreadedOperationRunner implements OperationRunner {
     Effect.RunOperation operation = call.operation();
     if (!call.begin()) {
       return notBegun(operation);
+    }
+    ActiveResource known = active.get(operation.resource());
+    if (known != null && known.agent instanceof ExternalCalls external) {
+      external.prepare(operation);
     }
     try {
       return switch (operation.operation()) {
@@ -234,7 +289,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
       return new Input.OperationReturned(
           operation.id(), "it did not begin in time because all operation threads were busy");
     }
-    if (operation.operation() == Operation.START) {
+    if (activates(operation)) {
       active.computeIfPresent(
           operation.resource(),
           (resource, starting) ->
@@ -252,12 +307,12 @@ public final class ThreadedOperationRunner implements OperationRunner {
       return new Input.OperationReturned(
           operation.id(), "an earlier activation has not been stopped on this node");
     }
-    Resource resource = resources.get(InstanceName.resource(id));
+    Supplier<ResourceAgent> code = code(operation, starting.activation);
     Permission permission = Permission.REFUSED;
-    if (resource != null && !starting.activation.isRevoked() && isGuarded(operation)) {
+    if (code != null && !starting.activation.isRevoked() && isGuarded(operation)) {
       permission = permission(operation);
       if (permission == Permission.GIVEN) {
-        ResourceAgent agent = resource.newAgent();
+        ResourceAgent agent = code.get();
         permission = permission(operation);
         if (permission == Permission.GIVEN) {
           starting.agent = agent;
@@ -273,6 +328,22 @@ public final class ThreadedOperationRunner implements OperationRunner {
     }
     active.remove(id, starting);
     return permission.denial(operation);
+  }
+
+  /** Returns what creates the agent of an activation, or null if this node has no code for it. */
+  private @Nullable Supplier<ResourceAgent> code(
+      Effect.RunOperation operation, Activation activation) {
+    AgentHost agents = host;
+    if (operation.external() != null) {
+      return agents == null ? null : () -> new ExternalCalls(agents, activation, operation);
+    }
+    Resource resource = resources.get(InstanceName.resource(operation.resource()));
+    return resource == null ? null : resource::newAgent;
+  }
+
+  private static Input found(Effect.RunOperation operation, Found found) {
+    return new Input.OperationReturned(
+        operation.id(), null, null, new AgentResult(found, AgentResult.Recovery.HERE));
   }
 
   private @Nullable Input stop(Effect.RunOperation operation) throws Exception {
@@ -341,6 +412,13 @@ public final class ThreadedOperationRunner implements OperationRunner {
 
   private @Nullable Input monitor(Effect.RunOperation operation) throws Exception {
     ActiveResource monitored = active.get(operation.resource());
+    if (monitored != null && operation.callback() instanceof Callback.Probe) {
+      Supplier<ResourceAgent> code = code(operation, monitored.activation);
+      if (code == null) {
+        return found(operation, Found.MISSING);
+      }
+      monitored.agent = code.get();
+    }
     ResourceAgent agent = monitored == null ? null : monitored.agent;
     if (agent == null) {
       return new Input.OperationReturned(operation.id(), "it is not active on this node");
@@ -348,6 +426,9 @@ public final class ThreadedOperationRunner implements OperationRunner {
     Permission permission = permission(operation);
     if (permission != Permission.GIVEN) {
       return permission.denial(operation);
+    }
+    if (agent instanceof ExternalCalls external) {
+      return found(operation, external.run());
     }
     if (operation.callback() instanceof Callback.Notify notify) {
       agent.notified(notify.notification());
@@ -393,8 +474,8 @@ public final class ThreadedOperationRunner implements OperationRunner {
     return operation.operation() == Operation.STOP || operation.operation() == Operation.DEMOTE;
   }
 
-  private static String describe(Throwable thrown) {
-    String text = thrown.toString().replaceAll("\\s+", " ");
+  private static String shortened(String reason) {
+    String text = reason.replaceAll("\\s+", " ");
     return text.length() <= LONGEST_REASON ? text : text.substring(0, LONGEST_REASON) + "...";
   }
 

@@ -6,7 +6,6 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.core.fencing.FencingCall;
 import io.pacekeeper.testkit.invariant.AtMostOneActive;
 import io.pacekeeper.testkit.invariant.DecisionsCanBeRepeated;
 import io.pacekeeper.testkit.invariant.Happening;
@@ -58,6 +57,7 @@ public final class SimulatedCluster implements World {
   private final ServiceBehaviour behaviour;
   private final DeviceBehaviour deviceBehaviour;
   private final FailingScheduler scheduler;
+  private final SimulatedHosts hosts = new SimulatedHosts(this);
   private final FencedDatabase ledger = new FencedDatabase();
   private final AtMostOneActive alone = new AtMostOneActive();
   private final Set<String> liedAbout = new HashSet<>();
@@ -133,6 +133,11 @@ public final class SimulatedCluster implements World {
     return behaviour;
   }
 
+  /** Returns what runs on the hosts, outside the JVMs. */
+  public SimulatedHosts hosts() {
+    return hosts;
+  }
+
   /** Returns what the services write to. */
   FencedDatabase ledger() {
     return ledger;
@@ -149,7 +154,7 @@ public final class SimulatedCluster implements World {
   }
 
   ControllerOptions controller(String node, int process, Supplier<String> incarnations) {
-    ControllerOptions usual = options.controller(node, process, incarnations);
+    ControllerOptions usual = options.controller(node, process, incarnations, hosts.definitions());
     List<ResourceDefinition> own = deployed.get(node);
     return own == null
         ? usual
@@ -171,17 +176,19 @@ public final class SimulatedCluster implements World {
 
   /** Returns the fencing devices: each switches the host of a node off, with all that it runs. */
   SimulatedFencer.Devices devices() {
-    return new SimulatedFencer.Devices(queue, deviceBehaviour, this::powerOff, this::happen);
+    return new SimulatedFencer.Devices(
+        queue, deviceBehaviour, call -> powerOff(call.node(), call.device()), this::happen);
   }
 
-  private void powerOff(FencingCall call) {
+  void powerOff(String node, String by) {
+    hosts.switchOff(node);
     for (SimulatedProcess process : processes()) {
-      if (nodeOf(process.name()).equals(call.node())) {
-        process.end("its host was switched off by " + call.device());
+      if (nodeOf(process.name()).equals(node)) {
+        process.end("its host was switched off by " + by);
       }
     }
     for (SimulatedCompanion companion : companions()) {
-      if (nodeOf(companion.name()).equals(call.node())) {
+      if (nodeOf(companion.name()).equals(node)) {
         companion.end("its host was switched off");
       }
     }
@@ -285,6 +292,9 @@ public final class SimulatedCluster implements World {
         return node.name() + " does not take part, and its lease is " + lease;
       }
     }
+    if (hosts.unserved() != null) {
+      return hosts.unserved();
+    }
     return options.resources().contradictory()
         ? served.difference(store.log().documents().values(), wall(), rest, this)
         : served.missing(options.resources().definitions(), nodes.size(), rest, this);
@@ -316,6 +326,7 @@ public final class SimulatedCluster implements World {
       liedAbout.add(lie.incarnation());
     }
     history.happen(happening);
+    hosts.observe(happening);
   }
 
   /** Hears of the end of a process; a supervisor starts the next one after a while. */

@@ -81,7 +81,13 @@ public final class SimulatedCompanion {
         };
     this.record =
         new SimulatedDeathRecord(
-            cluster.nodeOf(name), layer, timeline, clock, voice, () -> end("it has finished"));
+            cluster,
+            cluster.nodeOf(name),
+            layer,
+            timeline,
+            clock,
+            voice,
+            () -> end("it has finished"));
     long patience = cluster.options().lease().length().multipliedBy(2).toNanos();
     this.watch = new CompanionWatch(new Jvm(), record, new Time(), answers, voice, patience);
     record.open(voice);

@@ -3,6 +3,7 @@ package io.pacekeeper.testkit.simulation;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument.Host;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.DeathCertificate;
@@ -25,6 +26,7 @@ final class SimulatedDeathRecord implements DeathRecord {
   private static final long RETRY_NANOS = Duration.ofMillis(5).toNanos();
   private static final long ANSWER_PATIENCE_NANOS = Duration.ofSeconds(2).toNanos();
 
+  private final SimulatedCluster cluster;
   private final String node;
   private final StoreClient layer;
   private final Timeline timeline;
@@ -35,18 +37,23 @@ final class SimulatedDeathRecord implements DeathRecord {
   private long giveUpAtNanos;
   private long request;
 
+  /** The incarnation whose host is still to be cleaned up, or null. */
+  private @Nullable String toCleanUp;
+
   /**
    * Makes one.
    *
    * @param finished called when a confirmation has come to its end
    */
   SimulatedDeathRecord(
+      SimulatedCluster cluster,
       String node,
       StoreClient layer,
       Timeline timeline,
       SkewedClock clock,
       Voice voice,
       Runnable finished) {
+    this.cluster = cluster;
     this.node = node;
     this.layer = layer;
     this.timeline = timeline;
@@ -62,7 +69,9 @@ final class SimulatedDeathRecord implements DeathRecord {
 
   @Override
   public String confirm(String incarnation, long giveUpAt) {
-    certificate = new DeathCertificate(node, incarnation);
+    toCleanUp = cluster.hosts().hasList(node) ? incarnation : null;
+    certificate =
+        new DeathCertificate(node, incarnation, toCleanUp == null ? Host.UNKNOWN : Host.STOPPING);
     giveUpAtNanos = giveUpAt;
     read();
     return "of incarnation " + incarnation + " the death is being written down";
@@ -136,7 +145,22 @@ final class SimulatedDeathRecord implements DeathRecord {
     certificate = null;
     request++;
     voice.say(how);
+    String incarnation = toCleanUp;
+    if (incarnation != null) {
+      toCleanUp = null;
+      timeline.after(
+          cluster.random().logBetween(RETRY_NANOS, ANSWER_PATIENCE_NANOS),
+          () -> cleanUp(incarnation));
+      return;
+    }
     close();
     timeline.after(RETRY_NANOS, finished);
+  }
+
+  private void cleanUp(String incarnation) {
+    certificate =
+        new DeathCertificate(
+            node, incarnation, cluster.hosts().cleanUp(node) ? Host.STOPPED : Host.UNKNOWN);
+    read();
   }
 }

@@ -46,6 +46,7 @@ public final class SimulatedOperations implements OperationRunner {
   private final BooleanSupplier permitted;
   private final ServiceBehaviour behaviour;
   private final FencedDatabase ledger;
+  private final SimulatedHosts hosts;
   private final Consumer<? super Happening> history;
   private final Map<Long, Call> calls = new HashMap<>();
   private final Map<String, Long> active = new TreeMap<>();
@@ -60,6 +61,7 @@ public final class SimulatedOperations implements OperationRunner {
       BooleanSupplier permitted,
       ServiceBehaviour behaviour,
       FencedDatabase ledger,
+      SimulatedHosts hosts,
       Consumer<? super Happening> history) {
     this.process = process;
     this.timeline = timeline;
@@ -67,6 +69,7 @@ public final class SimulatedOperations implements OperationRunner {
     this.permitted = permitted;
     this.behaviour = behaviour;
     this.ledger = ledger;
+    this.hosts = hosts;
     this.history = history;
   }
 
@@ -148,6 +151,15 @@ public final class SimulatedOperations implements OperationRunner {
       answer(call, new Input.OperationRefused(effect.id()));
       return;
     }
+    if (effect.external() != null) {
+      requireNoOther(call);
+      if (hosts.begin(process, effect)) {
+        takeTime(call);
+      } else {
+        end(call, "the folder is locked");
+      }
+      return;
+    }
     if (effect.operation() == Operation.MONITOR && !active.containsKey(effect.resource())) {
       answer(call, new Input.OperationReturned(effect.id(), "it is not active on this node"));
       return;
@@ -173,7 +185,11 @@ public final class SimulatedOperations implements OperationRunner {
       exclusive.put(effect.resource(), effect.token());
       write(effect.resource(), effect.token());
     }
-    ServiceBehaviour.Course course = behaviour.draw(effect.operation());
+    takeTime(call);
+  }
+
+  private void takeTime(Call call) {
+    ServiceBehaviour.Course course = behaviour.draw(call.effect.operation());
     call.course = course;
     boolean soon = call.interrupted && course.heedsInterrupt();
     timeline.after(
@@ -183,6 +199,10 @@ public final class SimulatedOperations implements OperationRunner {
   private void end(Call call, @Nullable String failure) {
     Effect.RunOperation effect = call.effect;
     if (calls.get(effect.id()) != call) {
+      return;
+    }
+    if (effect.external() != null) {
+      answer(call, hosts.end(process, effect, failure));
       return;
     }
     if (effect.operation() == Operation.STOP && failure == null) {

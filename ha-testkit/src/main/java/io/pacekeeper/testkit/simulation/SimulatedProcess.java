@@ -58,6 +58,7 @@ public final class SimulatedProcess {
             companionSupervisor::permits,
             cluster.behaviour(),
             cluster.ledger(),
+            cluster.hosts(),
             cluster::happen);
     this.loop =
         new NodeLoop(

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * How large a simulated cluster is, and how its nodes are set.
@@ -211,14 +212,15 @@ public record SimulationOptions(
         .withPlacement(placement.options());
   }
 
-  ControllerOptions controller(String node, int process, Supplier<String> incarnations) {
+  ControllerOptions controller(
+      String node, int process, Supplier<String> incarnations, List<ResourceDefinition> more) {
     return new ControllerOptions(
         node,
         "host-of-" + node,
         process,
         "0.1.0",
         incarnations,
-        resources.definitions(),
+        Stream.concat(resources.definitions().stream(), more.stream()).toList(),
         fencing,
         new NodeOptions(
             lease,

@@ -31,9 +31,12 @@ public final class CompanionClassPath {
           "com.google.common.collect.ImmutableSortedSet",
           "org.slf4j.Logger");
 
-  /** A class of each jar that ZooKeeper's client loads, though it may not use it. */
+  /**
+   * A class of ha-agents, and of each jar that ZooKeeper's client loads, though it may not use it.
+   */
   private static final List<String> USEFUL =
       List.of(
+          "io.pacekeeper.agents.host.LocalAgentHost",
           "io.netty.handler.ssl.SslContext",
           "io.netty.buffer.ByteBuf",
           "io.netty.util.ReferenceCounted",

@@ -149,10 +149,15 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
 
   @Override
   public String confirm(String incarnation, long giveUpAtNanos) {
+    return confirm(incarnation, LeaseDocument.Host.UNKNOWN, giveUpAtNanos);
+  }
+
+  @Override
+  public String confirm(String incarnation, LeaseDocument.Host host, long giveUpAtNanos) {
     closed = true; // Whoever still warms up has had its time.
     inUse.lock();
     try {
-      return confirmNow(new DeathCertificate(node, incarnation), incarnation, giveUpAtNanos);
+      return confirmNow(new DeathCertificate(node, incarnation, host), incarnation, giveUpAtNanos);
     } finally {
       inUse.unlock();
     }

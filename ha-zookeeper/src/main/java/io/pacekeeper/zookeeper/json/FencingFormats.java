@@ -135,6 +135,7 @@ final class FencingFormats {
         .number("attempts", device.attempts(), absent.attempts())
         .number("actionLimit", device.actionLimit(), absent.actionLimit())
         .text("monitorInterval", device.monitorInterval(), absent.monitorInterval());
+    HandlingFormat.writeAgent(out, device.agent());
   }
 
   private static FencingDeviceDefinition device(String id, JsonReader fields) {
@@ -149,7 +150,8 @@ final class FencingFormats {
         fields.duration("timeout", absent.timeout()),
         fields.integer("attempts", absent.attempts()),
         fields.integer("actionLimit", absent.actionLimit()),
-        fields.duration("monitorInterval", absent.monitorInterval()));
+        fields.duration("monitorInterval", absent.monitorInterval()),
+        HandlingFormat.readAgent(fields));
   }
 
   private static SortedMap<String, Duration> delays(@Nullable JsonReader fields) {

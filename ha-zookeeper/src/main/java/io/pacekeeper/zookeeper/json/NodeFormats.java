@@ -126,7 +126,8 @@ final class NodeFormats {
     out.word("state", lease.state())
         .text("incarnation", lease.incarnation())
         .text("length", lease.length())
-        .text("margin", lease.margin());
+        .text("margin", lease.margin())
+        .word("host", lease.host(), LeaseDocument.Host.UNKNOWN);
   }
 
   static LeaseDocument lease(JsonReader fields) {
@@ -134,7 +135,8 @@ final class NodeFormats {
         fields.word("state", LeaseDocument.State.class),
         fields.text("incarnation"),
         fields.duration("length"),
-        fields.duration("margin"));
+        fields.duration("margin"),
+        fields.word("host", LeaseDocument.Host.class, LeaseDocument.Host.UNKNOWN));
   }
 
   static void write(JsonWriter out, TermDocument term) {

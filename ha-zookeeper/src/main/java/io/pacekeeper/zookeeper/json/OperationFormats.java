@@ -13,10 +13,13 @@ import io.pacekeeper.core.document.OrdersDocument.Planned;
 import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ReportDocument.Handover;
+import io.pacekeeper.core.document.ReportDocument.Probe;
+import io.pacekeeper.core.document.ReportDocument.Probes;
 import io.pacekeeper.core.document.ResourceState;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -131,6 +134,9 @@ public final class OperationFormats {
         .objects("resources", report.resources(), OperationFormats::state);
     released(out, report.released());
     out.textArray("notifying", report.notifying());
+    if (!report.probes().equals(Probes.NONE)) {
+      out.object("probes", probes(report.probes()));
+    }
     if (!report.handovers().isEmpty()) {
       out.objects(
           "handovers",
@@ -148,7 +154,28 @@ public final class OperationFormats {
         released(fields),
         fields.objects(
             "handovers", (name, one) -> new Handover(one.number("token"), one.text("state"))),
-        new TreeSet<>(fields.textArray("notifying")));
+        new TreeSet<>(fields.textArray("notifying")),
+        probes(fields.objectOrNull("probes")));
+  }
+
+  private static JsonWriter probes(Probes probes) {
+    JsonWriter results = JsonWriter.empty();
+    probes.results().forEach(results::word);
+    return JsonWriter.empty()
+        .text("host", probes.host())
+        .flag("everything", probes.everything(), false)
+        .object("results", results);
+  }
+
+  private static Probes probes(@Nullable JsonReader fields) {
+    if (fields == null) {
+      return Probes.NONE;
+    }
+    SortedMap<String, Probe> results = new TreeMap<>();
+    fields
+        .texts("results")
+        .forEach((id, word) -> results.put(id, JsonReader.wordOf(Probe.class, word)));
+    return new Probes(fields.text("host"), fields.flag("everything", false), results);
   }
 
   /** Writes what a node has released, unless that is nothing. */

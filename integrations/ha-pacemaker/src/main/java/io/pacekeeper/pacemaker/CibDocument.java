@@ -110,6 +110,7 @@ final class CibDocument {
       }
       if (!READ.contains(section.name())) {
         leftOut.element(section.name());
+        section.children().forEach(leftOut::entry);
       }
     }
     if (Schemas.old(header.getOrDefault("validate-with", ""))) {

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UnsupportedEncodingException;
 import java.nio.charset.CharacterCodingException;
+import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import javax.xml.stream.XMLStreamException;
 
@@ -18,6 +20,7 @@ import javax.xml.stream.XMLStreamException;
  */
 public final class CibReader {
   private final CibLimits limits;
+  private final BiConsumer<String, Map<String, String>> entries;
 
   /** Makes a reader with the limits that suffice for most. */
   public CibReader() {
@@ -26,7 +29,16 @@ public final class CibReader {
 
   /** Makes a reader with limits of one's own. */
   public CibReader(CibLimits limits) {
+    this(limits, (name, attributes) -> {});
+  }
+
+  /**
+   * Makes a reader that also passes on the name and the attributes of each fencing level, alert and
+   * ACL.
+   */
+  public CibReader(CibLimits limits, BiConsumer<String, Map<String, String>> entries) {
     this.limits = limits;
+    this.entries = entries;
   }
 
   /**
@@ -66,7 +78,8 @@ public final class CibReader {
       throws InvalidCibException, IOException {
     BoundedInput bounded = new BoundedInput(PlainInput.of(in), limits.bytes());
     try {
-      return new CibDocument(limits, XmlText.of(bounded), new LeftOut(leftOut, warnings)).read();
+      return new CibDocument(limits, XmlText.of(bounded), new LeftOut(leftOut, warnings, entries))
+          .read();
     } catch (UnsupportedEncodingException e) {
       throw new InvalidCibException(
           "The CIB is in the encoding \""

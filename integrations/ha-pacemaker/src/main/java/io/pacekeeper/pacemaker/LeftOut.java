@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import javax.xml.stream.XMLStreamReader;
 
@@ -51,6 +52,7 @@ final class LeftOut {
 
   private final Consumer<String> listener;
   private final Consumer<String> warnings;
+  private final BiConsumer<String, Map<String, String>> entries;
   private final Set<String> told = new HashSet<>();
 
   /**
@@ -58,7 +60,11 @@ final class LeftOut {
    *
    * @param warnings is told, in a sentence, of what they would depend on
    */
-  LeftOut(Consumer<String> listener, Consumer<String> warnings) {
+  LeftOut(
+      Consumer<String> listener,
+      Consumer<String> warnings,
+      BiConsumer<String, Map<String, String>> entries) {
+    this.entries = entries;
     this.listener = listener;
     this.warnings = warnings;
   }
@@ -92,6 +98,11 @@ final class LeftOut {
   /** Names an element that is passed over with all that is inside of it. */
   void element(String name) {
     tell("<" + name + ">");
+  }
+
+  /** Passes on an entry of a section that is left out. */
+  void entry(Element entry) {
+    entries.accept(entry.name(), entry.attributes());
   }
 
   private void tell(String what) {

@@ -6,7 +6,6 @@ import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.IneffectiveSettings;
-import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
@@ -446,7 +445,7 @@ public final class DesignatedController {
     nodes.forEach(
         (node, entry) -> {
           var seen = observations.get(node);
-          boolean live = entry.facts().membership() != Membership.OFFLINE;
+          boolean live = !entry.reading().ended();
           if (live && seen != null && !node.equals(self.node()) && !entry.lapsed()) {
             dueAtNanos = WakeTimes.earlier(dueAtNanos, seen.dueAtNanos());
           }

@@ -19,6 +19,7 @@ import io.pacekeeper.core.document.FencingDocument.Scope;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.LeaseDocument.State;
 import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
@@ -27,13 +28,16 @@ import io.pacekeeper.core.fencing.FencingRequests;
 import io.pacekeeper.core.fencing.FencingRequests.Victim;
 import io.pacekeeper.core.fencing.FencingSetup;
 import io.pacekeeper.core.fencing.PriorityFencingDelay;
+import io.pacekeeper.core.node.ExternalStates;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,7 +96,7 @@ final class FencingCoordinator {
       configured = config;
       setup = FencingSetup.of(config);
       warnings = new ArrayList<>(setup.warnings());
-      warnings.addAll(setup.missing(self.options.fencing().devices().keySet()));
+      warnings.addAll(setup.missing(self.devices.keySet()));
     }
     return warnings;
   }
@@ -134,7 +138,10 @@ final class FencingCoordinator {
     step.interrupts().forEach(call -> self.out.add(new Effect.InterruptFencing(call)));
     step.writes().forEach((node, document) -> outcome.steps().add(write(node, document)));
     step.confirmed().forEach((node, what) -> confirm(node, what, nodes, outcome));
-    outcome.ended().keySet().forEach(node -> outcome.steps().add(end(node, State.ENDING)));
+    outcome
+        .ended()
+        .keySet()
+        .forEach(node -> outcome.steps().add(end(node, lease -> lease.with(State.ENDING))));
     outcome
         .ended()
         .keySet()
@@ -186,7 +193,8 @@ final class FencingCoordinator {
     String reason = asked != null ? asked.reason() : lossReason(node, lease, nodes, now);
     if (reason != null && !own && setup.canFence(node)) {
       Duration delay = asked == null ? delay(node, nodes) : Duration.ZERO;
-      victims.add(new Victim(node, lease.incarnation(), Scope.PROCESS, reason, delay, known));
+      Scope scope = lease.state().isOver() ? Scope.HOST : Scope.PROCESS;
+      victims.add(new Victim(node, lease.incarnation(), scope, reason, delay, known));
     }
   }
 
@@ -219,10 +227,11 @@ final class FencingCoordinator {
   private @Nullable String lossReason(
       String node, LeaseDocument lease, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
     NodeTracker.Entry entry = nodes.get(node);
-    if (entry == null
-        || entry.facts().membership() != Membership.UNCLEAN
-        || lease.state().isOver()) {
+    if (entry == null || entry.facts().membership() != Membership.UNCLEAN) {
       return null;
+    }
+    if (lease.state().isOver()) {
+      return leftoverReason(node, lease, entry, now);
     }
     if (lease.state() == State.ENDING) {
       return "its lease was ended, but has not expired yet";
@@ -235,6 +244,30 @@ final class FencingCoordinator {
     }
     return setup.options().startup() || wasHeardOf(node)
         ? "it is not a member any more, and does not renew its lease"
+        : null;
+  }
+
+  /** Returns why the host of a dead JVM is to be fenced, or null if that has to wait. */
+  private @Nullable String leftoverReason(
+      String node, LeaseDocument lease, NodeTracker.Entry entry, Moment now) {
+    boolean rejoins =
+        entry.report() == null
+            && self.documents.get(DocumentKey.report(node), ReportDocument.class) != null;
+    if (lease.isOfNobody() || rejoins) {
+      return null; // No confirmation could name the right incarnation.
+    }
+    Set<String> left = entry.reading().leftovers();
+    if (lease.host() == LeaseDocument.Host.STOPPING) {
+      long until =
+          observations.observe(node, now).sinceNanos()
+              + ExternalStates.stopTime(left, self::definition).toNanos();
+      if (now.nanos() - until < 0) {
+        wakeAtNanos = WakeTimes.earlier(wakeAtNanos, until);
+        return null;
+      }
+    }
+    return setup.options().startup() || wasHeardOf(node)
+        ? "its lease is over, but its host may still run " + String.join(", ", left)
         : null;
   }
 
@@ -295,27 +328,32 @@ final class FencingCoordinator {
       return;
     }
     outcome.ended().remove(node);
-    if (lease.state().isOver()) {
+    boolean off = confirmation.means().confirms(Scope.HOST);
+    NodeTracker.Entry entry = nodes.get(node);
+
+    boolean proves =
+        off && entry != null && !tracker.revoked(node, entry).reading().leftovers().isEmpty();
+    if (lease.state().isOver() && !proves) {
       String by = MembershipAnnouncer.describe(confirmation);
       outcome.committed().add(new ClusterEvent.NodeFenced(node, lease.incarnation(), by));
       return;
     }
-    outcome.steps().add(end(node, State.DEAD));
+    outcome.steps().add(end(node, held -> held.dead(off ? LeaseDocument.Host.OFF : held.host())));
     Stored member = self.documents.get(DocumentKey.member(node));
     MemberDocument shown = member == null ? null : member.as(MemberDocument.class);
     if (member != null && shown != null && shown.incarnation().equals(lease.incarnation())) {
       outcome.steps().add(new Transaction.Delete(member.key(), member.version()));
     }
-    nodes.computeIfPresent(node, tracker::revoked);
+    nodes.computeIfPresent(node, off ? tracker::switchedOff : tracker::revoked);
   }
 
-  private Transaction.Step end(String node, State state) {
+  private Transaction.Step end(String node, UnaryOperator<LeaseDocument> change) {
     Stored stored = self.documents.get(DocumentKey.lease(node));
     LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
     if (stored == null || lease == null) {
       throw new IllegalStateException("the lease of " + node + " was readable before");
     }
-    return new Transaction.Set(stored.key(), stored.version(), lease.with(state));
+    return new Transaction.Set(stored.key(), stored.version(), change.apply(lease));
   }
 
   private Transaction.Step write(String node, FencingDocument document) {

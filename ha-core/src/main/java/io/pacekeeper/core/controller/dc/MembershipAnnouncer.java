@@ -117,7 +117,11 @@ final class MembershipAnnouncer {
     } else if (membership == Membership.UNCLEAN) {
       audience.accept(
           new ClusterEvent.NodeUnclean(
-              node, "it is not a member any more, and its lease has not been released"));
+              node,
+              entry.reading().ended()
+                  ? "its lease is over, but its host may still run "
+                      + String.join(", ", entry.reading().leftovers())
+                  : "it is not a member any more, and its lease has not been released"));
     }
   }
 

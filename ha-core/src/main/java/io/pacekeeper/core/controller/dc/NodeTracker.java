@@ -4,7 +4,6 @@ import com.google.common.collect.Maps;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.CibAssembly;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
-import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.document.DocumentKey;
@@ -107,8 +106,7 @@ final class NodeTracker {
     if (newest != null) {
       orders.put(node, newest);
     }
-    boolean observed =
-        reading.facts().membership() != Membership.OFFLINE && !node.equals(self.node());
+    boolean observed = !reading.ended() && !node.equals(self.node());
     boolean lapsed = observed && observations.observe(node, now).hasLapsed(now.nanos());
     ReportDocument report = self.documents.get(DocumentKey.report(node), ReportDocument.class);
     boolean own = report != null && report.incarnation().equals(reading.incarnation());
@@ -125,9 +123,14 @@ final class NodeTracker {
     }
   }
 
-  /** Returns the entry of a node whose lease is being revoked: nothing is active there any more. */
+  /** Returns the entry of a node whose lease is being revoked. */
   Entry revoked(String node, Entry entry) {
-    return new Entry(entry.reading().revoked(self.documents, node), false, null);
+    return new Entry(entry.reading().revoked(self.documents, node, self.config()), false, null);
+  }
+
+  /** Returns the entry of a node whose host has been switched off. */
+  Entry switchedOff(String node, Entry entry) {
+    return new Entry(entry.reading().switchedOff(self.documents, node), false, null);
   }
 
   /**

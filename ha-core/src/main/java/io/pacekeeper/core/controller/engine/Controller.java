@@ -10,6 +10,7 @@ import io.pacekeeper.core.controller.dc.DecisionWarmup;
 import io.pacekeeper.core.controller.dc.DesignatedController;
 import io.pacekeeper.core.controller.dc.Election;
 import io.pacekeeper.core.controller.dc.LeaseObservations;
+import io.pacekeeper.core.controller.membership.AgentDevices;
 import io.pacekeeper.core.controller.membership.HealthMonitor;
 import io.pacekeeper.core.controller.membership.Joining;
 import io.pacekeeper.core.controller.membership.KnowledgeAnnouncer;
@@ -72,6 +73,7 @@ public final class Controller {
   private final Election election;
   private final DecisionWarmup decisionWarmup;
   private final HealthMonitor healthMonitor;
+  private final AgentDevices agentDevices;
   private @Nullable DesignatedController duties;
 
   private Effect.@Nullable Interest watched;
@@ -130,6 +132,7 @@ public final class Controller {
     election = new Election(self, observations);
     decisionWarmup = new DecisionWarmup(self, observations, scheduler, warmupDecisions);
     healthMonitor = new HealthMonitor(self);
+    agentDevices = new AgentDevices(self);
   }
 
   /** Takes in several inputs, one after the other, and returns the effects of all. */
@@ -231,7 +234,7 @@ public final class Controller {
     } else if (input instanceof Input.AttributeSet set) {
       self.attributes.set(set.name(), set.value());
     } else if (input instanceof Input.DeviceChanged device) {
-      self.devices.put(device.device(), device.problem());
+      self.devices.replace(device.device(), device.problem());
     } else if (input instanceof Input.Fenced fenced) {
       if (duties != null) {
         duties.fenced(fenced, now);
@@ -337,6 +340,8 @@ public final class Controller {
 
   private void advance(Moment now) {
     NodeContext.Phase before = self.phase();
+    services.external().follow(self);
+    agentDevices.advance();
     keeper.advance(now);
     if (keeper.takeExpired()) {
       observations.restart(now);

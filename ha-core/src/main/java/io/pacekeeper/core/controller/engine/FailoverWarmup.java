@@ -104,7 +104,10 @@ public final class FailoverWarmup {
         options.pid(),
         options.version(),
         options.incarnations(),
-        options.resources().subList(0, Math.min(MOST_RESOURCES, options.resources().size())),
+        options.resources().stream()
+            .filter(one -> one.agent() == null)
+            .limit(MOST_RESOURCES)
+            .toList(),
         FencingDefinition.NONE,
         settings
             .withJoining(JoinOptions.DEFAULTS)

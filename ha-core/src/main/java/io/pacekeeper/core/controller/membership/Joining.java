@@ -27,9 +27,11 @@ import io.pacekeeper.core.lease.HeldLease;
 import io.pacekeeper.core.lease.LeaseObservation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +47,7 @@ public final class Joining {
   private final Services services;
   private final LeaseKeeper keeper;
   private final AdmissionWait admissionWait;
+  private final HostTakeover takeover;
   private boolean underWay;
   private boolean mayHaveJoined;
 
@@ -66,9 +69,11 @@ public final class Joining {
     this.services = services;
     this.keeper = keeper;
     this.admissionWait = new AdmissionWait(self);
+    this.takeover = new HostTakeover(self);
   }
 
   public void advance(Moment now) {
+    takeover.forgetWait();
     if (self.phase() == NodeContext.Phase.LOST && !services.isArmed()) {
       joinAgain();
     }
@@ -269,6 +274,13 @@ public final class Joining {
   }
 
   private void join(@Nullable Stored stored, @Nullable LeaseDocument ended, Moment now) {
+    services.external().follow(self);
+    String obstacle = takeover.obstacle(stored, services.external().probes(), now);
+    if (obstacle != null) {
+      waitsForConfirmation = true;
+      delayed(obstacle);
+      return;
+    }
     if (mayHaveJoined) {
       // That incarnation may have joined, received orders and ended: it is not used again.
       beginIncarnation();
@@ -289,7 +301,9 @@ public final class Joining {
         ReportDocument.locked(
             stored == null ? null : stored.as(LeaseDocument.class),
             self.documents.get(self.reportKey, ReportDocument.class));
-    ReportDocument report = new ReportDocument(self.incarnation(), OrderNumber.NONE, false, locked);
+    ReportDocument report =
+        new ReportDocument(self.incarnation(), OrderNumber.NONE, false, locked)
+            .with(services.external().probes());
     steps.add(Transaction.write(self.reportKey, self.documents.get(self.reportKey), report));
     if (ended != null) {
       DocumentKey key = DocumentKey.fencing(self.node());
@@ -343,7 +357,8 @@ public final class Joining {
           "resource %s requires %s: it may be active twice while nodes are cut off; keep requires at fencing for resources that must never run twice"
               .formatted(definition.id(), definition.requires().name().toLowerCase(Locale.ROOT)));
     }
-    if (stop.compareTo(lease.stopBudget()) > 0
+    if (definition.agent() == null
+        && stop.compareTo(lease.stopBudget()) > 0
         && !stop.equals(OperationDefinition.DEFAULT_TIMEOUT)) {
       warn(
           "the stop timeout of %s is %d ms, but if the lease of %d ms cannot be renewed, the JVM is halted after %d ms of stopping: make the lease %d ms or longer, or the timeout shorter"
@@ -360,17 +375,24 @@ public final class Joining {
     self.out.publish(new ClusterEvent.Warned(self.node(), warning));
   }
 
+  /** Returns the resources that this node has Java code for. The report names the others. */
+  SortedSet<String> code() {
+    return self.declared.values().stream()
+        .filter(one -> one.agent() == null)
+        .map(ResourceDefinition::id)
+        .collect(ImmutableSortedSet.toImmutableSortedSet(Comparator.naturalOrder()));
+  }
+
   /** Returns the member document of this incarnation. */
   MemberDocument member(Moment now) {
-    ImmutableSortedSet.Builder<String> agents = ImmutableSortedSet.naturalOrder();
-    self.declared.keySet().forEach(agents::add);
+
     return new MemberDocument(
         self.incarnation(),
         self.options.host(),
         self.options.pid(),
         self.options.version(),
         now.wall(),
-        agents.build(),
+        code(),
         self.attributes.all(),
         self.obstacle(),
         self.devices,
@@ -400,6 +422,6 @@ public final class Joining {
             && self.isConnected()
             && !waitsForConfirmation
         ? observation.dueAtNanos()
-        : Long.MAX_VALUE;
+        : takeover.wakeAtNanos();
   }
 }

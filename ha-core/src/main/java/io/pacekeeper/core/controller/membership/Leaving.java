@@ -229,11 +229,12 @@ public final class Leaving {
   private void release(HeldLease lease, Stored stored, String reason, Moment now) {
     List<Transaction.Step> steps = new ArrayList<>();
     ReportDocument last =
-        new ReportDocument(self.incarnation(), services.consumed(), true, services.states());
+        new ReportDocument(self.incarnation(), services.consumed(), true, services.states())
+            .with(services.external().probes());
     Stored report = self.documents.get(self.reportKey);
-    if (!last.locked().isEmpty() && (report == null || !last.equals(report.document()))) {
-      // The report is written first, so that reserved resources are known when the lease is
-      // released.
+    boolean matters = !last.locked().isEmpty() || !last.probes().results().isEmpty();
+    if (matters && (report == null || !last.equals(report.document()))) {
+      // The report is written first, so that locks and probes are known when the lease is released.
       steps.add(Transaction.write(self.reportKey, report, last));
     }
     steps.add(new Transaction.Set(self.leaseKey, stored.version(), lease.released()));

@@ -138,7 +138,8 @@ public final class Reporter {
             services.states(),
             services.released(),
             services.handovers(),
-            services.notifying());
+            services.notifying(),
+            services.external().probes());
     dirty = false;
     if (stored != null && report.equals(stored.document())) {
       written = report;
@@ -276,7 +277,7 @@ public final class Reporter {
 
   private boolean names(Stored stored, MemberDocument shown) {
     Compared compared = new Compared(stored.modified(), self.declarations());
-    if (!compared.equals(named) && shown.agents().equals(self.declared.keySet())) {
+    if (!compared.equals(named) && shown.agents().equals(joining.code())) {
       named = compared;
     }
     return compared.equals(named);

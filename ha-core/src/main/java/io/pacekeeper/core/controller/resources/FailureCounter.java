@@ -4,6 +4,7 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.controller.AgentResult;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.Services.Conditions;
 import io.pacekeeper.core.controller.state.WakeTimes;
@@ -71,8 +72,26 @@ final class FailureCounter {
   }
 
   /**
-   * A resource has ended after its application had released it. That is no failure, but a resource
-   * that does so again and again soon after its start is delayed like one that fails.
+   * Keeps a resource that has just failed away from this node, or from all, if its agent says so.
+   */
+  void escalate(Service service, AgentResult.Recovery recovery) {
+    Failure last = service.failure;
+    if (last == null || recovery == AgentResult.Recovery.HERE || last.onFail() == OnFail.IGNORE) {
+      return;
+    }
+    service.failcount = Score.INFINITY;
+    if (recovery == AgentResult.Recovery.NOWHERE
+        && last.onFail() != OnFail.BLOCK
+        && last.operation() != Operation.STOP) {
+      service.failure =
+          new Failure(last.operation(), OnFail.STOP, last.timedOut(), last.reason(), last.at());
+    }
+  }
+
+  /**
+   * A resource has ended after its application had released it, or has to restart with new
+   * parameters. That is no failure, but a resource that does so again and again soon after its
+   * start is delayed like one that fails.
    */
   void endedByItself(Service service, Moment now) {
     delay(service, now);

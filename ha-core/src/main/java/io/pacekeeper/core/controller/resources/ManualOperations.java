@@ -73,6 +73,9 @@ final class ManualOperations {
       service.failcount = 0;
       service.failure = null;
       service.soonFailed = 0;
+      if (!service.isPossiblyActive()) {
+        service.probed = null;
+      }
       if (services.forgetRelease(service)) {
         released.add(service.id);
       }

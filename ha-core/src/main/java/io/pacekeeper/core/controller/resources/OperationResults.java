@@ -16,6 +16,7 @@ import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Handles the results of operations, and failures. */
@@ -26,6 +27,7 @@ final class OperationResults {
   private final ManualOperations manualOperations;
   private final Handovers handovers;
   private final Notifier notifier;
+  private final ExternalResources external;
 
   OperationResults(
       ServiceTable table,
@@ -33,13 +35,15 @@ final class OperationResults {
       ReleasedResources releases,
       ManualOperations manualOperations,
       Handovers handovers,
-      Notifier notifier) {
+      Notifier notifier,
+      ExternalResources external) {
     this.table = table;
     this.failures = failures;
     this.releases = releases;
     this.manualOperations = manualOperations;
     this.handovers = handovers;
     this.notifier = notifier;
+    this.external = external;
   }
 
   /** An operation has returned, or was refused. */
@@ -61,6 +65,7 @@ final class OperationResults {
       // The stop has already counted as failed; only an administrator can say what state it is in.
       return;
     }
+    Failure before = service.failure;
     switch (run.operation()) {
       case START -> {
         if (failure != null && interrupted) {
@@ -82,7 +87,17 @@ final class OperationResults {
       }
       case DEMOTE -> demoted(service, run, refused ? "was not started" : failure, now, given);
       case MONITOR -> {
-        if (run.callback() instanceof Callback.MigrateTo) {
+        if (run.callback() instanceof Callback.Probe) {
+          if (!refused) {
+            external.probed(
+                service, result.agent().found(), interrupted ? null : failure, now, given);
+          }
+        } else if (run.callback() instanceof Callback.Reload) {
+          if (!refused) {
+            external.reloaded(
+                service, result.agent().found(), interrupted ? null : failure, now, given);
+          }
+        } else if (run.callback() instanceof Callback.MigrateTo) {
           handovers.answered(service, result.state(), interrupted ? null : failure, now, given);
         } else if (run.callback() instanceof Callback.Notify) {
           if (!refused) {
@@ -98,6 +113,9 @@ final class OperationResults {
           monitored(service, run, refused || overdue ? null : failure, now, given);
         }
       }
+    }
+    if (!Objects.equals(before, service.failure)) {
+      failures.escalate(service, result.agent().recovery());
     }
     table.count(service, wasActive);
   }

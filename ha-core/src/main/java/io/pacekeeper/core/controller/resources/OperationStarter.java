@@ -124,7 +124,7 @@ final class OperationStarter {
     if (toStop && hasFailedToDemote(service)) {
       return; // The stop follows without a demotion.
     }
-    if (!table.hasRoomFor(Operation.DEMOTE)) {
+    if (!table.hasRoomFor(Operation.DEMOTE) || table.waitsToStop(service)) {
       return;
     }
     String reason =
@@ -185,7 +185,7 @@ final class OperationStarter {
     if ((service.promoted && !hasFailedToDemote(service)) || !table.hasRoomFor(Operation.STOP)) {
       return;
     }
-    if (handovers.ask(service, now, given)) {
+    if (table.waitsToStop(service) || handovers.ask(service, now, given)) {
       return;
     }
     String reason = reason(service.stopReason, null, ordered);

@@ -1,6 +1,8 @@
 package io.pacekeeper.core.controller.resources;
 
+import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.OrderedAction;
@@ -150,6 +152,15 @@ public final class Service {
    * Counts starts, promotions and demotions. A monitor of an earlier activation or role is not run.
    */
   int activation;
+
+  /** The newest definition if an external agent runs the resource, and otherwise null. */
+  @Nullable ResourceDefinition external;
+
+  /** The agent and parameters of the last probe or reload; null if a probe is due. */
+  @Nullable AgentDefinition probed;
+
+  /** Whether the last probe found the agent and what it needs. */
+  boolean installed;
 
   public Service(String id) {
     this.id = id;

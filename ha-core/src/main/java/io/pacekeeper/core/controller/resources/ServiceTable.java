@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.resources;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.controller.AgentCall;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
@@ -32,6 +33,12 @@ final class ServiceTable {
 
   /** The token of each action in the newest orders. */
   final Map<After, Long> ordered = new HashMap<>();
+
+  /** In which order resources stop if no DC orders that; empty without external agents. */
+  Map<String, Integer> stopRanks = Map.of();
+
+  /** How many nodes take part; known only with external agents. */
+  int members;
 
   final MonitorQueue monitors = new MonitorQueue();
   private final int parallel;
@@ -105,7 +112,14 @@ final class ServiceTable {
       Moment now) {
     run(
         service,
-        new Effect.RunOperation(++lastOperation, operation, service.id, right, reason),
+        new Effect.RunOperation(
+            ++lastOperation,
+            operation,
+            service.id,
+            right,
+            reason,
+            null,
+            external(service, monitor, timeout)),
         monitor,
         timeout,
         now);
@@ -124,7 +138,14 @@ final class ServiceTable {
     busy.put(service.id, service);
     run(
         service,
-        new Effect.RunOperation(++lastOperation, operation, service.id, right, reason, callback),
+        new Effect.RunOperation(
+            ++lastOperation,
+            operation,
+            service.id,
+            right,
+            reason,
+            callback,
+            external(service, -1, timeout)),
         -1,
         timeout,
         now);
@@ -151,6 +172,34 @@ final class ServiceTable {
     running.put(id, service);
     runningEnds += isEnd(operation) ? 1 : 0;
     out.add(effect);
+  }
+
+  private @Nullable AgentCall external(Service service, int monitor, Duration timeout) {
+    ResourceDefinition definition = service.external;
+    if (definition == null) {
+      return null;
+    }
+    boolean recurs = monitor >= 0 && monitor < definition.monitors().size();
+    Duration interval = recurs ? definition.monitors().get(monitor).interval() : Duration.ZERO;
+    return new AgentCall(definition, timeout, interval, stopRank(service), members);
+  }
+
+  private int stopRank(Service service) {
+    return stopRanks.getOrDefault(service.resource, 0);
+  }
+
+  /**
+   * Returns whether a stop that the node has decided itself waits for others: a volume is unmounted
+   * after its database has stopped. Java services do not wait, because they must end with the
+   * lease.
+   */
+  boolean waitsToStop(Service service) {
+    return service.external != null
+        && service.stopReason != null
+        && busy.values().stream()
+            .filter(other -> other.stopReason != null && other.isPossiblyActive())
+            .filter(other -> other.phase != Phase.BLOCKED && !other.exits)
+            .anyMatch(other -> stopRank(other) < stopRank(service));
   }
 
   /** Returns the resource whose operation has returned, or null if the operation is not known. */

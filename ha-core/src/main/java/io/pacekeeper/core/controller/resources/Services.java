@@ -76,6 +76,7 @@ public final class Services {
   private final PublishedValues published = new PublishedValues();
   private final Handovers handovers;
   private final Notifier notifier;
+  private final ExternalResources external;
   private final OperationResults results;
   private final OperationStarter starter;
   private final ManualOperations manualOperations = new ManualOperations(this);
@@ -93,8 +94,10 @@ public final class Services {
     releases = new ReleasedResources(timing.releaseTime());
     handovers = new Handovers(table, failures);
     notifier = new Notifier(table);
+    external = new ExternalResources(table, failures);
     results =
-        new OperationResults(table, failures, releases, manualOperations, handovers, notifier);
+        new OperationResults(
+            table, failures, releases, manualOperations, handovers, notifier, external);
     starter = new OperationStarter(table, failures, results, handovers, notifier);
   }
 
@@ -120,6 +123,11 @@ public final class Services {
           service.token = state.token();
           service.lockedSince = state.lockedSince();
         });
+  }
+
+  /** Returns the resources that external agents run. */
+  public ExternalResources external() {
+    return external;
   }
 
   public OrderNumber consumed() {
@@ -156,7 +164,8 @@ public final class Services {
   /** Returns whether all orders are done, except for starts that are delayed after failures. */
   public boolean isQuiet() {
     return table.busy.values().stream().noneMatch(Services::isOpen)
-        && notifier.notifying().isEmpty();
+        && notifier.notifying().isEmpty()
+        && !external.isProbing();
   }
 
   /** Returns how many resources have open orders that are not delayed. */
@@ -468,6 +477,7 @@ public final class Services {
     if (releases.advance(table.services, now)) {
       table.changed();
     }
+    external.advance(now, given);
     starter.advance(now, given);
   }
 

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,24 @@ final class StopOrder {
             .forEach(order -> add(order.first(), unit(definition)));
       }
     }
+  }
+
+  /** Numbers these resources so that each has a higher rank than all that stop before it. */
+  static Map<String, Integer> ranks(Collection<ResourceDefinition> definitions) {
+    Map<String, Integer> ranks = new HashMap<>();
+    List<ResourceDefinition> left = List.copyOf(definitions);
+    for (int rank = 0; !left.isEmpty(); rank++) {
+      Set<String> ids = new HashSet<>();
+      for (ResourceDefinition definition : left) {
+        ids.add(definition.id());
+        ranks.put(definition.id(), rank);
+      }
+      List<ResourceDefinition> waiting =
+          left.stream().filter(new StopOrder(definitions, ids)::waits).toList();
+      // Resources that wait for each other share the last rank.
+      left = waiting.size() == left.size() ? List.of() : waiting;
+    }
+    return ranks;
   }
 
   private void add(String first, String after) {

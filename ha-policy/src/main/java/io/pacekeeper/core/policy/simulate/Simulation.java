@@ -7,6 +7,7 @@ import io.pacekeeper.core.policy.report.StatusText;
 import io.pacekeeper.core.policy.rule.RuleTime;
 import io.pacekeeper.core.policy.unpack.Unpacked;
 import io.pacekeeper.core.policy.unpack.Unpacking;
+import io.pacekeeper.core.policy.working.WorkingSet;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -95,5 +96,13 @@ public record Simulation(PolicyDecision decision, String summary, boolean comple
 
   private static void list(StringBuilder text, List<String> lines) {
     lines.forEach(line -> text.append("  * ").append(line).append('\n'));
+  }
+
+  /** Returns a cluster as it is after the next transition. */
+  public static WorkingSet outcome(PolicyInput input, RuleTime time) {
+    PolicyDecision decision = PolicyEngine.decide(input, time);
+    Execution execution =
+        Execution.of(decision.working(), input, decision.graph().actions(), time.seconds());
+    return Unpacking.unpack(execution.result(), time).working();
   }
 }

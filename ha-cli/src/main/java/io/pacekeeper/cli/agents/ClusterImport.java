@@ -1,0 +1,188 @@
+package io.pacekeeper.cli.agents;
+
+import com.google.common.collect.Maps;
+import io.pacekeeper.api.GroupMembership;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.fencing.FencingDefinition;
+import io.pacekeeper.cli.shared.ClusterLookup;
+import io.pacekeeper.cli.shared.CommandAuthor;
+import io.pacekeeper.cli.shared.CommandInput;
+import io.pacekeeper.cli.shared.ConfigChecks;
+import io.pacekeeper.cli.shared.ConfigEdit;
+import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.cli.shared.ResourceTarget;
+import io.pacekeeper.cli.shared.RootCommand;
+import io.pacekeeper.core.cib.ClusterProperty;
+import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.zookeeper.ZooKeeperClusterClient.CommitResult;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code pk cluster import}. */
+@Command(
+    name = "import",
+    sortOptions = false,
+    description = {
+      "Brings a Pacemaker cluster over: its resources, constraints, fencing and properties.",
+      "It first shows what will run where, what differs, and what is not supported."
+    })
+public final class ClusterImport implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Parameters(paramLabel = "CIB", description = "The output of cibadmin --query, as a file.")
+  private Path file;
+
+  @Option(names = "--dry-run", description = "Only shows it. This needs no cluster.")
+  private boolean dryRun;
+
+  @Option(names = "--force", description = "Imports it without what is not supported.")
+  private boolean force;
+
+  @Override
+  public Integer call() {
+    ImportedCluster imported = CibFile.read(file, Instant.now());
+    PrintWriter out = spec.commandLine().getOut();
+    show(
+        out, "What will run where", CommandInput.checked(() -> ImportPreview.of(imported)).lines());
+    show(out, "What differs", imported.cib().differences());
+    show(out, "What is not supported", imported.cib().unsupported());
+    if (dryRun) {
+      return ExitStatus.DONE;
+    }
+    if (!force && !imported.cib().unsupported().isEmpty()) {
+      throw new HaException(
+          "nothing was imported, because not everything is supported: change the CIB, or use --force");
+    }
+    RootCommand pk = (RootCommand) spec.root().userObject();
+    String name = pk.settings().cluster();
+    try (ZooKeeperClusterClient client = name == null ? pk.connect() : pk.connectToNew(name)) {
+      write(client, imported, out);
+    }
+    return ExitStatus.DONE;
+  }
+
+  private static void show(PrintWriter out, String title, Collection<String> lines) {
+    out.println(title + (lines.isEmpty() ? ": nothing" : ":"));
+    lines.forEach(line -> out.println("  * " + line));
+  }
+
+  private void write(ZooKeeperClusterClient client, ImportedCluster imported, PrintWriter out) {
+    List<Stored> documents = client.documents();
+    ClusterView view = ClusterView.of(documents, Instant.now());
+    Map<DocumentKey, Stored> stored = Maps.uniqueIndex(documents, Stored::key);
+    // A host that has not joined was not probed, and may still run what Pacemaker started.
+    List<String> absent =
+        imported.nodes().keySet().stream().filter(node -> !runsAgents(view, node)).toList();
+    ConfigDocument config = merged(view, imported.config());
+    if (!absent.isEmpty()) {
+      config = config.withOptions(config.options().withMaintenanceMode(true));
+    }
+    ConfigChecks.options(documents, config);
+    List<Transaction.Step> steps = new ArrayList<>();
+    steps.add(
+        Transaction.write(
+            DocumentKey.CONFIG,
+            stored.get(DocumentKey.CONFIG),
+            config.with(CommandAuthor.note(spec, "import of " + file.getFileName()))));
+    imported
+        .nodes()
+        .forEach(
+            (node, settings) -> {
+              DocumentKey key = DocumentKey.node(node);
+              if (stored.containsKey(key)) {
+                out.println(node + " keeps the settings that it has in this cluster.");
+              } else {
+                steps.add(new Transaction.Create(key, settings));
+              }
+            });
+    if (!(client.commit(new Transaction(steps)) instanceof CommitResult.Written)) {
+      throw new HaException(
+          "the cluster changed, or did not answer: see pk resource config, and try again");
+    }
+    out.println("Imported into cluster " + client.cluster() + ".");
+    if (!absent.isEmpty()) {
+      out.println(
+          "These hosts have not been probed yet: "
+              + String.join(", ", absent)
+              + ". Start pk host run there.");
+    }
+    if (config.options().maintenanceMode()) {
+      out.println("The cluster is in maintenance. When all hosts are online or switched off, run:");
+      out.println("  pk property set maintenance-mode=false");
+    }
+  }
+
+  private static boolean runsAgents(ClusterView view, String node) {
+    NodeState state = view.cib().nodes().get(node);
+    ReportDocument report =
+        CommandInput.checked(
+                () ->
+                    Optional.ofNullable(
+                        view.document(DocumentKey.report(node), ReportDocument.class)))
+            .orElse(null);
+    return state != null
+        && state.membership() == NodeState.Membership.ONLINE
+        && report != null
+        && report.probes().everything();
+  }
+
+  /** Adds what was imported to what applications have declared. */
+  private static ConfigDocument merged(ClusterView view, ConfigDocument imported) {
+    ConfigEdit edit = new ConfigEdit(ClusterLookup.config(view));
+    Application made = edit.config().administered();
+    if (!made.resources().isEmpty() || !made.fencing().isEmpty()) {
+      throw new HaException(
+          "administrators have already made resources or devices here: delete them, or import into another cluster");
+    }
+    for (ResourceDefinition definition : imported.administered().resources().values()) {
+      GroupMembership group = definition.group();
+      for (String name :
+          group == null ? List.of(definition.id()) : List.of(definition.id(), group.name())) {
+        if (ResourceTarget.orNull(view, name) != null) {
+          throw new HaException(
+              "an application already declares " + name + ": rename it in the CIB");
+        }
+      }
+      edit.put(definition);
+    }
+    FencingDefinition fencing = imported.administered().fencing();
+    edit.fencing(
+        (devices, topologies) -> {
+          devices.putAll(fencing.devices());
+          topologies.addAll(fencing.topologies());
+        });
+    imported.overrides().forEach(edit::set);
+    imported.constraints().forEach(edit::add);
+    imported
+        .tickets()
+        .forEach((name, status) -> edit.update(config -> config.withTicket(name, status)));
+    ClusterProperty.changed(imported.options())
+        .forEach(
+            (name, value) ->
+                edit.update(
+                    config ->
+                        config.withOptions(ClusterProperty.of(name).set(config.options(), value))));
+    return edit.config();
+  }
+}

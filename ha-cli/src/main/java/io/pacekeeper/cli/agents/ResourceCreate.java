@@ -1,0 +1,137 @@
+package io.pacekeeper.cli.agents;
+
+import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.cli.shared.CommandInput;
+import io.pacekeeper.cli.shared.ConfigEdit;
+import io.pacekeeper.cli.shared.ResourceTarget;
+import io.pacekeeper.core.cib.DefinitionChanges;
+import io.pacekeeper.core.cib.Overrides;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code pk resource create}. */
+@Command(
+    name = "create",
+    sortOptions = false,
+    description = {
+      "Makes a resource of an OCF agent or a systemd unit. Nodes of pk host run can run it.",
+      "pk resource create address IPaddr2 ip=192.168.90.200 op monitor interval=5s --group web"
+    })
+public final class ResourceCreate implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Parameters(index = "0", paramLabel = "ID", description = "The id of the new resource.")
+  private String id;
+
+  @Parameters(
+      index = "1",
+      paramLabel = "AGENT",
+      description = "ocf:PROVIDER:TYPE, TYPE or systemd:UNIT")
+  private String agent;
+
+  @Parameters(
+      index = "2..*",
+      arity = "0..*",
+      paramLabel = "WORD",
+      description =
+          "[NAME=VALUE]... [op OPERATION NAME=VALUE...]... [meta NAME=VALUE...]"
+              + " [clone|promotable [NAME=VALUE]...]. NAME@file=PATH reads a password on each host.")
+  private List<String> words = new ArrayList<>();
+
+  @Option(
+      names = "--group",
+      paramLabel = "GROUP",
+      description = "Adds it to the end of this group.")
+  private @Nullable String group;
+
+  @Option(names = "--disabled", description = "Does not start it before pk resource enable.")
+  private boolean disabled;
+
+  @Option(
+      names = "--force",
+      description = "Does not check the agent, for one that this host does not have.")
+  private boolean force;
+
+  @Override
+  public Integer call() {
+    ResourceWords said = ResourceWords.parse(words);
+    SortedMap<String, String> settings = new TreeMap<>(said.settings());
+    if (disabled) {
+      settings.put("target-role", "Stopped");
+    }
+    ResourceDefinition definition = CommandInput.checked(() -> definition(said, settings));
+    return ConfigEdit.apply(
+        spec,
+        "created the resource " + id,
+        (edit, view) -> {
+          if (ResourceTarget.orNull(view, id) != null) {
+            throw new HaException(
+                "there is already a resource or group " + id + ": choose another id");
+          }
+          edit.put(definition);
+          set(edit, id, settings);
+          if (group != null) {
+            ResourceGroups.add(edit, view, group, List.of(id), null);
+          }
+        });
+  }
+
+  private ResourceDefinition definition(ResourceWords said, Map<String, String> settings) {
+    String name = force && agent.startsWith("ocf:") ? agent : AgentAdvice.fullName(agent);
+    AgentDefinition external = AgentAdvice.changed(new AgentDefinition(name), said.parameters());
+    if (!force) {
+      AgentAdvice.check(external);
+    }
+    AgentAdvice advice = AgentAdvice.of(external);
+    ResourceDefinition plain = advice.definition(id, external);
+    String cloning = said.cloning();
+    return advice.monitored(
+        cloning == null ? plain : advice.cloned(plain, cloning.equals("promotable"), settings));
+  }
+
+  /** Changes the parameters and settings of a resource that an administrator has made. */
+  public static int update(CommandSpec spec, String resource, ResourceWords said, boolean force) {
+    return ConfigEdit.apply(
+        spec,
+        "updated the resource " + resource,
+        (edit, view) -> {
+          ResourceDefinition before =
+              edit.administered(
+                  ResourceTarget.of(view, resource).single("which has no parameters"));
+          AgentDefinition external =
+              AgentAdvice.changed(Objects.requireNonNull(before.agent()), said.parameters());
+          if (!force && !said.parameters().isEmpty()) {
+            AgentAdvice.check(external);
+          }
+          edit.put(
+              AgentAdvice.NONE.monitored(
+                  DefinitionChanges.withAgent(before, external), said.settings()));
+          set(edit, before.id(), said.settings());
+        });
+  }
+
+  /** Sets overrides, and complains about the first that the resource cannot have. */
+  static void set(ConfigEdit edit, String id, Map<String, String> settings) {
+    settings.forEach(
+        (name, value) -> {
+          if (!value.isEmpty()) {
+            CommandInput.value(
+                name, value, text -> Overrides.apply(edit.administered(id), name, text));
+          }
+        });
+    edit.set(id, settings);
+  }
+}

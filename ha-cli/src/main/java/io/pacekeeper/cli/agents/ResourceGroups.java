@@ -1,0 +1,169 @@
+package io.pacekeeper.cli.agents;
+
+import io.pacekeeper.api.GroupMembership;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.cli.shared.ClusterLookup;
+import io.pacekeeper.cli.shared.CommandGroup;
+import io.pacekeeper.cli.shared.ConfigEdit;
+import io.pacekeeper.cli.shared.ResourceTarget;
+import io.pacekeeper.core.cib.AddedConstraint;
+import io.pacekeeper.core.cib.DefinitionChanges;
+import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.status.ClusterView;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code pk resource group}. */
+@Command(
+    name = "group",
+    description = "Puts resources into groups, and takes them out.",
+    synopsisSubcommandLabel = "COMMAND",
+    subcommands = {ResourceGroups.Add.class, ResourceGroups.Remove.class})
+public final class ResourceGroups extends CommandGroup {
+  /** Adds members at the end of a group, or before one of its members. */
+  static void add(
+      ConfigEdit edit, ClusterView view, String group, List<String> ids, @Nullable String before) {
+    ResourceTarget existing = ResourceTarget.orNull(view, group);
+    if (existing != null && !(existing.isGroup() && existing.name().equals(group))) {
+      throw new HaException(group + " is a resource: give the group another name");
+    }
+    List<String> members = new ArrayList<>(existing == null ? List.of() : existing.ids());
+    members.removeAll(ids);
+    int at = before == null ? members.size() : members.indexOf(before);
+    if (at < 0) {
+      throw new HaException(
+          before + " is not in the group " + group + ": name one of its other members");
+    }
+    members.addAll(at, ids);
+    int position = -1;
+    for (String id : members) {
+      ResourceDefinition known = view.cib().resources().get(id);
+      GroupMembership place = known == null || ids.contains(id) ? null : known.group();
+      // Members keep their positions where they can, because code may have declared them.
+      if (place != null && place.position() > position) {
+        position = place.position();
+      } else {
+        edit.put(
+            DefinitionChanges.withGroup(
+                edit.administered(id), new GroupMembership(group, ++position)));
+      }
+    }
+  }
+
+  /**
+   * Prepares a group for the loss of members. Its constraints are stored with its first member, so
+   * they pass to the next one. They go if no member is left.
+   */
+  public static void leave(ConfigEdit edit, ResourceTarget group, Collection<String> leaving) {
+    String first = group.first().id();
+    String next = group.ids().stream().filter(id -> !leaving.contains(id)).findFirst().orElse(null);
+    if (next == null) {
+      edit.removeConstraintsOn(group.name());
+    } else if (!next.equals(first)) {
+      edit.settings(first)
+          .forEach(
+              (name, value) -> {
+                if (name.startsWith(AddedConstraint.PREFIX)) {
+                  edit.set(first, Map.of(name, ""));
+                  edit.set(next, Map.of(name, value));
+                }
+              });
+      edit.update(
+          config ->
+              config.withConstraints(
+                  config.constraints().stream()
+                      .map(
+                          one ->
+                              one.resource().equals(first)
+                                  ? new ResourceLocation(
+                                      one.id(), next, one.location(), one.until())
+                                  : one)
+                      .toList()));
+    }
+  }
+
+  /** {@code pk resource group add}. */
+  @Command(
+      name = "add",
+      sortOptions = false,
+      description = {"Adds resources to a group: they run on one node, and start in this order."})
+  static final class Add implements Callable<Integer> {
+    @Spec private CommandSpec spec;
+
+    @Parameters(index = "0", paramLabel = "GROUP", description = "A new or an existing group.")
+    private String group;
+
+    @Parameters(
+        index = "1..*",
+        arity = "1..*",
+        paramLabel = "RESOURCE",
+        description = "The resources.")
+    private List<String> resources = new ArrayList<>();
+
+    @Option(
+        names = "--before",
+        paramLabel = "MEMBER",
+        description = "Adds them before this member.")
+    private @Nullable String before;
+
+    @Override
+    public Integer call() {
+      return ConfigEdit.apply(
+          spec,
+          "added " + String.join(", ", resources) + " to the group " + group,
+          (edit, view) -> {
+            resources.forEach(id -> ClusterLookup.resource(view, id));
+            add(edit, view, group, resources, before);
+          });
+    }
+  }
+
+  /** {@code pk resource group remove}. */
+  @Command(
+      name = "remove",
+      aliases = "delete",
+      sortOptions = false,
+      description = {"Takes resources out of a group. They stay in the cluster."})
+  static final class Remove implements Callable<Integer> {
+    @Spec private CommandSpec spec;
+
+    @Parameters(index = "0", paramLabel = "GROUP", description = "The group.")
+    private String group;
+
+    @Parameters(
+        index = "1..*",
+        arity = "0..*",
+        paramLabel = "RESOURCE",
+        description = "The members; by default all.")
+    private List<String> resources = new ArrayList<>();
+
+    @Override
+    public Integer call() {
+      return ConfigEdit.apply(
+          spec,
+          "changed the group " + group,
+          (edit, view) -> {
+            ResourceTarget target = ResourceTarget.of(view, group);
+            List<String> leaving = resources.isEmpty() ? target.ids() : resources;
+            for (String id : leaving) {
+              if (!target.isGroup() || !target.ids().contains(id)) {
+                throw new HaException(
+                    id + " is not in a group " + group + ": see pk resource config");
+              }
+              edit.put(DefinitionChanges.withGroup(edit.administered(id), null));
+            }
+            leave(edit, target, leaving);
+          });
+    }
+  }
+}

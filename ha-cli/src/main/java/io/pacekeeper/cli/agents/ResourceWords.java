@@ -1,0 +1,89 @@
+package io.pacekeeper.cli.agents;
+
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.Role;
+import io.pacekeeper.cli.shared.CommandInput;
+import io.pacekeeper.core.cib.AttributeValue;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What follows the name of a resource in the words of pcs: {@code ip=10.0.0.1 op monitor
+ * interval=5s meta priority=1 clone clone-max=2}.
+ *
+ * @param parameters the parameters of the agent
+ * @param settings meta attributes and limits of operations, named as overrides are
+ * @param cloning {@code clone}, {@code promotable}, or null
+ */
+public record ResourceWords(
+    SortedMap<String, String> parameters,
+    SortedMap<String, String> settings,
+    @Nullable String cloning) {
+  /** Reads the words. */
+  public static ResourceWords parse(List<String> words) {
+    Deque<String> left = new ArrayDeque<>(words);
+    SortedMap<String, String> parameters = pairs(left);
+    List<String> settings = new ArrayList<>();
+    String cloning = null;
+    String section = "";
+    while (!left.isEmpty()) {
+      String word = left.remove();
+      if (word.equals("op") && !left.isEmpty() && !left.element().contains("=")) {
+        section = word;
+      } else if (Set.of("meta", "clone", "promotable").contains(word)) {
+        section = word;
+        cloning = word.equals("meta") ? cloning : word;
+        pairs(left).forEach((name, value) -> settings.add(name + "=" + value));
+      } else if (section.equals("op") && !left.isEmpty() && left.element().contains("=")) {
+        operation(word, pairs(left)).forEach((name, value) -> settings.add(name + "=" + value));
+      } else {
+        throw new HaException(
+            "unexpected word '"
+                + word
+                + "': write NAME=VALUE, op OPERATION NAME=VALUE, or meta NAME=VALUE");
+      }
+    }
+    return new ResourceWords(parameters, CommandInput.pairs(settings), cloning);
+  }
+
+  /** Returns the limits of an operation as overrides. */
+  static SortedMap<String, String> operation(String name, Map<String, String> limits) {
+    Map<String, String> rest = new TreeMap<>(limits);
+    String role = name.equals("monitor") ? rest.remove("role") : null;
+    boolean promoted =
+        role != null && CommandInput.value("role", role, ResourceWords::role) == Role.PROMOTED;
+    if (!name.endsWith("monitor") && rest.getOrDefault("interval", "").matches("0s?")) {
+      rest.remove("interval"); // pcs writes this for what does not recur.
+    }
+    SortedMap<String, String> settings = new TreeMap<>();
+    rest.forEach(
+        (limit, value) ->
+            settings.put("op." + (promoted ? "promoted-monitor" : name) + "." + limit, value));
+    return settings;
+  }
+
+  /** Reads a role by its present or its former name. */
+  static Role role(String word) {
+    return switch (word.toLowerCase(Locale.ROOT)) {
+      case "master" -> Role.PROMOTED;
+      case "slave" -> Role.UNPROMOTED;
+      default -> AttributeValue.word(Role.class, word);
+    };
+  }
+
+  private static SortedMap<String, String> pairs(Deque<String> left) {
+    List<String> texts = new ArrayList<>();
+    while (!left.isEmpty() && left.element().contains("=")) {
+      texts.add(left.remove());
+    }
+    return CommandInput.pairs(texts);
+  }
+}

@@ -1,0 +1,100 @@
+package io.pacekeeper.cli.resource;
+
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.cli.agents.ResourceGroups;
+import io.pacekeeper.cli.shared.CommandAuthor;
+import io.pacekeeper.cli.shared.CommandInput;
+import io.pacekeeper.cli.shared.ConfigChecks;
+import io.pacekeeper.cli.shared.ConfigEdit;
+import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.cli.shared.ResourceTarget;
+import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code pk resource delete}. */
+@Command(
+    name = "delete",
+    aliases = "remove",
+    sortOptions = false,
+    description = {
+      "Stops and deletes resources that administrators have made, with their constraints."
+    })
+final class ResourceDelete implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Parameters(
+      index = "0..*",
+      arity = "1..*",
+      paramLabel = "RESOURCE",
+      description = "The resources or groups.")
+  private List<String> resources = new ArrayList<>();
+
+  @Option(
+      names = "--wait",
+      paramLabel = "DURATION",
+      defaultValue = "5m",
+      description = "How long to wait for the stops. Default: 5m.")
+  private String wait;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    Duration limit = CommandInput.duration("--wait", wait);
+    try (ZooKeeperClusterClient client = ConfigEdit.connect(spec)) {
+      ClusterView view = client.view();
+      List<String> ids =
+          resources.stream()
+              .flatMap(name -> ResourceTarget.of(view, name).ids().stream())
+              .distinct()
+              .toList();
+      String names = String.join(", ", ids);
+      ConfigEdit.apply(
+          spec,
+          "stopping " + names,
+          (edit, now) -> {
+            // Nothing is stopped that could not be deleted afterwards.
+            ConfigEdit trial = new ConfigEdit(edit.config());
+            delete(trial, now, ids);
+            ConfigChecks.withoutNewWarnings(edit.config(), trial.config());
+            ids.forEach(id -> edit.set(id, Map.of("target-role", "Stopped")));
+          });
+      ResourceProgress progress = new ResourceProgress(client, spec.commandLine().getOut());
+      progress.begin(view, ids);
+      if (!progress.await(
+          ids,
+          limit,
+          now -> ids.stream().allMatch(id -> ResourceProgress.activities(now, id).isEmpty()))) {
+        throw new HaException(
+            names + " did not stop within " + wait + ", so nothing was deleted: see pk status");
+      }
+      ConfigEdit.apply(spec, "deleted " + names, (edit, now) -> delete(edit, now, ids));
+      for (String id : ids) {
+        client.change(
+            DocumentKey.DIRECTIVES,
+            DirectivesDocument.EMPTY,
+            before -> before.without(id, CommandAuthor.note(spec, "deleted " + id)));
+      }
+    }
+    return ExitStatus.DONE;
+  }
+
+  private static void delete(ConfigEdit edit, ClusterView view, List<String> ids) {
+    for (String id : ids) {
+      edit.administered(id);
+      ResourceGroups.leave(edit, ResourceTarget.of(view, id).whole(view), ids);
+      edit.removeConstraintsOn(id);
+      edit.update(config -> config.without(id));
+    }
+  }
+}

@@ -1,0 +1,144 @@
+package io.pacekeeper.cli.shared;
+
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.fencing.FencingDefinition;
+import io.pacekeeper.api.fencing.FencingDeviceDefinition;
+import io.pacekeeper.api.fencing.FencingTopology;
+import io.pacekeeper.core.cib.AddedConstraint;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** The configuration while a command changes it. It is checked as a whole and written at once. */
+public final class ConfigEdit {
+  private ConfigDocument config;
+
+  public ConfigEdit(ConfigDocument config) {
+    this.config = config;
+  }
+
+  /** Connects to the cluster of a command. */
+  public static ZooKeeperClusterClient connect(CommandSpec spec) {
+    return ((RootCommand) spec.root().userObject()).connectToUpToDate();
+  }
+
+  /**
+   * Changes the configuration of a command's cluster.
+   *
+   * @param what what changes, for the history and the output; must not contain passwords
+   */
+  public static int apply(
+      CommandSpec spec, String what, BiConsumer<ConfigEdit, ClusterView> change) {
+    try (ZooKeeperClusterClient client = connect(spec)) {
+      boolean changed =
+          client.change(
+              DocumentKey.CONFIG,
+              ConfigDocument.EMPTY,
+              before ->
+                  CommandInput.checked(
+                      () -> {
+                        ConfigEdit edit = new ConfigEdit(before);
+                        change.accept(edit, client.view());
+                        return edit.config.equals(before)
+                            ? before
+                            : ConfigChecks.withoutNewWarnings(
+                                    before, ConfigChecks.features(edit.config))
+                                .with(CommandAuthor.note(spec, what));
+                      }));
+      spec.commandLine().getOut().println(changed ? what : "already set; nothing changed");
+    }
+    return ExitStatus.DONE;
+  }
+
+  public ConfigDocument config() {
+    return config;
+  }
+
+  public void update(UnaryOperator<ConfigDocument> change) {
+    config = change.apply(config);
+  }
+
+  /** Returns a resource that an administrator has made, and complains about any other. */
+  public ResourceDefinition administered(String id) {
+    ResourceDefinition definition = config.administered().resources().get(id);
+    if (definition == null) {
+      throw new HaException(id + " is declared by the code of an application: change it there");
+    }
+    return definition;
+  }
+
+  /** Adds or replaces a resource of the administrators. */
+  public void put(ResourceDefinition definition) {
+    SortedMap<String, ResourceDefinition> resources =
+        new TreeMap<>(config.administered().resources());
+    resources.put(definition.id(), definition);
+    put(new Application(1, resources, config.administered().fencing()));
+  }
+
+  /** Changes the fencing devices and topologies of the administrators. */
+  public void fencing(
+      BiConsumer<Map<String, FencingDeviceDefinition>, List<FencingTopology>> change) {
+    Application before = config.administered();
+    SortedMap<String, FencingDeviceDefinition> devices = new TreeMap<>(before.fencing().devices());
+    List<FencingTopology> topologies = new ArrayList<>(before.fencing().topologies());
+    change.accept(devices, topologies);
+    put(new Application(1, before.resources(), new FencingDefinition(devices, topologies)));
+  }
+
+  private void put(Application administered) {
+    SortedMap<String, Application> all = new TreeMap<>(config.applications());
+    all.put(ConfigDocument.ADMINISTRATOR, administered);
+    config = config.withApplications(all);
+  }
+
+  /** Returns the overrides of a resource. */
+  public SortedMap<String, String> settings(String resource) {
+    return config.overrides().getOrDefault(resource, Collections.emptySortedMap());
+  }
+
+  /** Sets overrides of a resource; an empty value removes one. */
+  public void set(String resource, Map<String, String> wanted) {
+    SortedMap<String, SortedMap<String, String>> all = new TreeMap<>(config.overrides());
+    SortedMap<String, String> own = new TreeMap<>(settings(resource));
+    own.putAll(wanted);
+    own.values().removeIf(String::isEmpty);
+    all.put(resource, own);
+    all.values().removeIf(Map::isEmpty);
+    config = config.withOverrides(all);
+  }
+
+  public void add(ResourceLocation location) {
+    List<ResourceLocation> all = new ArrayList<>(config.constraints());
+    all.add(location);
+    config = config.withConstraints(all);
+  }
+
+  /** Removes the orders and colocations that name a resource or group that is gone. */
+  public void removeConstraintsOn(String name) {
+    config
+        .overrides()
+        .forEach(
+            (resource, settings) ->
+                settings.forEach(
+                    (key, value) -> {
+                      if (key.startsWith(AddedConstraint.PREFIX)
+                          && value.matches("(after|with) " + Pattern.quote(name) + "( .*)?")) {
+                        set(resource, Map.of(key, ""));
+                      }
+                    }));
+  }
+}

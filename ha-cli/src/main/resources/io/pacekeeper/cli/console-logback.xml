@@ -1,0 +1,12 @@
+<configuration>
+  <appender name="ERR" class="ch.qos.logback.core.ConsoleAppender">
+    <target>System.err</target>
+    <encoder>
+      <pattern>%d{HH:mm:ss.SSS} %-5level %msg%n</pattern>
+    </encoder>
+  </appender>
+  <logger name="io.pacekeeper" level="INFO"/>
+  <root level="ERROR">
+    <appender-ref ref="ERR"/>
+  </root>
+</configuration>

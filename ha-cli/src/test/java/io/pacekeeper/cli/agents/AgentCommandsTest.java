@@ -1,0 +1,281 @@
+package io.pacekeeper.cli.agents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.google.common.io.Resources;
+import io.pacekeeper.agents.OcfAgent;
+import io.pacekeeper.agents.host.AgentCatalog;
+import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.Companion;
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.Role;
+import io.pacekeeper.cli.Run;
+import io.pacekeeper.zookeeper.ZooKeeperNode;
+import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * An administrator's work with the agents of this machine, on two nodes that each have a folder.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class AgentCommandsTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  private final List<HaNode> nodes = new ArrayList<>();
+  private final List<String> events = new CopyOnWriteArrayList<>();
+  private final Path folder;
+  private final EmbeddedZooKeeper zooKeeper;
+
+  AgentCommandsTest(@TempDir Path folder) {
+    this.folder = folder;
+    this.zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"));
+  }
+
+  @BeforeAll
+  void start() {
+    assumeTrue(
+        Stream.of("ocf:pacemaker:Stateful", "ocf:heartbeat:IPaddr2", "fence_dummy")
+            .allMatch(AgentCatalog.ofHost()::has),
+        "skipped: resource-agents, pacemaker-resource-agents or fence-agents is not installed");
+    zooKeeper.start();
+    for (String name : List.of("node1", "node2")) {
+      nodes.add(
+          ZooKeeperNode.builder(zooKeeper.connectString())
+              .cluster("shop")
+              .node(name)
+              .companion(Companion.OFF)
+              .hostAgents(true)
+              .agentFolder(folder)
+              .listener(event -> events.add(event.describe()))
+              .resource(
+                  Resource.of("declared", OcfAgent.of("ocf:heartbeat:Dummy"))
+                      .prefers("node2", 10)
+                      .build())
+              .join());
+    }
+    await().atMost(PATIENCE).until(() -> nodes.get(1).isActive("declared"));
+  }
+
+  @AfterAll
+  void stop() {
+    nodes.forEach(HaNode::close);
+    zooKeeper.close();
+  }
+
+  @Test
+  void aResourceRunsBesideThoseOfApplicationsAndHidesItsPassword() throws Exception {
+    done(
+        "resource create one ocf:pacemaker:Dummy passwd=hunter2 op monitor interval=200ms --disabled");
+    done("constraint colocation add one with declared");
+    done("resource enable one --wait");
+
+    assertThat(nodes.get(1).isActive("one")).isTrue();
+    assertThat(done("resource config one"))
+        .contains("made by an administrator", "ocf:pacemaker:Dummy passwd=***", "interval=200ms");
+    assertThat(done("resource config --json") + done("history") + done("config show") + events)
+        .doesNotContain("hunter2");
+    done("resource delete one");
+    assertThat(nodes.get(1).isActive("one")).isFalse();
+    assertThat(done("constraint list --full")).doesNotContain("'one'");
+  }
+
+  @Test
+  void aParameterThatCannotBeReloadedRestartsTheGroupFromThatMemberOn() throws Exception {
+    Path before = folder.resolve("before");
+    done(
+        "resource create first ocf:pacemaker:Dummy --group pair envfile="
+            + before
+            + " op monitor interval=200ms");
+    done("resource create second ocf:heartbeat:Dummy --group pair");
+    done("resource enable pair --wait");
+    long token = token("second");
+
+    done("resource update first fake=reloaded");
+    eventually(() -> assertThat(Files.readString(before)).contains("OCF_RESKEY_fake=reloaded"));
+    assertThat(token("second")).isEqualTo(token);
+
+    done("resource update first trace_ra=0");
+    eventually(() -> assertThat(token("second")).isGreaterThan(token));
+    assertThat(nodes.get(0).status().failures()).isEmpty();
+    done("resource delete pair");
+  }
+
+  @Test
+  void theScoresOfAnAgentDecideWhichInstanceIsPromoted() throws Exception {
+    done("resource create store ocf:pacemaker:Stateful promotable notify=true");
+    eventually(() -> assertThat(nodes.stream().filter(this::isPromoted)).hasSize(1));
+    HaNode other = nodes.get(isPromoted(nodes.get(0)) ? 1 : 0);
+
+    done("constraint location store-clone prefers " + other.name() + "=100 role=promoted");
+
+    eventually(() -> assertThat(nodes.stream().filter(this::isPromoted)).containsExactly(other));
+    done("resource delete store");
+  }
+
+  @Test
+  void aWrongValueIsShownAndEndsNoNode() throws Exception {
+    done("resource create wrong ocf:pacemaker:Dummy state=/nonexistent/x");
+
+    eventually(
+        () ->
+            assertThat(nodes.get(0).status().failures())
+                .hasSize(2)
+                .allMatch(failure -> failure.reason().contains("invalid parameter: State file")));
+    done("resource update wrong state=");
+    eventually(() -> assertThat(token("wrong")).isPositive());
+    done("resource delete wrong");
+  }
+
+  @Tag("thorough")
+  @Test
+  void groupsClonesConstraintsAndDefaultsTakeTheWordsOfPcs() throws Exception {
+    done("resource defaults resource-stickiness=50");
+    done("resource op defaults timeout=45s");
+    for (String id : List.of("a", "b", "c")) {
+      done("resource create " + id + " ocf:heartbeat:Dummy op stop timeout=7s");
+    }
+    assertThat(done("resource config a"))
+        .contains("resource-stickiness=50", "start: timeout=45s", "stop: timeout=7s");
+    done("resource defaults resource-stickiness=");
+    done("resource op defaults timeout=");
+    done("resource group add ab a");
+    done("resource group add ab b --before a");
+    done("resource clone c");
+    done("constraint order c-clone then ab");
+    done("constraint colocation set declared ab score=10");
+    done("constraint location ab rule score=5 zone eq west");
+    done("constraint ticket add site ab");
+    eventually(() -> assertThat(nodes).allMatch(node -> node.isActive("c") && !node.isActive("b")));
+    done("resource delete b");
+    assertThat(done("constraint list --full"))
+        .contains(
+            "'a' depends on ticket 'site'",
+            "zone eq west",
+            "'a' with resource 'declared'",
+            "'c' then");
+    done("resource disable c --wait");
+    done("resource unclone c");
+    done("resource group remove ab");
+    done("resource delete a c");
+  }
+
+  @Tag("thorough")
+  @Test
+  void aDeviceIsMonitoredAndStaysWhileALevelNeedsIt() throws Exception {
+    done(
+        "fence device create power fence_dummy pcmk_host_list=node1 status_file="
+            + folder.resolve("power"));
+    done("fence device create broken fence_absent --force");
+    done("fence device level node1 power broken");
+
+    eventually(
+        () ->
+            assertThat(events).anyMatch(event -> event.contains("fence_absent is not installed")));
+    assertThat(pk("fence device delete power").err()).contains("is in a level of node1");
+    done("fence device level node1");
+    done("fence device delete power");
+    done("fence device delete broken");
+  }
+
+  @Test
+  void anAgentThatSaysNotConfiguredRunsNowhere() throws Exception {
+    done("resource create nowhere symlink --force");
+
+    eventually(() -> assertThat(pk("status").out()).contains("not configured"));
+    assertThat(events).noneMatch(event -> event.contains("start nowhere"));
+    done("resource delete nowhere");
+  }
+
+  @Test
+  void anImportWaitsForHostsThatHaveNotBeenProbed() throws Exception {
+    Path cib = folder.resolve("web.xml");
+    Files.writeString(
+        cib,
+        Resources.toString(Resources.getResource(getClass(), "web.xml"), StandardCharsets.UTF_8)
+            .replace(
+                "<constraints/>",
+                "<constraints/><acls/><fencing-topology><fencing-level id='l' target-pattern='1' index='1' devices='power'/></fencing-topology>")
+            .replace("<acls/>", "<acls><acl_role id='r'/></acls>"),
+        StandardCharsets.UTF_16);
+
+    assertThat(done("cluster import --dry-run " + cib))
+        .contains("address: host1", "nginx: host1", "ACLs");
+    assertThat(pk("cluster import --cluster web " + cib).err()).contains("nothing was imported");
+    assertThat(done("cluster import --cluster web --force " + cib))
+        .contains("not been probed yet: host1, host2, host3", "maintenance-mode=false");
+    assertThat(done("resource config --cluster web"))
+        .contains("Group: web", "interval=1s", "Fencing topology: host1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+"""
+resource create x IPaddr2 ipp=10.0.0.1 | has no parameter ipp
+resource create x IPaddr2 | needs the parameter ip
+resource create x Dummy | write ocf:heartbeat:Dummy or ocf:pacemaker:Dummy
+resource create x ocf:..:sh --force | is not the name of an agent
+resource create x ocf:heartbeat:Dummy promotable | cannot promote
+resource create x ocf:heartbeat:Dummy op start timeout=soon | invalid op.start.timeout 'soon'
+resource create declared ocf:heartbeat:Dummy | already a resource
+resource delete declared | declared by the code of an application
+fence device create x fence_ipmilan ip=192.0.2.1 | always switches the same host
+host run | anyone who reaches ZooKeeper
+""")
+  void aMistakeIsNamedAndChangesNothing(String line, String message) {
+    assertThat(pk(line).err()).contains(message).hasLineCount(1);
+    assertThat(nodes.get(0).status().resources())
+        .extracting(ClusterStatus.ResourceStatus::id)
+        .containsExactly("declared");
+  }
+
+  private boolean isPromoted(HaNode node) {
+    return node.activation("store").filter(one -> one.role() == Role.PROMOTED).isPresent();
+  }
+
+  private long token(String id) {
+    return nodes.stream()
+        .flatMap(node -> node.activation(id).stream())
+        .mapToLong(Activation::fencingToken)
+        .sum();
+  }
+
+  private static void eventually(ThrowingRunnable check) {
+    await().atMost(PATIENCE).untilAsserted(check);
+  }
+
+  private Run pk(String line) {
+    return Run.pk(
+        Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString(), "PACEKEEPER_CLUSTER", "shop"),
+        line.split(" "));
+  }
+
+  private String done(String line) {
+    Run run = pk(line);
+    assertThat(run.err()).as(line).isEmpty();
+    return run.out();
+  }
+}

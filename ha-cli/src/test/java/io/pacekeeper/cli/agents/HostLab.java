@@ -1,0 +1,315 @@
+package io.pacekeeper.cli.agents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.google.common.collect.Lists;
+import com.google.common.io.Resources;
+import io.pacekeeper.cli.Run;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import org.apache.zookeeper.server.ServerCnxnFactory;
+import org.apache.zookeeper.server.ZooKeeperServer;
+import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.ThrowingRunnable;
+
+/**
+ * Hosts on one machine, each with its own network, mounts and processes, and a ZooKeeper for them.
+ */
+final class HostLab implements AutoCloseable {
+  static final List<String> HOSTS = List.of("host1", "host2", "host3");
+  static final Duration PATIENCE = Duration.ofSeconds(90);
+
+  private static final AtomicInteger NETWORKS =
+      new AtomicInteger((int) ProcessHandle.current().pid());
+
+  private final Path folder;
+  private final String bridge;
+  private final String network;
+  private final ServerCnxnFactory zooKeeper;
+  private final Map<String, Process> hosts = new TreeMap<>();
+
+  /** Skips the test unless this machine can make hosts, and has these files. */
+  HostLab(Path folder, String... needs) throws Exception {
+    assumeTrue(
+        succeeds("unshare --net --mount --pid --fork ip link add lab type bridge"),
+        "skipped: hosts in namespaces need root and iproute2");
+    for (String file : Lists.asList("/usr/lib/ocf/resource.d/heartbeat/IPaddr2", needs)) {
+      assumeTrue(Files.exists(Path.of(file)), "skipped: " + file + " is not installed");
+    }
+    int number = NETWORKS.incrementAndGet() % 250;
+    this.folder = folder;
+    this.bridge = "pkhosts" + number;
+    this.network = "198.18." + number; // Reserved for tests.
+    for (String name :
+        List.of("host-init", "fence_lab", "nginx.conf", "web.xml", "corosync.conf")) {
+      String text =
+          Resources.toString(Resources.getResource(HostLab.class, name), StandardCharsets.UTF_8);
+      Files.writeString(
+          folder.resolve(name), text.replace("@LAB@", folder.toString()).replace("@NET@", network));
+    }
+    shell(
+        "chmod +x %s/fence_lab && ip link add %2$s address 02:00:00:00:00:01 type bridge && ip address add %3$s.1/24 dev %2$s && ip link set %2$s up"
+            .formatted(folder, bridge, network));
+    File data = folder.resolve("zookeeper").toFile();
+    zooKeeper = ServerCnxnFactory.createFactory(new InetSocketAddress(network + ".1", 0), 0);
+    zooKeeper.startup(new ZooKeeperServer(data, data, 2000));
+  }
+
+  /** Returns the address that moves. */
+  String address() {
+    return network + ".200";
+  }
+
+  Path file(String name) {
+    return folder.resolve(name);
+  }
+
+  boolean isOn(String host) {
+    Process init = hosts.get(host);
+    return init != null && init.isAlive();
+  }
+
+  void switchOn(String host) throws Exception {
+    hosts.put(
+        host,
+        logged(
+            host,
+            "flock",
+            "--close",
+            folder + "/" + host + ".lock",
+            "unshare",
+            "--net",
+            "--mount",
+            "--uts",
+            "--ipc",
+            "--pid",
+            "--fork",
+            "--mount-proc",
+            "bash",
+            folder + "/host-init",
+            folder.toString(),
+            host));
+    await().atMost(PATIENCE).until(() -> Files.exists(file(host + ".on")) || !isOn(host));
+    assertThat(isOn(host)).as(log(host)).isTrue();
+    shell(
+        "ip link add %s master %s up type veth peer name eth0 netns %d"
+            .formatted(cable(host), bridge, init(host)));
+    on(
+        host,
+        "ip address add %s.1%s/24 dev eth0 && ip link set eth0 up"
+            .formatted(network, host.substring(4)));
+  }
+
+  /** Runs {@code pk host run} on a host, and switches that on if it is off. */
+  void startNode(String host, String options) throws Exception {
+    start(
+        host,
+        "CLASSPATH='%s' exec %s/bin/java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData io.pacekeeper.cli.Pk host run --node %s --cluster lab --zookeeper %s --folder /run/pk --no-credentials %s"
+            .formatted(
+                System.getProperty("java.class.path"),
+                System.getProperty("java.home"),
+                host,
+                servers(),
+                options));
+  }
+
+  void start(String host, String script) throws Exception {
+    if (!isOn(host)) {
+      switchOn(host);
+    }
+    // In the background, so that process 1 adopts it: nsenter would freeze along with its child.
+    logged(host, entering(host, "(" + script + ") &"));
+  }
+
+  void killJvm(String host) throws Exception {
+    on(host, "pkill -KILL -f 'Pk hos[t] run'");
+  }
+
+  /** Pulls the cable and freezes every process, so that the host cannot clean up by itself. */
+  void lose(String host) throws Exception {
+    shell("ip link set " + cable(host) + " down");
+    on(host, "pkill -STOP -x 'java|corosync|pacemaker.*'");
+  }
+
+  String on(String host, String script) throws Exception {
+    return run(entering(host, script));
+  }
+
+  String pk(String line) {
+    Run run =
+        Run.pk(
+            Map.of("PACEKEEPER_ZOOKEEPER", servers(), "PACEKEEPER_CLUSTER", "lab"),
+            line.split(" "));
+    assertThat(line.equals("status") ? "" : run.err()).as(run.out()).isEmpty();
+    return run.out();
+  }
+
+  /** Waits until these hosts are online, and the companions of their newest JVMs are ready. */
+  void awaitNodes(List<String> names) {
+    eventually(
+        () -> {
+          for (String host : names) {
+            assertThat(log(host).substring(log(host).lastIndexOf("==== ")))
+                .contains("ready to write");
+          }
+          assertThat(pk("status").replaceAll(" +", " "))
+              .contains(names.stream().map(host -> host + " online").toList());
+        });
+  }
+
+  void eventually(ThrowingRunnable check) {
+    try {
+      await()
+          .atMost(PATIENCE)
+          .pollInterval(Duration.ofMillis(100))
+          .ignoreExceptions()
+          .untilAsserted(check);
+    } catch (ConditionTimeoutException e) {
+      throw new AssertionError(
+          hosts.keySet().stream()
+              .map(this::log)
+              .collect(Collectors.joining("\n", e.getMessage() + "\n", "")),
+          e);
+    }
+  }
+
+  /** Returns the page at the moving address. */
+  String page() throws IOException {
+    URLConnection connection =
+        URI.create("http://" + address() + "/").toURL().openConnection(Proxy.NO_PROXY);
+    connection.setRequestProperty("Connection", "close");
+    connection.setConnectTimeout(200);
+    connection.setReadTimeout(500);
+    try (InputStream in = connection.getInputStream()) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  /**
+   * Returns the hosts that had the address, in order, as their kernels told it. Fails if two had it
+   * at once.
+   */
+  List<String> holders() throws IOException {
+    List<String> holders = new ArrayList<>();
+    Set<String> now = new TreeSet<>();
+    for (String line : Files.readAllLines(file("addresses"))) {
+      String host = line.substring(0, line.indexOf(' '));
+      if (line.endsWith(" off") || (line.contains(address() + "/") && line.contains("Deleted"))) {
+        now.remove(host);
+      } else if (line.contains(address() + "/") && now.add(host)) {
+        holders.add(host);
+      }
+      assertThat(now).as("the hosts that have the address").hasSizeLessThan(2);
+    }
+    return holders;
+  }
+
+  String log(String host) {
+    try {
+      return Files.readString(file(host + ".log"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private String servers() {
+    return network + ".1:" + zooKeeper.getLocalPort();
+  }
+
+  private String cable(String host) {
+    return bridge + "-" + host.substring(4);
+  }
+
+  /** Process 1 of a host is the child of unshare, which is the child of flock. */
+  private long init(String host) {
+    return Objects.requireNonNull(hosts.get(host))
+        .children()
+        .flatMap(ProcessHandle::children)
+        .findFirst()
+        .orElseThrow()
+        .pid();
+  }
+
+  private String[] entering(String host, String script) {
+    return new String[] {
+      "nsenter",
+      "--target",
+      "" + init(host),
+      "--net",
+      "--mount",
+      "--uts",
+      "--ipc",
+      "--pid",
+      "sh",
+      "-c",
+      script
+    };
+  }
+
+  private Process logged(String host, String... command) throws IOException {
+    Path log =
+        Files.writeString(
+            file(host + ".log"),
+            "==== " + host + "\n",
+            StandardOpenOption.CREATE,
+            StandardOpenOption.APPEND);
+    return new ProcessBuilder(command)
+        .redirectErrorStream(true)
+        .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+        .start();
+  }
+
+  static boolean succeeds(String script) throws Exception {
+    return shell("(" + script + ") >/dev/null 2>&1; echo $?").equals("0");
+  }
+
+  static String shell(String script) throws Exception {
+    return run("sh", "-c", script);
+  }
+
+  private static String run(String... command) throws Exception {
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+        .as("%s ends", List.of(command))
+        .isTrue();
+    String output =
+        new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+    assertThat(process.exitValue()).as("%s: %s", List.of(command), output).isZero();
+    return output;
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (Process host : hosts.values()) {
+      host.getOutputStream().close();
+    }
+    zooKeeper.shutdown();
+    Process delete = new ProcessBuilder("ip", "link", "delete", bridge).start();
+    await()
+        .atMost(PATIENCE)
+        .until(() -> !delete.isAlive() && hosts.keySet().stream().noneMatch(this::isOn));
+  }
+}

@@ -1,0 +1,56 @@
+package io.pacekeeper.core.cib;
+
+import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.ClonePolicy;
+import io.pacekeeper.api.GroupMembership;
+import io.pacekeeper.api.MonitorDefinition;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Role;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes the parts of a definition that overrides cannot: its agent, its group and its cloning.
+ */
+public final class DefinitionChanges {
+  private DefinitionChanges() {}
+
+  /** Returns a copy with another external agent. */
+  public static ResourceDefinition withAgent(ResourceDefinition definition, AgentDefinition agent) {
+    EditedDefinition edited = new EditedDefinition(definition);
+    edited.handling = edited.handling.withAgent(agent);
+    return edited.build();
+  }
+
+  /** Returns a copy in another group, or in none. */
+  public static ResourceDefinition withGroup(
+      ResourceDefinition definition, @Nullable GroupMembership group) {
+    EditedDefinition edited = new EditedDefinition(definition);
+    edited.group = group;
+    return edited.build();
+  }
+
+  /** Returns a copy with a monitor for a role, unless it has one. */
+  public static ResourceDefinition withMonitor(
+      ResourceDefinition definition, MonitorDefinition monitor) {
+    EditedDefinition edited = new EditedDefinition(definition);
+    if (edited.monitors.stream().noneMatch(one -> one.isFor(monitor.role() == Role.PROMOTED))) {
+      edited.monitors.add(monitor);
+    }
+    return edited.build();
+  }
+
+  /** Returns a copy that is cloned in another way, or not at all. */
+  public static ResourceDefinition withCloning(
+      ResourceDefinition definition,
+      @Nullable ClonePolicy cloning,
+      @Nullable Duration notifyTimeout) {
+    EditedDefinition edited = new EditedDefinition(definition);
+    edited.cloning = cloning;
+    edited.handling = edited.handling.withNotifyTimeout(notifyTimeout);
+    if (cloning == null || !cloning.isPromotable()) {
+      edited.monitors.removeIf(monitor -> monitor.role() != Role.STARTED);
+    }
+    return edited.build();
+  }
+}

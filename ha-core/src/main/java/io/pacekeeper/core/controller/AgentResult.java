@@ -1,0 +1,43 @@
+package io.pacekeeper.core.controller;
+
+/**
+ * What an external agent says beyond success or failure.
+ *
+ * @param found the state that a probe or a reload has found
+ * @param recovery where the resource can run after this failure
+ */
+public record AgentResult(Found found, Recovery recovery) {
+  /** Nothing more is known. */
+  public static final AgentResult NONE = new AgentResult(Found.UNKNOWN, Recovery.HERE);
+
+  /** The state of a resource on a host. */
+  public enum Found {
+    /** It may be active. */
+    UNKNOWN,
+    /** It is not installed. */
+    MISSING,
+    /** It is inactive. */
+    STOPPED,
+    /** It is active. */
+    STARTED,
+    /** It is promoted. */
+    PROMOTED,
+    /** It is active with former parameters, and has to restart to use the new ones. */
+    OUTDATED;
+
+    /** Returns whether the resource is or could be active. */
+    public boolean isPossiblyActive() {
+      return this != MISSING && this != STOPPED;
+    }
+  }
+
+  /** Pacemaker's recovery classes. */
+  public enum Recovery {
+    /** Soft: it may run on the same node again. */
+    HERE,
+    /** Hard: it cannot run on this node. */
+    ELSEWHERE,
+    /** Fatal: it cannot run on any node. */
+    NOWHERE
+  }
+}

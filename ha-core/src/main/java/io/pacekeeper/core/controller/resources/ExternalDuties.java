@@ -1,0 +1,85 @@
+package io.pacekeeper.core.controller.resources;
+
+import com.google.common.collect.ImmutableSortedMap;
+import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.ReportDocument.Probe;
+import io.pacekeeper.core.protocol.FeatureSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which resources with external agents a node looks after.
+ *
+ * @param everything whether it also runs those that its application does not declare
+ * @param resources those that it probes and runs, by id
+ * @param others those that it cannot probe, with what it reports of them
+ * @param stopRanks see {@link StopOrder#ranks}
+ * @param effective the cluster's resources from which all this follows
+ * @param declarations the version of the node's declarations from which all this follows
+ */
+record ExternalDuties(
+    String host,
+    boolean everything,
+    SortedMap<String, ResourceDefinition> resources,
+    Map<String, Probe> others,
+    Map<String, Integer> stopRanks,
+    @Nullable EffectiveResources effective,
+    long declarations) {
+  static final ExternalDuties NONE =
+      new ExternalDuties("", false, ImmutableSortedMap.of(), Map.of(), Map.of(), null, 0);
+
+  // The resources are made anew after each change, so the same object says that nothing changed.
+  @SuppressWarnings("ReferenceEquality")
+  ExternalDuties updated(NodeContext self) {
+    return self.effective() == effective && self.declarations() == declarations ? this : of(self);
+  }
+
+  private static ExternalDuties of(NodeContext self) {
+    ConfigDocument config = self.config();
+    boolean allowed = config == null || config.featureSet() >= FeatureSet.AGENTS;
+    boolean everything = self.options.hostAgents();
+    SortedMap<String, ResourceDefinition> all = self.effective().definitions();
+    SortedMap<String, ResourceDefinition> resources = new TreeMap<>();
+    Map<String, Probe> others = new HashMap<>();
+    for (ResourceDefinition own : self.declared.values()) {
+      if (own.agent() != null && !all.containsKey(own.id())) {
+        others.put(own.id(), Probe.PENDING);
+      }
+    }
+    for (ResourceDefinition definition : all.values()) {
+      AgentDefinition agent = definition.agent();
+      if (agent == null) {
+        continue;
+      }
+      ResourceDefinition own = self.declared.get(definition.id());
+      if (allowed && (own == null ? everything : runs(own, agent))) {
+        resources.put(definition.id(), definition);
+      } else if (everything) {
+        others.put(definition.id(), Probe.MISSING);
+      }
+    }
+    return new ExternalDuties(
+        self.options.host(),
+        everything,
+        resources,
+        others,
+        resources.isEmpty() ? Map.of() : StopOrder.ranks(all.values()),
+        self.effective(),
+        self.declarations());
+  }
+
+  /**
+   * The cluster's definition may have other parameters, but cannot make the node run another agent.
+   */
+  private static boolean runs(ResourceDefinition own, AgentDefinition agent) {
+    AgentDefinition declared = own.agent();
+    return declared != null && declared.name().equals(agent.name());
+  }
+}

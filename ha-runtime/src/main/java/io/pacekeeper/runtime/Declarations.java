@@ -1,0 +1,62 @@
+package io.pacekeeper.runtime;
+
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.fencing.FencingDefinition;
+import io.pacekeeper.api.fencing.FencingDevice;
+import io.pacekeeper.api.fencing.FencingDeviceDefinition;
+import io.pacekeeper.api.fencing.FencingTopology;
+import io.pacekeeper.runtime.annotation.AnnotatedResource;
+import io.pacekeeper.runtime.fencing.FencingSettings;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The resources and fencing devices that an application has given to a {@link NodeBuilder}. */
+final class Declarations {
+  private final Map<String, Resource> resources = new LinkedHashMap<>();
+
+  /** Where each resource comes from, for messages. */
+  private final Map<String, String> origins = new LinkedHashMap<>();
+
+  private final Map<String, FencingDevice> devices = new LinkedHashMap<>();
+  private final List<FencingDeviceDefinition> definitions = new ArrayList<>();
+  private final List<FencingTopology> topologies = new ArrayList<>();
+
+  void addResource(Object resource) {
+    Resource added = AnnotatedResource.of(resource);
+    String origin = resource instanceof Resource ? "a Resource" : resource.getClass().getName();
+    String other = origins.putIfAbsent(added.id(), origin);
+    if (other != null) {
+      throw new IllegalArgumentException(
+          "two resources have the id %s, %s and %s: give one of them another"
+              .formatted(added.id(), other, origin));
+    }
+    resources.put(added.id(), added);
+  }
+
+  void addDevice(FencingDeviceDefinition definition, FencingDevice device) {
+    Objects.requireNonNull(device, "device");
+    if (devices.putIfAbsent(definition.id(), device) != null) {
+      throw new IllegalArgumentException(
+          "two fencing devices have the id " + definition.id() + ": give one of them another");
+    }
+    definitions.add(definition);
+  }
+
+  void addTopology(FencingTopology topology) {
+    List<FencingTopology> all = new ArrayList<>(topologies);
+    all.add(topology);
+    FencingDefinition.of(List.of(), all);
+    topologies.add(topology);
+  }
+
+  List<Resource> resources() {
+    return List.copyOf(resources.values());
+  }
+
+  FencingSettings fencing(int threads) {
+    return new FencingSettings(FencingDefinition.of(definitions, topologies), devices, threads);
+  }
+}

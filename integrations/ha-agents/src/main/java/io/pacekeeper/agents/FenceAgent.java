@@ -1,0 +1,110 @@
+package io.pacekeeper.agents;
+
+import io.pacekeeper.agents.host.AgentCatalog;
+import io.pacekeeper.agents.host.AgentMetadata;
+import io.pacekeeper.agents.host.FenceProgram;
+import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.fencing.FencingDevice;
+import io.pacekeeper.api.fencing.FencingResult;
+import io.pacekeeper.api.fencing.FencingTarget;
+import io.pacekeeper.api.fencing.PowerState;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/**
+ * A fencing device that runs a fence agent. Immutable. The agent gets the port of a node as {@code
+ * plug}, or as {@code ip} if each host has a device of its own.
+ *
+ * <pre>{@code
+ * FencingDevice ipmi =
+ *     FenceAgent.of("fence_ipmilan")
+ *         .parameter("username", "admin")
+ *         .secretFile("password", Path.of("/etc/pacekeeper/ipmi"));
+ * }</pre>
+ */
+public final class FenceAgent implements FencingDevice {
+  private final AgentMetadata metadata;
+  private final AgentDefinition definition;
+
+  private FenceAgent(AgentMetadata metadata, AgentDefinition definition) {
+    this.metadata = metadata;
+    this.definition = definition;
+  }
+
+  /**
+   * Returns an agent without parameters.
+   *
+   * @param name its name, such as {@code fence_ipmilan}
+   * @throws IllegalArgumentException if it is not installed on this host
+   */
+  public static FenceAgent of(String name) {
+    if (!name.startsWith("fence_")) {
+      throw new IllegalArgumentException(
+          "'" + name + "' is not a fence agent: write a name like fence_ipmilan");
+    }
+    return new FenceAgent(AgentCatalog.ofHost().metadata(name), new AgentDefinition(name));
+  }
+
+  /**
+   * Returns a copy with a parameter.
+   *
+   * @throws IllegalArgumentException if the agent has no such parameter
+   */
+  public FenceAgent parameter(String name, String value) {
+    metadata.requireKnown(name);
+    return new FenceAgent(
+        metadata, definition.with(name, FenceProgram.requireOneLine(name, value)));
+  }
+
+  /**
+   * Returns a copy with a password, which the host reads from a file each time it runs the agent.
+   * It appears in no log, and the cluster does not store it.
+   */
+  public FenceAgent secretFile(String name, Path file) {
+    return parameter(name + AgentDefinition.FROM_FILE, file.toAbsolutePath().toString());
+  }
+
+  @Override
+  public FencingResult off(FencingTarget target) throws Exception {
+    return program().off(target);
+  }
+
+  @Override
+  public FencingResult reboot(FencingTarget target) throws Exception {
+    return program().reboot(target);
+  }
+
+  @Override
+  public FencingResult on(FencingTarget target) throws Exception {
+    return program().on(target);
+  }
+
+  @Override
+  public FencingResult monitor(FencingTarget target) throws Exception {
+    return program().monitor(target);
+  }
+
+  @Override
+  public FencingResult monitor(Duration timeout) throws Exception {
+    return program().monitor(timeout);
+  }
+
+  @Override
+  public PowerState status(FencingTarget target) throws Exception {
+    return program().status(target);
+  }
+
+  @Override
+  public boolean monitorsEachHost() {
+    return program().monitorsEachHost();
+  }
+
+  private FenceProgram program() {
+    return new FenceProgram(AgentCatalog.ofHost(), definition);
+  }
+
+  @Override
+  public String toString() {
+    return definition.toString();
+  }
+}

@@ -1,0 +1,48 @@
+package io.pacekeeper.agents;
+
+import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.ExternalAgent;
+import java.util.SortedMap;
+
+/**
+ * A unit of systemd. Disable it in systemd, so that only the cluster starts it. systemd gives a
+ * start or stop 90 seconds, so set the timeouts of the resource accordingly.
+ *
+ * <pre>{@code
+ * Resource web =
+ *     Resource.of("web", SystemdUnit.of("nginx.service"))
+ *         .stop(Duration.ofSeconds(100), OnFail.FENCE)
+ *         .build();
+ * }</pre>
+ */
+public final class SystemdUnit implements ExternalAgent {
+  private final AgentDefinition definition;
+
+  private SystemdUnit(AgentDefinition definition) {
+    this.definition = definition;
+  }
+
+  /**
+   * Returns a unit. It runs only on the hosts that have it.
+   *
+   * @throws IllegalArgumentException if that is not the name of a unit
+   */
+  public static SystemdUnit of(String unit) {
+    return new SystemdUnit(new AgentDefinition("systemd:" + unit));
+  }
+
+  @Override
+  public String name() {
+    return definition.name();
+  }
+
+  @Override
+  public SortedMap<String, String> parameters() {
+    return definition.parameters();
+  }
+
+  @Override
+  public String toString() {
+    return name();
+  }
+}

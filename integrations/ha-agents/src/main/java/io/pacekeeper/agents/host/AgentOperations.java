@@ -1,0 +1,224 @@
+package io.pacekeeper.agents.host;
+
+import io.pacekeeper.api.Role;
+import io.pacekeeper.core.controller.AgentCall;
+import io.pacekeeper.core.controller.AgentResult.Found;
+import io.pacekeeper.core.controller.AgentResult.Recovery;
+import io.pacekeeper.core.controller.Callback;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.runtime.external.AgentFailure;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Turns the operations of the cluster into actions of agents, and keeps the list of what is active.
+ */
+final class AgentOperations {
+  private static final Logger LOG = LoggerFactory.getLogger(AgentOperations.class);
+
+  /** The interval that tells an agent that a single monitor is no probe. */
+  private static final Duration NO_PROBE = Duration.ofMinutes(1);
+
+  private final AgentCatalog catalog;
+  private final OcfActions ocf;
+  private final SystemdActions systemd;
+  private final ActiveList active;
+  private final Set<String> degraded = ConcurrentHashMap.newKeySet();
+
+  /** The instances whose start failed before their agent was told to start. They need no stop. */
+  private final Set<String> invalid = ConcurrentHashMap.newKeySet();
+
+  /** The last notification of each instance. Pacemaker passes its lists to later actions, too. */
+  private final Map<String, Map<String, String>> notified = new ConcurrentHashMap<>();
+
+  AgentOperations(String node, AgentCatalog catalog, AgentFolder folder, ActiveList active) {
+    this.catalog = catalog;
+    this.ocf = new OcfActions(node, catalog, folder);
+    this.systemd = new SystemdActions(catalog, folder);
+    this.active = active;
+  }
+
+  Found run(Effect.RunOperation operation, AgentCall call)
+      throws AgentFailure, IOException, InterruptedException {
+    Instance wanted = Instance.of(operation.resource(), call);
+    Duration timeout = call.timeout();
+    if (operation.callback() instanceof Callback.Probe) {
+      return probe(wanted, timeout);
+    }
+    Instance known = active.get(wanted.name());
+    // Until it is reloaded, an instance keeps the parameters that it was started with.
+    Instance running = known == null ? wanted : wanted.with(known.agent());
+    if (operation.callback() instanceof Callback.Reload) {
+      return reload(running, wanted, timeout);
+    }
+    switch (operation.operation()) {
+      case START -> start(wanted, timeout);
+      case STOP -> {
+        if (!invalid.remove(wanted.name())) {
+          stop(running);
+        }
+      }
+      case PROMOTE -> require(act(running, "promote", timeout));
+      case DEMOTE -> requireEnded(act(running, "demote", timeout));
+      case MONITOR -> {
+        if (operation.callback() instanceof Callback.Notify notify) {
+          notified.put(
+              running.name(), NotifyVariables.of(call.definition().id(), notify.notification()));
+          require(act(running, "notify", timeout));
+        } else {
+          monitor(running, operation.right().role() == Role.PROMOTED, call);
+        }
+      }
+    }
+    return Found.UNKNOWN;
+  }
+
+  /**
+   * Stops all that is listed. After a failure it leaves what the failed instance may still need.
+   */
+  void stopAll(Consumer<String> log) throws AgentFailure, IOException, InterruptedException {
+    for (Instance instance : active.inStopOrder()) {
+      log.accept("stopping " + instance.name());
+      stop(instance);
+    }
+  }
+
+  private Found probe(Instance wanted, Duration timeout)
+      throws AgentFailure, IOException, InterruptedException {
+    Instance known = active.get(wanted.name());
+    if (known != null && !known.agent().equals(wanted.agent())) {
+      // An earlier JVM has started it with other parameters, which the probe would not see.
+      stop(known);
+    }
+    boolean suspected = wanted.agent().equals(known == null ? null : known.agent());
+    active.put(wanted);
+    OcfStatus status = act(wanted, "monitor", timeout);
+    if (status.isSuccess() || (status.isPromoted() && wanted.isPromotable())) {
+      return status.isSuccess() ? Found.STARTED : Found.PROMOTED;
+    }
+    if (status.code() != OcfStatus.NOT_RUNNING
+        && (suspected || status.recovery() == Recovery.HERE)) {
+      throw status.failure();
+    }
+    // What cannot run here is not running. Its stop would fail, and a typing error would fence
+    // hosts.
+    active.remove(wanted.name());
+    if (status.code() == OcfStatus.NOT_INSTALLED) {
+      LOG.info("{} cannot run on this host: {}", wanted.name(), status.describe());
+      return Found.MISSING;
+    } else if (status.code() != OcfStatus.NOT_RUNNING) {
+      throw new AgentFailure(status.describe(), status.recovery(), Found.STOPPED);
+    }
+    return Found.STOPPED;
+  }
+
+  private void start(Instance instance, Duration timeout)
+      throws AgentFailure, IOException, InterruptedException {
+    invalid.add(instance.name());
+    validate(instance, timeout);
+    active.put(instance);
+    invalid.remove(instance.name());
+    require(act(instance, "start", timeout));
+  }
+
+  /**
+   * Finds mistakes before anything runs. After a start, the stop would fail for the same reason.
+   */
+  private void validate(Instance instance, Duration timeout)
+      throws AgentFailure, IOException, InterruptedException {
+    OcfStatus status = act(instance, "validate-all", timeout);
+    if (status.code() != OcfStatus.UNIMPLEMENTED && status.recovery() != Recovery.HERE) {
+      throw status.failure();
+    }
+  }
+
+  private Found reload(Instance running, Instance wanted, Duration timeout)
+      throws AgentFailure, IOException, InterruptedException {
+    String action =
+        catalog.metadata(running.agent().name()).reloadAction(running.agent(), wanted.agent());
+    if (action == null) {
+      LOG.info("{} restarts, because its parameters have changed", running.name());
+      return Found.OUTDATED;
+    }
+    validate(wanted, timeout);
+    require(act(wanted, action, timeout));
+    active.put(wanted);
+    LOG.info("{} is reloaded, because its parameters have changed", running.name());
+    return Found.STARTED;
+  }
+
+  private void monitor(Instance instance, boolean promoted, AgentCall call)
+      throws AgentFailure, IOException, InterruptedException {
+    active.put(instance); // Its timeouts or its place in the order may have changed.
+    OcfStatus status =
+        act(
+            instance,
+            "monitor",
+            call.timeout(),
+            call.interval().isZero() ? NO_PROBE : call.interval());
+    if (status.code() != OcfStatus.UNIMPLEMENTED
+        && !(promoted ? status.isPromoted() : status.isSuccess())) {
+      throw status.failure();
+    }
+    if (status.code() < OcfStatus.DEGRADED) {
+      degraded.remove(instance.name());
+    } else if (degraded.add(instance.name())) {
+      LOG.warn("{} runs, but is {}", instance.name(), status.describe());
+    }
+  }
+
+  private void stop(Instance instance) throws AgentFailure, IOException, InterruptedException {
+    if (instance.isPromotable()) {
+      // Agents refuse to stop a promoted instance, and only they know whether it is one.
+      OcfStatus state = act(instance, "monitor", instance.stopTimeout().dividedBy(2));
+      if (!state.isSuccess() && state.code() != OcfStatus.NOT_RUNNING) {
+        act(instance, "demote", instance.demoteTimeout());
+      }
+    }
+    requireEnded(act(instance, "stop", instance.stopTimeout()));
+    notified.remove(instance.name());
+    active.remove(instance.name());
+  }
+
+  private OcfStatus act(Instance instance, String action, Duration timeout)
+      throws IOException, InterruptedException {
+    return act(instance, action, timeout, Duration.ZERO);
+  }
+
+  private OcfStatus act(Instance instance, String action, Duration timeout, Duration interval)
+      throws IOException, InterruptedException {
+    String agent = instance.agent().name();
+    if (!catalog.has(agent) || agent.startsWith("fence_")) {
+      return new OcfStatus(OcfStatus.NOT_INSTALLED, "this host has no resource agent " + agent);
+    }
+    try {
+      return agent.startsWith(SystemdActions.PREFIX)
+          ? systemd.run(instance, action, timeout)
+          : ocf.run(
+              instance.with(notified.getOrDefault(instance.name(), Map.of())),
+              action,
+              timeout,
+              interval);
+    } catch (AgentFailure e) {
+      return new OcfStatus(OcfStatus.INVALID_HERE, e.reason());
+    }
+  }
+
+  private static void require(OcfStatus status) throws AgentFailure {
+    if (!status.isSuccess()) {
+      throw status.failure();
+    }
+  }
+
+  private static void requireEnded(OcfStatus status) throws AgentFailure {
+    if (status.code() != OcfStatus.NOT_RUNNING) {
+      require(status);
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package io.pacekeeper.agents.host;
+
+import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.fencing.FencingDevice;
+import io.pacekeeper.api.fencing.FencingResult;
+import io.pacekeeper.api.fencing.FencingTarget;
+import io.pacekeeper.api.fencing.PowerState;
+import io.pacekeeper.runtime.external.AgentFailure;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Calls a fence agent. Its parameters go through its standard input, where no one can see them. */
+public record FenceProgram(AgentCatalog catalog, AgentDefinition agent) implements FencingDevice {
+  private static final int SWITCHED_OFF = 2;
+
+  @Override
+  public FencingResult off(FencingTarget target) throws Exception {
+    return result(call("off", target, target.timeout()));
+  }
+
+  @Override
+  public FencingResult reboot(FencingTarget target) throws Exception {
+    return metadata().can("reboot")
+        ? result(call("reboot", target, target.timeout()))
+        : off(target);
+  }
+
+  @Override
+  public FencingResult on(FencingTarget target) throws Exception {
+    return result(call("on", target, target.timeout()));
+  }
+
+  @Override
+  public PowerState status(FencingTarget target) throws Exception {
+    int status = call("status", target, target.timeout()).status();
+    return status == 0
+        ? PowerState.ON
+        : status == SWITCHED_OFF ? PowerState.OFF : PowerState.UNKNOWN;
+  }
+
+  @Override
+  public boolean monitorsEachHost() {
+    try {
+      return "ip".equals(metadata().targetParameter(agent));
+    } catch (IllegalArgumentException e) {
+      return false; // The monitor reports it.
+    }
+  }
+
+  @Override
+  public FencingResult monitor(Duration timeout) throws Exception {
+    try {
+      metadata().check(agent);
+    } catch (IllegalArgumentException e) {
+      return FencingResult.failed(String.valueOf(e.getMessage()));
+    }
+    return monitorsEachHost() ? FencingResult.succeeded() : result(call("monitor", null, timeout));
+  }
+
+  @Override
+  public FencingResult monitor(FencingTarget target) throws Exception {
+    return result(call("monitor", target, target.timeout()));
+  }
+
+  private AgentMetadata metadata() {
+    return catalog.metadata(agent.name());
+  }
+
+  private ProgramRun.Result call(String action, @Nullable FencingTarget target, Duration timeout)
+      throws AgentFailure, IOException, InterruptedException {
+    metadata().check(agent);
+    ParameterValues values = new ParameterValues(agent);
+    Map<String, String> all = new LinkedHashMap<>(values.all());
+    all.put("action", action);
+    if (target != null) {
+      all.put("nodename", target.node());
+      String parameter = metadata().targetParameter(agent);
+      if (parameter != null) {
+        all.put(parameter, target.port());
+      }
+    }
+    StringBuilder input = new StringBuilder();
+    all.forEach(
+        (name, value) ->
+            input.append(name).append('=').append(requireOneLine(name, value)).append('\n'));
+    ProgramRun.Result result =
+        new ProgramRun(
+                List.of(catalog.program(agent.name()).toString()),
+                Map.of(),
+                input.toString(),
+                timeout)
+            .run();
+    return new ProgramRun.Result(
+        result.status(), values.masked(result.out()), values.masked(result.err()));
+  }
+
+  /**
+   * Returns a value if it has no line break, after which the agent would read another parameter.
+   */
+  public static String requireOneLine(String name, String value) {
+    if (value.contains("\n") || value.contains("\r")) {
+      throw new IllegalArgumentException("the value of " + name + " has a line break: remove it");
+    }
+    return value;
+  }
+
+  private FencingResult result(ProgramRun.Result result) {
+    if (result.status() == ProgramRun.Result.TIMED_OUT) {
+      return FencingResult.unknown(agent.name() + " did not end in time and was killed");
+    }
+    String said =
+        (result.out() + "\n" + result.err())
+            .lines()
+            .filter(line -> !line.isBlank() && !line.contains("for usage"))
+            .reduce("it printed nothing", (before, last) -> last);
+    return result.status() == 0
+        ? FencingResult.succeeded()
+        : FencingResult.failed("exit status " + result.status() + ": " + said);
+  }
+}

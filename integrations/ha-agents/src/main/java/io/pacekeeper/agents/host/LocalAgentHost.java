@@ -1,0 +1,133 @@
+package io.pacekeeper.agents.host;
+
+import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.fencing.FencingDevice;
+import io.pacekeeper.core.controller.AgentCall;
+import io.pacekeeper.core.controller.AgentResult.Found;
+import io.pacekeeper.core.controller.AgentResult.Recovery;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.runtime.external.AgentFailure;
+import io.pacekeeper.runtime.external.AgentHost;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the agents of this host for one node. It opens the node's folder when it first needs it. */
+public final class LocalAgentHost implements AgentHost {
+  /** How long the companion waits for the folder. Its dead JVM has released it already. */
+  private static final Duration COMPANION_PATIENCE = Duration.ofSeconds(2);
+
+  private final String node;
+  private final Path root;
+  private final AgentCatalog catalog;
+  private final BiConsumer<String, @Nullable String> attributes;
+  private @Nullable Opened opened;
+
+  private record Opened(
+      AgentFolder folder, AgentOperations operations, AgentAttributes attributes) {}
+
+  /** What the runtime finds on the class path. */
+  public static final class Factory implements AgentHost.Provider {
+    @Override
+    public AgentHost open(
+        String node, Path folder, BiConsumer<String, @Nullable String> attributes) {
+      return new LocalAgentHost(node, folder, AgentCatalog.ofHost(), attributes);
+    }
+  }
+
+  LocalAgentHost(
+      String node,
+      Path root,
+      AgentCatalog catalog,
+      BiConsumer<String, @Nullable String> attributes) {
+    this.node = node;
+    this.root = root;
+    this.catalog = catalog;
+    this.attributes = attributes;
+  }
+
+  @Override
+  public Found run(Effect.RunOperation operation, IntConsumer promotionScore)
+      throws AgentFailure, IOException, InterruptedException {
+    AgentCall call = Objects.requireNonNull(operation.external(), "external");
+    Opened host = open(call.timeout());
+    try {
+      return host.operations().run(operation, call);
+    } finally {
+      if (operation.operation() != Operation.STOP && call.definition().isPromotable()) {
+        promotionScore.accept(host.attributes().promotionScore(operation.resource()));
+      }
+      host.attributes().publish();
+    }
+  }
+
+  private synchronized Opened open(Duration timeout)
+      throws AgentFailure, IOException, InterruptedException {
+    if (opened != null) {
+      return opened;
+    }
+    AgentFolder folder;
+    try {
+      folder = AgentFolder.open(root, timeout);
+    } catch (FileSystemException e) {
+      // Without its folder, this node cannot have started anything.
+      throw new AgentFailure(
+          "the folder " + root + " cannot be written to: allow that, or set another agent folder",
+          Recovery.ELSEWHERE,
+          Files.exists(root.resolve("lock")) ? Found.UNKNOWN : Found.STOPPED);
+    }
+    try {
+      folder.prepare();
+      opened = new Opened(folder, operations(folder), new AgentAttributes(folder, attributes));
+      return opened;
+    } catch (IOException | RuntimeException e) {
+      folder.close();
+      throw e;
+    }
+  }
+
+  private AgentOperations operations(AgentFolder folder) throws IOException {
+    return new AgentOperations(node, catalog, folder, new ActiveList(AgentFolder.list(root)));
+  }
+
+  @Override
+  public FencingDevice device(AgentDefinition agent) {
+    return new FenceProgram(catalog, agent);
+  }
+
+  @Override
+  public boolean hasList() {
+    try {
+      return Files.exists(AgentFolder.list(root));
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  @Override
+  public void stopAll(Consumer<String> log) throws AgentFailure, IOException, InterruptedException {
+    try (AgentFolder folder = AgentFolder.open(root, COMPANION_PATIENCE)) {
+      operations(folder).stopAll(log);
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    try {
+      if (opened != null) {
+        opened.folder().close();
+      }
+    } catch (IOException e) {
+      // Nothing was written to the file, and the lock ends with it in any case.
+    }
+    opened = null;
+  }
+}

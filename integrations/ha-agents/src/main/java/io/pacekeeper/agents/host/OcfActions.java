@@ -1,0 +1,91 @@
+package io.pacekeeper.agents.host;
+
+import io.pacekeeper.runtime.external.AgentFailure;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the actions of OCF resource agents, in the environment that Pacemaker gives them. */
+record OcfActions(String node, AgentCatalog catalog, AgentFolder folder) {
+  private static final Logger LOG = LoggerFactory.getLogger(OcfActions.class);
+  private static final String REASON = "ocf-exit-reason:";
+  private static final String CHECK_LEVEL = "OCF_CHECK_LEVEL";
+
+  /** That of Pacemaker 3.0. Agents choose the options of its tools by it. */
+  private static final String FEATURE_SET = "3.20.0";
+
+  OcfStatus run(Instance instance, String action, Duration timeout, Duration interval)
+      throws AgentFailure, IOException, InterruptedException {
+    ParameterValues values = new ParameterValues(instance.agent());
+    values.requireEncodable();
+    Map<String, String> environment =
+        environment(
+            instance.with(
+                Map.of(
+                    "name",
+                    action,
+                    "timeout",
+                    Long.toString(timeout.toMillis()),
+                    "interval",
+                    Long.toString(interval.toMillis()),
+                    "on_node",
+                    node,
+                    "on_node_uuid",
+                    node)));
+    values
+        .all()
+        .forEach(
+            (name, value) -> {
+              if (!name.equals(CHECK_LEVEL) || !interval.isZero()) {
+                environment.put("OCF_RESKEY_" + name, value);
+              }
+            });
+    // With level 10, validate-all also checks the host.
+    String level = action.equals("validate-all") ? "10" : "0";
+    environment.put(CHECK_LEVEL, environment.getOrDefault("OCF_RESKEY_" + CHECK_LEVEL, level));
+    List<String> command = List.of(catalog.program(instance.agent().name()).toString(), action);
+    ProgramRun.Result result =
+        new ProgramRun(command, environment, "", timeout).run(folder.pidFile(instance.name()));
+    String errors = values.masked(result.err());
+    LOG.debug(
+        "{} of {} exits with status {}: {}{}",
+        action,
+        instance.name(),
+        result.status(),
+        values.masked(result.out()),
+        errors);
+    return new OcfStatus(result.status(), reason(errors));
+  }
+
+  private Map<String, String> environment(Instance instance) {
+    String[] name = instance.agent().name().split(":", -1);
+    Map<String, String> environment = new HashMap<>(folder.environment());
+    environment.put("PK_NODE", node);
+    environment.put("OCF_ROOT", catalog.ocfRoot().toString());
+    environment.put("OCF_RA_VERSION_MAJOR", "1");
+    environment.put("OCF_RA_VERSION_MINOR", "1");
+    environment.put("OCF_RESOURCE_INSTANCE", instance.name());
+    environment.put("OCF_RESOURCE_PROVIDER", name[1]);
+    environment.put("OCF_RESOURCE_TYPE", name[2]);
+    environment.put("OCF_EXIT_REASON_PREFIX", REASON);
+    environment.put("OCF_RESKEY_crm_feature_set", FEATURE_SET);
+    environment.put("HA_LOGFACILITY", "none");
+    instance.meta().forEach((key, value) -> environment.put("OCF_RESKEY_CRM_meta_" + key, value));
+    return environment;
+  }
+
+  /** Returns the last reason that the agent gave, or else its last error. */
+  private static String reason(String errors) {
+    for (String mark : List.of(REASON, "ERROR: ")) {
+      int at = errors.lastIndexOf(mark);
+      if (at >= 0) {
+        return errors.substring(at + mark.length()).lines().findFirst().orElse("").strip();
+      }
+    }
+    return "";
+  }
+}

@@ -1,0 +1,80 @@
+package io.pacekeeper.agents.host;
+
+import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.core.controller.AgentResult.Recovery;
+import io.pacekeeper.runtime.external.AgentFailure;
+import io.pacekeeper.runtime.file.TextFile;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The parameters of an agent with the contents of their files, for one call. */
+final class ParameterValues {
+  private static final int MOST_FILE_BYTES = 16_000;
+
+  private final Map<String, String> values = new TreeMap<>();
+  private final List<String> secrets = new ArrayList<>();
+
+  ParameterValues(AgentDefinition agent) throws AgentFailure {
+    for (Map.Entry<String, String> parameter : agent.parameters().entrySet()) {
+      String name = AgentDefinition.plainName(parameter.getKey());
+      boolean fromFile = !name.equals(parameter.getKey());
+      String value = fromFile ? read(name, Path.of(parameter.getValue())) : parameter.getValue();
+      values.put(name, value);
+      if (!value.isEmpty() && (fromFile || AgentDefinition.isSecret(name))) {
+        secrets.add(value);
+      }
+    }
+    // One password can be a part of another.
+    secrets.sort(Comparator.comparingInt(String::length).reversed());
+  }
+
+  private static String read(String name, Path file) throws AgentFailure {
+    try {
+      if (Files.isRegularFile(file) && Files.size(file) <= MOST_FILE_BYTES) {
+        String text = TextFile.read(file).replaceFirst("[\r\n]+$", "");
+        if (text.indexOf('\0') < 0) {
+          return text;
+        }
+      }
+    } catch (IOException e) {
+      // The message below covers it.
+    }
+    throw new AgentFailure(
+        "%s cannot be read from %s: make that a readable text file of at most %d bytes"
+            .formatted(name, file, MOST_FILE_BYTES),
+        Recovery.ELSEWHERE);
+  }
+
+  Map<String, String> all() {
+    return values;
+  }
+
+  /** Java would put question marks into the environment, and say nothing. */
+  void requireEncodable() throws AgentFailure {
+    Charset charset = Charset.forName(System.getProperty("native.encoding"));
+    for (Map.Entry<String, String> value : values.entrySet()) {
+      if (!charset.newEncoder().canEncode(value.getValue())) {
+        throw new AgentFailure(
+            "the value of %s is not %s: start the JVM with LC_ALL=C.UTF-8"
+                .formatted(value.getKey(), charset),
+            Recovery.ELSEWHERE);
+      }
+    }
+  }
+
+  /** Returns the output of an agent with asterisks in place of passwords. */
+  String masked(String output) {
+    String text = output;
+    for (String secret : secrets) {
+      text = text.replace(secret, "***");
+    }
+    return text;
+  }
+}

@@ -1,0 +1,255 @@
+package io.pacekeeper.agents.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.Notification;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.core.controller.AgentResult.Found;
+import io.pacekeeper.core.controller.AgentResult.Recovery;
+import io.pacekeeper.core.controller.Callback;
+import io.pacekeeper.runtime.companion.ProcessStat;
+import io.pacekeeper.runtime.external.AgentFailure;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class OcfContractTest {
+  private static final String AGENT = "ocf:test:Agent";
+  private static final Callback PROBE = new Callback.Probe();
+
+  @TempDir Path folder;
+  private ScriptedHost host;
+
+  @BeforeEach
+  void open() {
+    host = new ScriptedHost(folder);
+  }
+
+  @AfterEach
+  void close() {
+    host.close();
+  }
+
+  @Test
+  void anAgentGetsPacemakersEnvironmentAndNothingOfTheJvms() throws Exception {
+    AgentDefinition agent =
+        host.install(AGENT, "env >env")
+            .with("text", "$(touch x); 'a b'")
+            .with("OCF_CHECK_LEVEL", "10");
+
+    host.run(Resource.of("web", agent), Operation.MONITOR);
+
+    assertThat(host.lines("env"))
+        .contains(
+            "OCF_RESOURCE_INSTANCE=web",
+            "OCF_RESOURCE_PROVIDER=test",
+            "OCF_RESKEY_text=$(touch x); 'a b'",
+            "OCF_CHECK_LEVEL=10",
+            "OCF_RESKEY_CRM_meta_timeout=20000",
+            "OCF_RESKEY_CRM_meta_interval=10000",
+            "OCF_RESKEY_CRM_meta_on_node=node1")
+        .allMatch(line -> line.matches("(OCF_|HA_|PK_|PATH|HOME|LC_ALL|PWD|OLDPWD|SHLVL|_=).*"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1,HERE",
+    "2,ELSEWHERE",
+    "4,ELSEWHERE",
+    "5,ELSEWHERE",
+    "6,NOWHERE",
+    "7,HERE",
+    "8,HERE",
+    "9,HERE",
+    "99,HERE"
+  })
+  void theExitCodeSaysWhereTheResourceCanRun(int code, Recovery recovery) throws Exception {
+    Resource.Builder web =
+        web(
+            "echo ocf-exit-reason:first >&2; echo ocf-exit-reason:last >&2; echo noise >&2; exit "
+                + code);
+
+    assertThatThrownBy(() -> host.run(web, Operation.MONITOR))
+        .hasMessageEndingWith(": last")
+        .isInstanceOfSatisfying(
+            AgentFailure.class, e -> assertThat(e.result().recovery()).isEqualTo(recovery));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0,STARTED", "190,STARTED", "8,PROMOTED", "191,PROMOTED", "7,STOPPED", "5,MISSING"})
+  void aProbeFindsTheState(int code, Found found) throws Exception {
+    assertThat(host.run(web("exit " + code).promotable(clone -> {}), PROBE)).isEqualTo(found);
+  }
+
+  @Test
+  void whatWasStartedDoesNotCountAsStoppedBecauseItsAgentBreaks() throws Exception {
+    host.run(web(""), Operation.START);
+
+    assertThatThrownBy(() -> host.run(web("exit 5"), PROBE))
+        .isInstanceOfSatisfying(
+            AgentFailure.class, e -> assertThat(e.result().found()).isEqualTo(Found.UNKNOWN));
+  }
+
+  @Test
+  void whatIsInvalidIsNeitherStartedNorStopped() throws Exception {
+    Resource.Builder web = web("exit 6");
+
+    assertThatThrownBy(() -> host.run(web, Operation.START)).hasMessage("not configured");
+    host.run(web, Operation.STOP);
+
+    assertThat(host.lines("calls")).containsExactly("validate-all web");
+  }
+
+  @Test
+  void aResourceIsStoppedWithTheParametersOfItsStart() throws Exception {
+    AgentDefinition agent = host.install(AGENT, "echo '<resource-agent/>'");
+    host.run(Resource.of("web", agent.with("ip", "old")), Operation.START);
+    Resource.Builder changed = Resource.of("web", agent.with("ip", "new"));
+
+    assertThat(host.run(changed, new Callback.Reload())).isEqualTo(Found.OUTDATED);
+    host.run(changed, Operation.STOP);
+
+    assertThat(host.lines("calls")).endsWith("stop web old");
+  }
+
+  @Test
+  void passwordsReachOnlyTheEnvironment() throws Exception {
+    Path file = Files.writeString(folder.resolve("key"), "s3cret\r\n", StandardCharsets.UTF_16);
+    AgentDefinition agent =
+        host.install(
+            AGENT,
+            "echo $OCF_RESKEY_key $* >got; echo ocf-exit-reason:$OCF_RESKEY_key $OCF_RESKEY_password >&2; exit 1");
+    Resource.Builder web =
+        Resource.of("web", agent.with("key@file", file.toString()).with("password", "hunter2"));
+
+    assertThatThrownBy(() -> host.run(web, Operation.MONITOR)).hasMessage("error: *** ***");
+    assertThat(host.lines("got")).containsExactly("s3cret monitor");
+    assertThat(web.build().definition().toString()).doesNotContain("hunter2");
+  }
+
+  @Test
+  void aTimeoutKillsAChildThatHasLostItsParent() throws Exception {
+    host.timeout = Duration.ofSeconds(1);
+
+    assertThatThrownBy(
+            () ->
+                host.run(web("trap '' TERM; (sleep 600 & echo $! >child); yes"), Operation.MONITOR))
+        .hasMessage("timed out");
+
+    await().until(this::isChildGone);
+  }
+
+  @Test
+  void aDaemonThatKeepsTheOutputOpenDelaysNothing() throws Exception {
+    host.run(web("sleep 600 & echo $! >child"), Operation.MONITOR);
+
+    assertThat(isChildGone()).isFalse();
+    ProcessHandle.of(Long.parseLong(host.lines("child").get(0))).ifPresent(ProcessHandle::destroy);
+  }
+
+  @Test
+  void theCompanionKillsAStartThatStillRunsAndStopsEverythingInOrder() throws Exception {
+    AgentDefinition agent =
+        host.install(
+            AGENT,
+            "[ $1$OCF_RESOURCE_INSTANCE != startweb ] || { sleep 600 & echo $! >child; wait; }");
+    host.stopRank = 1;
+    host.run(Resource.of("disk", agent), Operation.START);
+    host.stopRank = 0;
+    new Thread(new FutureTask<>(() -> host.run(Resource.of("web", agent), Operation.START)))
+        .start();
+    await().ignoreExceptions().until(() -> !isChildGone());
+    host.close();
+
+    host.anotherProcess().stopAll(line -> {});
+
+    await().until(this::isChildGone);
+    assertThat(host.lines("calls")).endsWith("stop web", "stop disk");
+  }
+
+  @Test
+  void theCompanionProvesNothingIfAStopFails() throws Exception {
+    assertThat(host.anotherProcess().hasList()).isFalse();
+    host.run(web("[ $1 != stop ]"), Operation.START);
+    host.close();
+
+    assertThatThrownBy(() -> host.anotherProcess().stopAll(line -> {})).hasMessage("error");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "crm_master -l reboot -v 5,5",
+    "$HA_SBIN_DIR/crm_attribute --promotion --update=INFINITY,1000000",
+    "crm_attribute -N node1 -n master-web -v 7,7",
+    "crm_master -v 5; crm_master -D,-1",
+    "crm_master -v 3; crm_master -v $(crm_master -G -q)0,30"
+  })
+  void promotionScoresReachTheNode(String script, int score) throws Exception {
+    host.run(web(script).promotable(clone -> {}), Operation.MONITOR);
+
+    assertThat(host.score).hasValue(score);
+  }
+
+  @Test
+  void attributesReachOnlyTheOwnNode() throws Exception {
+    host.run(web("attrd_updater -n pingd -B 1000 -d 5s"), Operation.MONITOR);
+
+    assertThat(host.attributes).containsExactly(Map.entry("pingd", "1000"));
+    assertThatThrownBy(() -> host.run(web("crm_attribute -N node2 -n a -v 1"), Operation.PROMOTE))
+        .hasMessageContaining("does not support crm_attribute for another node");
+  }
+
+  @Test
+  void aNotificationBecomesVariables() throws Exception {
+    Notification.Instance first = new Notification.Instance("node1", 0);
+    Notification.Instance second = new Notification.Instance("node2", 0);
+
+    host.run(
+        web("env | sed s/OCF_RESKEY_CRM_meta_// >env").cloned(clone -> {}),
+        new Callback.Notify(
+            new Notification(
+                Notification.When.BEFORE,
+                Operation.DEMOTE,
+                List.of(second),
+                List.of(first, second),
+                List.of(second))));
+
+    assertThat(host.lines("env"))
+        .contains(
+            "notify_type=pre",
+            "notify_operation=demote",
+            "notify_demote_uname=node2",
+            "notify_unpromoted_uname=node1",
+            "notify_active_uname=node1 node2",
+            "clone_max=3");
+  }
+
+  private Resource.Builder web(String script) throws IOException {
+    return Resource.of("web", host.install(AGENT, script));
+  }
+
+  private boolean isChildGone() throws IOException {
+    String pid = host.lines("child").get(0);
+    try {
+      return ProcessStat.read(pid).isGone();
+    } catch (NoSuchFileException e) {
+      return true;
+    }
+  }
+}
