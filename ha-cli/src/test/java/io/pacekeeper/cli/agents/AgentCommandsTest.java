@@ -141,7 +141,7 @@ class AgentCommandsTest {
         () ->
             assertThat(nodes.get(0).status().failures())
                 .hasSize(2)
-                .allMatch(failure -> failure.reason().contains("invalid parameter: State file")));
+                .allMatch(failure -> failure.reason().contains("/nonexistent/x")));
     done("resource update wrong state=");
     eventually(() -> assertThat(token("wrong")).isPositive());
     done("resource delete wrong");

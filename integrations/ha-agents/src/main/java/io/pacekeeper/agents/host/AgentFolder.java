@@ -139,7 +139,10 @@ final class AgentFolder implements Closeable {
   }
 
   /** Returns the variables that lead agents to this folder. */
-  Map<String, String> environment() {
+  Map<String, String> environment(String provider) {
+    // Pacemaker's agents keep only their state in HA_VARRUN. Others need it to be the real
+    // /var/run.
+    boolean own = provider.equals("pacemaker") && !isSystemWide();
     return Map.of(
         "PATH",
         tools() + ":" + ProgramRun.PATH,
@@ -148,7 +151,7 @@ final class AgentFolder implements Closeable {
         "HA_RSCTMP",
         state().toString(),
         "HA_VARRUN",
-        isSystemWide() ? "/var/run" : state().toString(),
+        own ? state().toString() : "/var/run",
         "PK_ATTRIBUTES",
         attributes().toString(),
         "PK_TRANSIENT_ATTRIBUTES",

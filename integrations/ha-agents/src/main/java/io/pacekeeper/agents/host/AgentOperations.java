@@ -31,8 +31,8 @@ final class AgentOperations {
   private final ActiveList active;
   private final Set<String> degraded = ConcurrentHashMap.newKeySet();
 
-  /** The instances whose start failed before their agent was told to start. They need no stop. */
-  private final Set<String> invalid = ConcurrentHashMap.newKeySet();
+  /** The instances whose agent has rejected their parameters at the start, with its exit code. */
+  private final Map<String, Integer> rejected = new ConcurrentHashMap<>();
 
   /** The last notification of each instance. Pacemaker passes its lists to later actions, too. */
   private final Map<String, Map<String, String>> notified = new ConcurrentHashMap<>();
@@ -59,11 +59,7 @@ final class AgentOperations {
     }
     switch (operation.operation()) {
       case START -> start(wanted, timeout);
-      case STOP -> {
-        if (!invalid.remove(wanted.name())) {
-          stop(running);
-        }
-      }
+      case STOP -> stop(running);
       case PROMOTE -> require(act(running, "promote", timeout));
       case DEMOTE -> requireEnded(act(running, "demote", timeout));
       case MONITOR -> {
@@ -120,22 +116,16 @@ final class AgentOperations {
 
   private void start(Instance instance, Duration timeout)
       throws AgentFailure, IOException, InterruptedException {
-    invalid.add(instance.name());
-    validate(instance, timeout);
     active.put(instance);
-    invalid.remove(instance.name());
-    require(act(instance, "start", timeout));
-  }
-
-  /**
-   * Finds mistakes before anything runs. After a start, the stop would fail for the same reason.
-   */
-  private void validate(Instance instance, Duration timeout)
-      throws AgentFailure, IOException, InterruptedException {
-    OcfStatus status = act(instance, "validate-all", timeout);
-    if (status.code() != OcfStatus.UNIMPLEMENTED && status.recovery() != Recovery.HERE) {
-      throw status.failure();
+    rejected.remove(instance.name());
+    OcfStatus status = act(instance, "start", timeout);
+    // Only now: validate-all of some agents, such as nginx, rejects parameters that work.
+    if (!status.isSuccess()
+        && status.recovery() != Recovery.HERE
+        && act(instance, "validate-all", timeout).code() == status.code()) {
+      rejected.put(instance.name(), status.code());
     }
+    require(status);
   }
 
   private Found reload(Instance running, Instance wanted, Duration timeout)
@@ -146,7 +136,7 @@ final class AgentOperations {
       LOG.info("{} restarts, because its parameters have changed", running.name());
       return Found.OUTDATED;
     }
-    validate(wanted, timeout);
+
     require(act(wanted, action, timeout));
     active.put(wanted);
     LOG.info("{} is reloaded, because its parameters have changed", running.name());
@@ -181,7 +171,11 @@ final class AgentOperations {
         act(instance, "demote", instance.demoteTimeout());
       }
     }
-    requireEnded(act(instance, "stop", instance.stopTimeout()));
+    OcfStatus status = act(instance, "stop", instance.stopTimeout());
+    // Many agents check their parameters before every action. Such an agent has started nothing.
+    if (!Integer.valueOf(status.code()).equals(rejected.remove(instance.name()))) {
+      requireEnded(status);
+    }
     notified.remove(instance.name());
     active.remove(instance.name());
   }

@@ -63,7 +63,7 @@ record OcfActions(String node, AgentCatalog catalog, AgentFolder folder) {
 
   private Map<String, String> environment(Instance instance) {
     String[] name = instance.agent().name().split(":", -1);
-    Map<String, String> environment = new HashMap<>(folder.environment());
+    Map<String, String> environment = new HashMap<>(folder.environment(name[1]));
     environment.put("PK_NODE", node);
     environment.put("OCF_ROOT", catalog.ocfRoot().toString());
     environment.put("OCF_RA_VERSION_MAJOR", "1");

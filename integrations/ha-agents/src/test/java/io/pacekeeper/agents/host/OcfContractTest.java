@@ -107,13 +107,21 @@ class OcfContractTest {
   }
 
   @Test
-  void whatIsInvalidIsNeitherStartedNorStopped() throws Exception {
+  void anAgentThatRejectsItsParametersForEveryActionHasStartedNothing() throws Exception {
     Resource.Builder web = web("exit 6");
 
     assertThatThrownBy(() -> host.run(web, Operation.START)).hasMessage("not configured");
     host.run(web, Operation.STOP);
 
-    assertThat(host.lines("calls")).containsExactly("validate-all web");
+    assertThat(host.lines("calls")).containsExactly("start web", "validate-all web", "stop web");
+  }
+
+  @Test
+  void aStopThatFailsAfterAGoodStartIsAFailure() throws Exception {
+    Resource.Builder web = web("[ $1 = start ] || exit 6");
+    host.run(web, Operation.START);
+
+    assertThatThrownBy(() -> host.run(web, Operation.STOP)).hasMessage("not configured");
   }
 
   @Test
