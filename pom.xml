@@ -35,6 +35,7 @@
     <module>integrations/ha-jdbc</module>
     <module>integrations/ha-agents</module>
     <module>integrations/ha-pacemaker</module>
+    <module>integrations/ha-web</module>
     <module>integrations/ha-micrometer</module>
     <module>integrations/ha-spring-boot</module>
     <module>integrations/ha-spring-boot-starter</module>
@@ -60,6 +61,7 @@
     <guava.version>33.8.0-jre</guava.version>
     <h2.version>2.5.252</h2.version>
     <jackson.version>2.22.4</jackson.version>
+    <jetty.version>12.1.15</jetty.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
@@ -71,6 +73,7 @@
     <picocli.version>4.7.7</picocli.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <postgresql.version>42.7.14</postgresql.version>
+    <selenium.version>4.53.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snappy.version>1.1.10.12</snappy.version>
     <snakeyaml.version>2.5</snakeyaml.version>

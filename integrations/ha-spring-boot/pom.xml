@@ -61,6 +61,16 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.pacekeeper</groupId>
+      <artifactId>ha-web</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.servlet</groupId>
+      <artifactId>jakarta.servlet-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- The older version, because a class that was compiled with it works with both. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -58,6 +58,11 @@
     <!-- The example, and how it is packed. -->
     <dependency>
       <groupId>io.pacekeeper</groupId>
+      <artifactId>ha-web</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.pacekeeper</groupId>
       <artifactId>ha-jdbc</artifactId>
       <scope>test</scope>
     </dependency>

@@ -22,6 +22,7 @@ import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.cli.simulate.SimulateCommand;
 import io.pacekeeper.cli.status.HistoryCommand;
 import io.pacekeeper.cli.status.StatusCommand;
+import io.pacekeeper.cli.status.WebCommand;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.util.List;
@@ -45,6 +46,7 @@ import picocli.CommandLine.ScopeType;
       ZooKeeperCommand.class,
       StatusCommand.class,
       HistoryCommand.class,
+      WebCommand.class,
       ClusterCommand.class,
       NodeCommand.class,
       ResourceCommand.class,

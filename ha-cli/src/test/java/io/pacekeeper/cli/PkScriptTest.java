@@ -36,6 +36,7 @@ class PkScriptTest {
           "ha-zookeeper",
           "integrations/ha-agents",
           "integrations/ha-pacemaker",
+          "integrations/ha-web",
           "ha-cli");
 
   @TempDir Path folder;

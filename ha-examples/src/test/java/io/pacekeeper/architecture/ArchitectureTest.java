@@ -32,6 +32,7 @@ class ArchitectureTest {
   private static final String CONTROLLER = "io.pacekeeper.core.controller";
   private static final String PACEMAKER = "io.pacekeeper.pacemaker..";
   private static final String AGENTS = "io.pacekeeper.agents..";
+  private static final String WEB = "io.pacekeeper.web..";
   private static final String MICROMETER = "io.pacekeeper.micrometer..";
   private static final String SPRING = "io.pacekeeper.spring..";
   private static final String RUNTIME = "io.pacekeeper.runtime..";
@@ -68,6 +69,7 @@ class ArchitectureTest {
             JDBC,
             CORE,
             PACEMAKER,
+            WEB,
             AGENTS,
             MICROMETER,
             SPRING,
@@ -200,10 +202,10 @@ class ArchitectureTest {
   }
 
   @Test
-  void jacksonIsKnownToTheZooKeeperLayerAndTheCommandLineAlone() {
+  void jacksonIsKnownToTheZooKeeperLayerAndTheToolsAlone() {
     noClasses()
         .that()
-        .resideOutsideOfPackages(ZOOKEEPER, CLI)
+        .resideOutsideOfPackages(ZOOKEEPER, CLI, WEB)
         .should()
         .dependOnClassesThat()
         .resideInAPackage("com.fasterxml..")
@@ -215,7 +217,7 @@ class ArchitectureTest {
     classes()
         .that()
         .resideInAnyPackage(
-            API, JDBC, CORE, PACEMAKER, AGENTS, MICROMETER, SPRING, RUNTIME, TESTKIT)
+            API, JDBC, CORE, PACEMAKER, WEB, AGENTS, MICROMETER, SPRING, RUNTIME, TESTKIT)
         .or()
         .resideInAnyPackage("io.pacekeeper.zookeeper", "io.pacekeeper.zookeeper.embedded")
         .should(
@@ -241,6 +243,8 @@ class ArchitectureTest {
         .definedBy(PACEMAKER)
         .layer("agents")
         .definedBy(AGENTS)
+        .layer("web")
+        .definedBy(WEB)
         .layer("micrometer")
         .definedBy(MICROMETER)
         .layer("spring")
@@ -265,10 +269,12 @@ class ArchitectureTest {
         .mayOnlyAccessLayers("api", "policy")
         .whereLayer("agents")
         .mayOnlyAccessLayers("api", "core", "runtime")
+        .whereLayer("web")
+        .mayOnlyAccessLayers("api", "policy", "core", "zookeeper")
         .whereLayer("micrometer")
         .mayOnlyAccessLayers("api")
         .whereLayer("spring")
-        .mayOnlyAccessLayers("api", "micrometer", "runtime", "zookeeper")
+        .mayOnlyAccessLayers("api", "micrometer", "runtime", "zookeeper", "web")
         .whereLayer("runtime")
         .mayOnlyAccessLayers("api", "policy", "core")
         .whereLayer("zookeeper")

@@ -27,6 +27,7 @@ class PublicTypesTest {
           "io.pacekeeper.jdbc",
           "io.pacekeeper.pacemaker",
           "io.pacekeeper.testkit.junit",
+          "io.pacekeeper.web",
           "io.pacekeeper.zookeeper.embedded");
 
   private static final Set<String> TYPES_FOR_APPLICATIONS =

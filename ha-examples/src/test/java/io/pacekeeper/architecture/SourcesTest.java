@@ -28,6 +28,7 @@ class SourcesTest {
           "integrations/ha-jdbc",
           "integrations/ha-agents",
           "integrations/ha-pacemaker",
+          "integrations/ha-web",
           "integrations/ha-micrometer",
           "integrations/ha-spring-boot",
           "ha-cli",

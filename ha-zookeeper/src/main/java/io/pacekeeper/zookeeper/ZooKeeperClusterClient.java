@@ -87,6 +87,11 @@ public final class ZooKeeperClusterClient implements AutoCloseable {
     return cluster;
   }
 
+  /** Returns whether ZooKeeper lets this connection read the cluster now. */
+  public boolean mayRead() {
+    return layer.mayRead();
+  }
+
   /** Returns who may do what with the cluster. */
   public ClusterAccess access() {
     return new ClusterAccess(options, layer, this);

@@ -17,13 +17,12 @@ import io.pacekeeper.core.scheduler.Inspection;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.status.Forecast;
+import io.pacekeeper.core.status.Moves;
 import io.pacekeeper.core.whatif.ClusterSimulation;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -33,17 +32,13 @@ import org.jspecify.annotations.Nullable;
  * cli-prefer-ledger}, {@code cli-ban-ledger-on-node1}.
  */
 public final class MoveConstraints {
-  private static final int LONGEST_ID = 128;
-
-  /** How many constraints of moves and bans a cluster may have. */
-  private static final int MOST = 1000;
 
   private MoveConstraints() {}
 
   /** Moves a group by its first member, so that nodes of every version heed it. */
   static ResourceLocation move(ResourceTarget target, String node, @Nullable Instant until) {
     return new ResourceLocation(
-        shortened("cli-prefer-" + target.name()),
+        Moves.moveId(target.name()),
         target.first().id(),
         LocationConstraint.onNode(node, Score.INFINITY),
         until);
@@ -52,7 +47,7 @@ public final class MoveConstraints {
   /** Has an id of its own, so that it does not replace the constraint of a sticky move. */
   static ResourceLocation rebalance(String resource, String node, Instant until) {
     return new ResourceLocation(
-        shortened("cli-rebalance-" + resource),
+        Moves.shortened("cli-rebalance-" + resource),
         resource,
         LocationConstraint.onNode(node, Score.INFINITY),
         until);
@@ -60,41 +55,16 @@ public final class MoveConstraints {
 
   static ResourceLocation ban(ResourceTarget target, String node, @Nullable Instant until) {
     return new ResourceLocation(
-        banId(target.name(), node),
+        Moves.banId(target.name(), node),
         target.first().id(),
         LocationConstraint.onNode(node, -Score.INFINITY),
         until);
   }
 
-  private static String banId(String name, String node) {
-    return shortened("cli-ban-" + name + "-on-" + node);
-  }
-
   /** Returns whether a constraint was made for a group by its name. */
   static boolean isOfGroup(ResourceLocation location, String group) {
-    return location.id().equals(shortened("cli-prefer-" + group))
-        || location.id().equals(banId(group, String.valueOf(location.location().node())));
-  }
-
-  private static String shortened(String id) {
-    String hash = UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8)).toString();
-    return id.length() <= LONGEST_ID
-        ? id
-        : id.substring(0, LONGEST_ID - hash.length() - 1) + "-" + hash;
-  }
-
-  /** Returns what operators want, with one constraint more in place of that of the same name. */
-  static DirectivesDocument with(
-      DirectivesDocument directives, ResourceLocation location, ChangeNote note) {
-    List<ResourceLocation> all = new ArrayList<>(directives.locations());
-    all.removeIf(other -> other.id().equals(location.id()));
-    all.add(location);
-    if (all.size() > MOST) {
-      throw new HaException(
-          "there can be at most %d moves and bans; remove some with pk resource clear"
-              .formatted(MOST));
-    }
-    return directives.withLocations(all, note);
+    return location.id().equals(Moves.moveId(group))
+        || location.id().equals(Moves.banId(group, String.valueOf(location.location().node())));
   }
 
   /** Returns what operators want, without some constraints; the same if there is none of them. */
@@ -109,7 +79,8 @@ public final class MoveConstraints {
     client.change(
         DocumentKey.DIRECTIVES,
         DirectivesDocument.EMPTY,
-        before -> before.locations().contains(location) ? before : with(before, location, note));
+        before ->
+            before.locations().contains(location) ? before : Moves.with(before, location, note));
   }
 
   /** Takes one constraint back, unless somebody has put another one of its name in its place. */
@@ -148,7 +119,7 @@ public final class MoveConstraints {
   static Forecast requirePossible(ClusterView view, ResourceLocation location, ChangeNote note) {
     String resource = location.resource();
     String node = String.valueOf(location.location().node());
-    DirectivesDocument directives = with(directives(view), location, note);
+    DirectivesDocument directives = Moves.with(directives(view), location, note);
     ClusterView moved = view.with(DocumentKey.DIRECTIVES, directives);
     Forecast forecast = moved.forecast();
     if (!node.equals(forecast.nodeOf(resource))) {
@@ -190,7 +161,7 @@ public final class MoveConstraints {
   static String otherNode(ClusterView view, ResourceTarget target, ChangeNote note) {
     String here = home(view, target);
     ResourceLocation ban = ban(target, here, null);
-    ClusterView banned = view.with(DocumentKey.DIRECTIVES, with(directives(view), ban, note));
+    ClusterView banned = view.with(DocumentKey.DIRECTIVES, Moves.with(directives(view), ban, note));
     String node = banned.forecast().nodeOf(ban.resource());
     if (node == null || node.equals(here)) {
       throw new HaException(
@@ -223,7 +194,7 @@ public final class MoveConstraints {
   /** Returns the cluster after the move, which takes whatever is tied to the resource along. */
   private static Cib afterMove(
       ClusterView view, ResourceLocation location, Cib without, ChangeNote note) {
-    DirectivesDocument during = with(directives(view), location, note);
+    DirectivesDocument during = Moves.with(directives(view), location, note);
     Cib moved = view.with(DocumentKey.DIRECTIVES, during).cib();
     Cib rest = ClusterSimulation.of(moved, List.of(), view.now()).revised();
     return without.withNodes(rest.nodes());

@@ -13,6 +13,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.status.Forecast;
+import io.pacekeeper.core.status.Moves;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -183,8 +184,7 @@ final class ResourceMove {
         Instant until = length == null ? null : note.at().plus(length);
         ResourceLocation location = MoveConstraints.ban(target, from, until);
         String before = view.forecast().nodeOf(location.resource());
-        DirectivesDocument changed =
-            MoveConstraints.with(MoveConstraints.directives(view), location, note);
+        DirectivesDocument changed = Moves.with(MoveConstraints.directives(view), location, note);
         String after =
             view.with(DocumentKey.DIRECTIVES, changed).forecast().nodeOf(location.resource());
         MoveConstraints.put(client, location, note);

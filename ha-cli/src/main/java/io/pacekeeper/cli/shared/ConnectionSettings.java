@@ -1,6 +1,7 @@
 package io.pacekeeper.cli.shared;
 
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.web.ClusterPage;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.connection.Credentials;
@@ -63,6 +64,19 @@ public record ConnectionSettings(
     return credentials == null
         ? builder
         : builder.credentials(credentials.user(), credentials.password());
+  }
+
+  /** Returns a builder of the cluster's page, which gets no credentials. */
+  public ClusterPage.Builder page() {
+    ClusterPage.Builder builder =
+        ClusterPage.builder(zooKeeper == null ? DEFAULT_ZOOKEEPER : zooKeeper);
+    if (chroot != null) {
+      builder.chroot(chroot);
+    }
+    if (cluster != null) {
+      builder.cluster(cluster);
+    }
+    return timeout == null ? builder : builder.timeout(CommandInput.duration("--timeout", timeout));
   }
 
   private ZooKeeperClusterClient.Builder builder() {

@@ -84,6 +84,11 @@ public final class ClusterView {
     return status;
   }
 
+  /** Returns what has happened, as far as the documents tell. */
+  public ClusterHistory history() {
+    return ClusterHistory.of(documents.all());
+  }
+
   /** Returns when the documents were read. */
   public Instant now() {
     return now;

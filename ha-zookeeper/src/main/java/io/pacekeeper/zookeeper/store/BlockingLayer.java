@@ -168,6 +168,22 @@ public final class BlockingLayer implements AutoCloseable {
         .toList();
   }
 
+  /** Asks ZooKeeper, with one small request, whether this connection may read the cluster. */
+  public boolean mayRead() {
+    CompletableFuture<Code> answer = new CompletableFuture<>();
+    connected()
+        .getChildren(
+            options.paths().root(),
+            false,
+            (rc, path, ctx, children) -> answer.complete(Code.get(rc)),
+            null);
+    Code code = await(answer, noAnswer());
+    if (code != Code.OK && code != Code.NOAUTH) {
+      throw new HaException(layer.errors().describe(code));
+    }
+    return code == Code.OK;
+  }
+
   @Override
   public void close() {
     layer.close();

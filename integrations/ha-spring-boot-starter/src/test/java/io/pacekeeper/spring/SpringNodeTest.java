@@ -160,6 +160,7 @@ class SpringNodeTest {
         assertThat(get(context, "pacekeeper/ledger").body()).contains("\"assignedTo\":\"node1\"");
         assertThat(get(context, "pacekeeper/other").statusCode()).isEqualTo(404);
         assertThat(send("DELETE", context, "pacekeeper/ledger").statusCode()).isEqualTo(405);
+        assertThat(get(context, "pacekeeper-page/").statusCode()).isEqualTo(404);
         itNeedsNeitherActuatorNorMicrometer(server.connectString());
       }
     }
@@ -172,10 +173,15 @@ class SpringNodeTest {
     try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder)) {
       server.start();
       try (ConfigurableApplicationContext context =
-              run(server.connectString(), "--management.endpoint.pacekeeper.access=unrestricted");
+              run(
+                  server.connectString(),
+                  "--management.endpoint.pacekeeper.access=unrestricted",
+                  "--management.pacekeeper.page.enabled=true");
           HaNode other = other(server.connectString())) {
         await().atMost(PATIENCE).until(() -> LOG.contains("started on node1"));
         other.join();
+        assertThat(get(context, "pacekeeper-page/explain?resource=ledger").body())
+            .contains("\"assignedTo\":\"node1\"");
         assertThat(send("DELETE", context, "pacekeeper/ledger").statusCode()).isEqualTo(204);
         await().atMost(PATIENCE).until(() -> other.isActive("ledger"));
 

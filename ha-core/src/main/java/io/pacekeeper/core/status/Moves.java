@@ -1,0 +1,52 @@
+package io.pacekeeper.core.status;
+
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.ResourceLocation;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/** The location constraints behind moves and bans. Every tool gives them the same ids. */
+public final class Moves {
+  private static final int LONGEST_ID = 128;
+
+  /** How many moves and bans there may be. */
+  private static final int MOST = 1000;
+
+  private Moves() {}
+
+  /** Returns the id of the move of a resource or group. */
+  public static String moveId(String name) {
+    return shortened("cli-prefer-" + name);
+  }
+
+  /** Returns the id of the ban of a resource or group from a node. */
+  public static String banId(String name, String node) {
+    return shortened("cli-ban-" + name + "-on-" + node);
+  }
+
+  /** Returns an id that is not too long. */
+  public static String shortened(String id) {
+    String hash = UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8)).toString();
+    return id.length() <= LONGEST_ID
+        ? id
+        : id.substring(0, LONGEST_ID - hash.length() - 1) + "-" + hash;
+  }
+
+  /** Returns the directives with a constraint, in place of one with the same id. */
+  public static DirectivesDocument with(
+      DirectivesDocument directives, ResourceLocation location, ChangeNote note) {
+    List<ResourceLocation> all = new ArrayList<>(directives.locations());
+    all.removeIf(other -> other.id().equals(location.id()));
+    all.add(location);
+    if (all.size() > MOST) {
+      throw new HaException(
+          "there can be at most %d moves and bans; remove some with pk resource clear"
+              .formatted(MOST));
+    }
+    return directives.withLocations(all, note);
+  }
+}

@@ -1,0 +1,155 @@
+package io.pacekeeper.web;
+
+import io.pacekeeper.api.Durations;
+import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import jakarta.servlet.Servlet;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The page of a cluster. It has no rights of its own: people log in with their ZooKeeper
+ * credentials. By default it changes nothing, and answers only to this machine.
+ *
+ * <pre>{@code
+ * ClusterPage page = ClusterPage.builder("zk1:2181").cluster("shop").build();
+ * }</pre>
+ *
+ * <p>Map its {@link #servlet} to a path such as {@code /cluster/*}, or give it to a {@link
+ * PageServer}.
+ */
+public final class ClusterPage implements AutoCloseable {
+  private final PageServlet servlet;
+  private final int maxViewers;
+
+  private ClusterPage(PageSettings settings) {
+    servlet = new PageServlet(settings);
+    maxViewers = settings.maxViewers();
+  }
+
+  /** Returns a builder of a page of a cluster on these ZooKeeper servers. */
+  public static Builder builder(String servers) {
+    return new Builder(servers);
+  }
+
+  /** Returns the servlet. Each viewer takes one thread of the container. */
+  public Servlet servlet() {
+    return servlet;
+  }
+
+  int maxViewers() {
+    return maxViewers;
+  }
+
+  /** Ends all sessions, and the connections to ZooKeeper. */
+  @Override
+  public void close() {
+    servlet.destroy();
+  }
+
+  /** Builds a page. Every setting has a default. */
+  public static final class Builder {
+    private final String servers;
+    private final List<Consumer<ZooKeeperClusterClient.Builder>> connection = new ArrayList<>();
+    private final Set<String> hosts = new HashSet<>();
+    private boolean changes;
+    private Duration sessionLength = Duration.ofHours(8);
+    private Duration idleTimeout = Duration.ofMinutes(30);
+    private int maxViewers = 50;
+
+    private Builder(String servers) {
+      this.servers = servers;
+    }
+
+    /** Names the cluster. By default it is the only one that is there. */
+    public Builder cluster(String name) {
+      connection.add(client -> client.cluster(name));
+      return this;
+    }
+
+    /** Sets the path below which clusters are. Default {@code /pacekeeper}. */
+    public Builder chroot(String path) {
+      connection.add(client -> client.chroot(path));
+      return this;
+    }
+
+    /** Sets how long ZooKeeper may take to answer. Default 10 seconds. */
+    public Builder timeout(Duration timeout) {
+      connection.add(client -> client.timeout(timeout));
+      return this;
+    }
+
+    /** Sets a property of ZooKeeper's client, such as one for TLS. */
+    public Builder property(String name, String value) {
+      connection.add(client -> client.property(name, value));
+      return this;
+    }
+
+    /** Sets whether people may change what their role allows. Default false. */
+    public Builder allowChanges(boolean wanted) {
+      changes = wanted;
+      return this;
+    }
+
+    /** Adds a name under which other machines may ask for the page, with TLS and a login. */
+    public Builder host(String name) {
+      if (!name.matches("[\\w.-]+|\\[[\\p{XDigit}:.]+]")) {
+        throw new IllegalArgumentException(
+            "'" + name + "' is not a host name: write it without scheme and port");
+      }
+      hosts.add(name.toLowerCase(Locale.ROOT));
+      return this;
+    }
+
+    /** Sets how long a login lasts. Default 8 hours. */
+    public Builder sessionLength(Duration length) {
+      sessionLength = positive("sessionLength", length);
+      return this;
+    }
+
+    /** Sets how long a login lasts after its page was closed. Default 30 minutes. */
+    public Builder idleTimeout(Duration timeout) {
+      idleTimeout = positive("idleTimeout", timeout);
+      return this;
+    }
+
+    /** Sets how many pages may be open at once. Default 50. */
+    public Builder maxViewers(int count) {
+      if (count < 1) {
+        throw new IllegalArgumentException("maxViewers must be 1 or more, but it is " + count);
+      }
+      maxViewers = count;
+      return this;
+    }
+
+    /**
+     * Returns the page. It connects when somebody looks at it.
+     *
+     * @throws IllegalArgumentException if a setting is not valid
+     */
+    public ClusterPage build() {
+      PageSettings settings =
+          new PageSettings(
+              servers,
+              List.copyOf(connection),
+              Set.copyOf(hosts),
+              changes,
+              sessionLength,
+              idleTimeout,
+              maxViewers);
+      settings.client();
+      return new ClusterPage(settings);
+    }
+
+    private static Duration positive(String name, Duration value) {
+      if (value.isNegative() || value.isZero()) {
+        throw new IllegalArgumentException(name + " must be longer than zero");
+      }
+      return Durations.atMostTenYears(value);
+    }
+  }
+}

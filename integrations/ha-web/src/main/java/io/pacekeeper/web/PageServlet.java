@@ -1,0 +1,251 @@
+package io.pacekeeper.web;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Ascii;
+import com.google.common.hash.Hashing;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.core.status.ClusterView;
+import jakarta.servlet.http.Cookie;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.CharConversionException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Answers the requests of the page. */
+@SuppressWarnings("serial") // It holds connections, and is never serialized.
+final class PageServlet extends HttpServlet {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterPage.class);
+  private static final int MOST_BODY_BYTES = 4096;
+  private static final int LONGEST_LOG_LINE = 500;
+  private static final Map<String, String> HEADERS =
+      Map.of(
+          "Content-Security-Policy",
+          "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
+          "Cross-Origin-Resource-Policy",
+          "same-origin",
+          "X-Content-Type-Options",
+          "nosniff",
+          "Referrer-Policy",
+          "same-origin",
+          "Cache-Control",
+          "no-store");
+
+  private final PageSettings settings;
+  private final Sessions sessions;
+  private final ClusterFeed feed;
+  private final Semaphore viewers;
+
+  record Viewer(@Nullable String user, boolean mayChange) {}
+
+  /** What a change would do, and a digest of that, which its confirmation has to repeat. */
+  record Preview(List<String> lines, String digest) {}
+
+  PageServlet(PageSettings settings) {
+    this.settings = settings;
+    this.sessions = new Sessions(settings);
+    this.feed = new ClusterFeed(sessions);
+    this.viewers = new Semaphore(settings.maxViewers());
+  }
+
+  @Override
+  protected void service(HttpServletRequest request, HttpServletResponse response)
+      throws IOException {
+    HEADERS.forEach(response::setHeader);
+    try {
+      boolean local = new RequestCheck(settings.hosts()).admit(request);
+      if (feed.isClosed()) {
+        throw new Refusal(HttpServletResponse.SC_SERVICE_UNAVAILABLE, "noServer");
+      }
+      answer(request, response, () -> sessions.require(token(request), local));
+    } catch (Refusal e) {
+      refuse(request, response, e.status(), e);
+    } catch (HaException e) {
+      boolean denied = String.valueOf(e.getMessage()).contains("permission denied");
+      refuse(
+          request,
+          response,
+          denied ? HttpServletResponse.SC_FORBIDDEN : HttpServletResponse.SC_SERVICE_UNAVAILABLE,
+          e);
+    } catch (IllegalArgumentException e) {
+      refuse(request, response, HttpServletResponse.SC_BAD_REQUEST, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void answer(
+      HttpServletRequest request, HttpServletResponse response, Supplier<Session> session)
+      throws IOException, InterruptedException {
+    String path = Objects.requireNonNullElse(request.getPathInfo(), "");
+    switch (request.getMethod() + " " + path) {
+      case "GET " -> response.sendRedirect(base(request));
+      case "GET /session" -> {
+        Session own = session.get();
+        feed.follow();
+        requireRoom(viewers.availablePermits() > 0);
+        send(response, new Viewer(own.user, own.mayChange));
+      }
+      case "GET /events" -> stream(session.get(), response);
+      case "GET /explain" ->
+          send(
+              response,
+              view(session.get())
+                  .explain(Objects.requireNonNullElse(request.getParameter("resource"), "")));
+      case "POST /preview", "POST /change" ->
+          send(response, change(session.get(), request, path.equals("/change")));
+      case "POST /login" -> {
+        JsonNode login = body(request);
+        setCookie(
+            request,
+            response,
+            sessions.logIn(
+                login.path("user").asText(),
+                login.path("password").asText(),
+                request.getRemoteAddr()));
+      }
+      case "POST /logout" -> setCookie(request, response, "");
+      default -> PageFiles.send(path.length() <= 1 ? "index.html" : path.substring(1), response);
+    }
+  }
+
+  private void stream(Session session, HttpServletResponse response) throws InterruptedException {
+    requireRoom(viewers.tryAcquire());
+    try {
+      new EventStream(feed, session, settings).send(response);
+    } finally {
+      viewers.release();
+    }
+  }
+
+  private static void requireRoom(boolean room) {
+    if (!room) {
+      throw new Refusal(HttpServletResponse.SC_SERVICE_UNAVAILABLE, "tooManyViewers");
+    }
+  }
+
+  /** Returns what the page shows, so that an explanation need not read the cluster. */
+  private ClusterView view(Session session) throws InterruptedException {
+    ClusterFeed.Snapshot snapshot = feed.await(0, Duration.ZERO);
+    ClusterView shown = snapshot.view();
+    return shown == null || snapshot.problem() != null ? session.client.view() : shown;
+  }
+
+  private static Preview change(Session session, HttpServletRequest request, boolean confirmed)
+      throws IOException {
+    request.setAttribute(Viewer.class.getName(), session.author());
+    if (confirmed && !session.mayChange) {
+      throw new Refusal(HttpServletResponse.SC_FORBIDDEN, "readOnly");
+    }
+    JsonNode body = body(request);
+    ClusterView view = session.client.view();
+    OperatorAction action = OperatorAction.of(body, session.author(), view);
+    List<String> lines = action.preview(view);
+    String digest =
+        Hashing.sha256().hashString(lines.toString(), StandardCharsets.UTF_8).toString();
+    if (confirmed) {
+      if (!digest.equals(body.path("digest").asText())) {
+        throw new Refusal(HttpServletResponse.SC_PRECONDITION_FAILED, "outdatedPreview");
+      }
+      action.carryOut(session.client, view);
+      LOG.info(
+          "{}",
+          line(
+              action.note().what()
+                  + " by "
+                  + session.author()
+                  + " from "
+                  + request.getRemoteAddr()));
+    }
+    return new Preview(lines, digest);
+  }
+
+  private static JsonNode body(HttpServletRequest request) throws IOException {
+    try {
+      return PageFiles.JSON.readTree(request.getInputStream().readNBytes(MOST_BODY_BYTES));
+    } catch (JsonProcessingException | CharConversionException e) {
+      // Its message could quote a password.
+      throw new Refusal(HttpServletResponse.SC_BAD_REQUEST, "badRequest");
+    }
+  }
+
+  /** Browsers share cookies between the ports of a host. */
+  private static String cookieName(HttpServletRequest request) {
+    return "pacekeeper-" + request.getServerPort();
+  }
+
+  private static @Nullable String token(HttpServletRequest request) {
+    return Stream.ofNullable(request.getCookies())
+        .flatMap(Arrays::stream)
+        .filter(cookie -> cookie.getName().equals(cookieName(request)))
+        .map(Cookie::getValue)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private void setCookie(HttpServletRequest request, HttpServletResponse response, String token)
+      throws IOException {
+    sessions.logOut(token(request));
+    Cookie cookie = new Cookie(cookieName(request), token);
+    cookie.setPath(base(request));
+    cookie.setHttpOnly(true);
+    cookie.setSecure(request.isSecure());
+    cookie.setAttribute("SameSite", "Strict");
+    response.addCookie(cookie);
+    send(response, Map.of());
+  }
+
+  private static String base(HttpServletRequest request) {
+    return request.getContextPath() + request.getServletPath() + "/";
+  }
+
+  private static void send(HttpServletResponse response, Object value) throws IOException {
+    response.setContentType("application/json;charset=UTF-8");
+    response.getOutputStream().write(ClusterParts.json(value).getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static void refuse(
+      HttpServletRequest request, HttpServletResponse response, int status, RuntimeException reason)
+      throws IOException {
+    Object user = request.getAttribute(Viewer.class.getName());
+    LOG.warn(
+        "{}",
+        line(
+            "refused %s %s from %s%s: %s"
+                .formatted(
+                    request.getMethod(),
+                    request.getRequestURI(),
+                    user == null ? "" : user + " at ",
+                    request.getRemoteAddr(),
+                    reason.getMessage())));
+    response.setStatus(status);
+    response.setContentType("text/plain;charset=UTF-8");
+    response
+        .getOutputStream()
+        .write(String.valueOf(reason.getMessage()).getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Nothing that a visitor sends can add a line to the log. */
+  private static String line(String text) {
+    return Ascii.truncate(text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " "), LONGEST_LOG_LINE, "...");
+  }
+
+  @Override
+  public void destroy() {
+    feed.close();
+    sessions.current().forEach(Session::end);
+  }
+}

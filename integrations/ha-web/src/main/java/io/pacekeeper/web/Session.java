@@ -1,0 +1,70 @@
+package io.pacekeeper.web;
+
+import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** A login, with its own connection to ZooKeeper. Thread-safe. */
+final class Session {
+  /**
+   * The user, or null for all who look from this machine at a cluster that asks for no password.
+   */
+  final @Nullable String user;
+
+  final ZooKeeperClusterClient client;
+
+  /**
+   * Whether changes are allowed, and judged by who asks rather than by a certificate of this
+   * process.
+   */
+  final boolean mayChange;
+
+  private final long begunNanos = System.nanoTime();
+  private volatile long usedNanos = begunNanos;
+  private volatile long checkedNanos = begunNanos;
+  private volatile boolean ended;
+
+  Session(@Nullable String user, ZooKeeperClusterClient client, boolean mayChange) {
+    this.user = user;
+    this.client = client;
+    this.mayChange = mayChange;
+  }
+
+  /** Returns the name that changes are noted under. */
+  String author() {
+    return user == null ? System.getProperty("user.name") : user;
+  }
+
+  void use() {
+    usedNanos = System.nanoTime();
+  }
+
+  /**
+   * Ends the session if ZooKeeper refuses it, unless ZooKeeper was asked less than this time ago.
+   */
+  void check(Duration age) {
+    if (!ended && isPast(checkedNanos, age)) {
+      if (!client.mayRead()) {
+        end();
+      }
+      checkedNanos = System.nanoTime();
+    }
+  }
+
+  boolean isOver(PageSettings settings) {
+    return ended
+        || isPast(begunNanos, settings.sessionLength())
+        || isPast(usedNanos, settings.idleTimeout());
+  }
+
+  synchronized void end() {
+    if (!ended) {
+      ended = true;
+      client.close();
+    }
+  }
+
+  private static boolean isPast(long since, Duration time) {
+    return System.nanoTime() - since >= time.toNanos();
+  }
+}

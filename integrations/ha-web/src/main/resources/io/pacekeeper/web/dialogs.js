@@ -1,0 +1,98 @@
+// The explanation of a resource, the details of a node, and the preview of a change.
+import { INFINITY, ask, button, byId, el, failureText, fill, having, nodeStates, text } from './dom.js';
+import { state } from './state.js';
+
+const details = byId('details');
+const dialog = byId('action');
+const DURATIONS = { untilEnded: 0, oneHour: 60, oneDay: 1440 };
+
+let shown, busy, outdated;
+
+const score = value => Math.abs(value) >= INFINITY ? (value < 0 ? '−∞' : '∞') : `${value}`;
+const remedy = words => words && el('p.remedy', text('remedy', words));
+const offer = (label, action) => having(button('button', text(label), () => preview(action)),
+  { title: text(`${action.verb}.title`, action.resource, action.node) });
+
+function open(target, title, closeLabel, body) {
+  target.replaceChildren(
+    el('div.title', having(el('h2', title), { id: `${target.id}-title` }), button('button', text(closeLabel), () => target.close())), body);
+  if (!target.open) target.showModal();
+}
+
+export function closeDialogs() {
+  [dialog, details].forEach(one => { one.close(); one.replaceChildren(); });
+}
+
+/** Keeps the open details up to date, with one request at a time. */
+export async function refreshDetails() {
+  outdated = true;
+  while (outdated && !busy && details.open) {
+    [busy, outdated] = [true, false];
+    const { body, content } = shown;
+    fill(body, await content().catch(error => el('p.bad', error.message)));
+    busy = false;
+  }
+}
+
+function show(title, content) {
+  shown = { body: el('div', el('p', text('working'))), content };
+  open(details, title, 'close', shown.body);
+  refreshDetails();
+}
+
+const reasons = one => [
+  el('p', one.verdict, el('span.quiet', ` (${text('score', score(one.score))})`)),
+  one.terms?.map(term => el('small', `${score(term.score)} ${term.source}`)), remedy(one.remedy),
+];
+
+export function showResource(resource) {
+  show(resource, async () => {
+    const why = await ask(`explain?${new URLSearchParams({ resource })}`);
+    const row = state.parts.get(`/${resource}`) ?? {};
+    const verbs = [row.failures && 'cleanup', row.pins && 'clear', row.rests === 'disabled' ? 'enable' : 'disable'];
+    const nodeCase = one => el('li', el('div', el('h3', one.node), reasons(one), one.promotion && reasons(one.promotion)),
+      el('div.buttons', [!row.kind && one.node !== why.assignedTo && 'move', 'ban'].map(verb => verb && offer(verb, { verb, resource, node: one.node }))));
+    return [el('div', el('p.lead', why.summary), remedy(why.remedy), row.failures?.map(one => el('p.bad', failureText(one)))),
+      el('div.buttons', verbs.map(verb => verb && offer(verb, { verb, resource }))), el('ul.cases', why.nodes?.map(nodeCase))];
+  });
+}
+
+export function showNode(name) {
+  show(name, async () => {
+    const node = state.parts.get('nodes').find(one => one.name === name);
+    if (!node) return text('unknownName', name);
+    const verb = node.standby ? 'unstandby' : 'standby';
+    return [el('p', nodeStates(node)), el('div.buttons', offer(`${verb}.button`, { verb, node: name }))];
+  });
+}
+
+function fields({ verb }) {
+  const options = Object.entries(DURATIONS).map(([name, minutes]) => new Option(text(name), minutes));
+  return [
+    ['move', 'ban', 'standby', 'disable'].includes(verb) && el('label', text('duration'), having(el('select', options), { name: 'minutes' })),
+    ['standby', 'disable'].includes(verb) && el('label', text('reason'), having(el('input'), { name: 'reason', maxLength: 200 })),
+  ];
+}
+
+function preview(action) {
+  const effects = having(el('div', el('p', text('working'))), { role: 'status' });
+  const error = having(el('p.bad'), { role: 'alert' });
+  const confirm = having(el('button.primary', text('confirm')), { disabled: true });
+  const form = el('form', effects, error, state.viewer.mayChange ? [fields(action), confirm] : el('p.quiet', text('readOnly')));
+  let digest;
+
+  const load = () => ask('preview', action).then(answer => {
+    digest = answer.digest;
+    fill(effects, el('p', text(answer.lines ? 'wouldDo' : 'wouldDoNothing')), answer.lines && el('ul.steps', answer.lines.map(line => el('li', line))));
+    confirm.disabled = false;
+  }, refusal => { fill(effects); fill(error, refusal.message); });
+
+  form.onsubmit = event => {
+    event.preventDefault();
+    confirm.disabled = true;
+    ask('change', { ...action, ...Object.fromEntries(new FormData(form)), digest })
+      .then(closeDialogs, refusal => { fill(error, refusal.message); load(); });
+  };
+  open(dialog, text(`${action.verb}.title`, action.resource, action.node), 'cancel', form);
+  load();
+}

@@ -1,0 +1,73 @@
+// Texts, requests and elements. Values only ever become text nodes, never markup.
+const texts = await (await fetch('texts.json')).json();
+const REQUEST_TIMEOUT_MS = 30_000;
+
+export const INFINITY = 1_000_000;
+export const byId = id => document.getElementById(id);
+export const text = (key, ...values) => texts[key].replace(/\{(\d)}/g, (_, index) => values[index]);
+
+/** Returns the server's answer. Throws an error with its sentence and status. */
+export async function ask(path, body) {
+  const post = body && { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
+  const response = await fetch(path, { ...post, signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) })
+    .catch(() => { throw new Error(text('noServer')); });
+  if (!response.ok) throw Object.assign(new Error(await response.text()), { status: response.status });
+  return response.json();
+}
+
+/** Makes an element such as 'p.quiet'. */
+export function el(name, ...children) {
+  const [tag, ...classes] = name.split('.');
+  const element = document.createElement(tag);
+  if (classes.length) element.className = classes.join(' ');
+  element.append(...children.flat(Infinity).filter(Boolean));
+  return element;
+}
+
+export const having = (element, properties) => Object.assign(element, properties);
+export const button = (name, label, onclick) => having(el(name, label), { type: 'button', onclick });
+
+/** Changes only what differs, so that the focus, a selection and a screen reader keep their place. */
+export function fill(parent, ...children) {
+  const wanted = [...el('div', children).childNodes];
+  wanted.forEach((node, index) => {
+    const old = parent.childNodes[index];
+    if (!old) parent.append(node);
+    else if (old.isEqualNode(node)) return;
+    else if (!node.onclick && old.cloneNode().isEqualNode(node.cloneNode())) fill(old, ...node.childNodes);
+    else old.replaceWith(node);
+  });
+  while (parent.childNodes.length > wanted.length) parent.lastChild.remove();
+}
+
+const clock = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium', hourCycle: 'h23' });
+const calendar = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short', hourCycle: 'h23' });
+export const time = at => (new Date(at).toDateString() === new Date().toDateString() ? clock : calendar).format(at);
+
+export const ending = ({ until }) => until ? text('until', time(until)) : text('noEnd');
+export const claims = (all = []) => all.map(claim =>
+  el('small', `${text('claim', claim.owner)}, ${ending(claim)}`, claim.reason && `: ${claim.reason}`));
+
+// Every state has a sign and a word, so that colour is never the only difference.
+const SIGNS = {
+  HEALTHY: ['good', '✓'], STARTED: ['good', '●'], PROMOTED: ['good', '★'], UNPROMOTED: ['good', '○'], ONLINE: ['good', '●'],
+  DEGRADED: ['warn', '▲'], STARTING: ['warn', '↑'], STOPPING: ['warn', '↓'], UNKNOWN: ['warn', '?'], PENDING: ['warn', '…'],
+  FAILED: ['bad', '✕'], BLOCKED: ['bad', '■'], DOWN: ['bad', '✕'], UNCLEAN: ['bad', '?'], OFFLINE: ['bad', '✕'],
+  standby: ['warn', '‖'], maintenance: ['warn', '◆'], leaving: ['warn', '→'], failures: ['warn', '▲'], cannotRun: ['bad', '✕'],
+  disabled: ['quiet', '‖'], unmanaged: ['quiet', '◆'], idle: ['quiet', '–'], pinned: ['quiet', '→'], banned: ['quiet', '⊘'],
+};
+
+export function badge(state, ...values) {
+  const [tone, sign] = SIGNS[state];
+  const words = text(state, ...values);
+  return having(el(`span.badge.${tone}`, having(el('i', sign), { ariaHidden: 'true' }), el('span', words)), { title: words });
+}
+
+const ALIVE = ['STARTED', 'PROMOTED', 'UNPROMOTED', 'STARTING', 'STOPPING'];
+export const isDown = row => !row.rests && !row.active?.some(place => ALIVE.includes(place.state));
+export const failureText = one => text('failure', text(one.operation), one.resource, one.node, time(one.at), one.reason ?? '');
+export const nodeStates = node => [
+  badge(node.membership), node.leaving && badge('leaving'),
+  node.standby && badge('standby'), claims(node.standbyClaims),
+  node.maintenance && badge('maintenance'), claims(node.maintenanceClaims),
+];

@@ -1,0 +1,98 @@
+// Follows the server's events, and has the parts of the page drawn.
+import { ask, button, byId, el, fill, text, time } from './dom.js';
+import { closeDialogs, refreshDetails } from './dialogs.js';
+import { drawGrid } from './grid.js';
+import { state } from './state.js';
+import { drawSummary } from './summary.js';
+import { drawTimeline } from './timeline.js';
+
+const SILENCE_MS = 4000; // The server sends an event every second.
+const RETRY_MS = 1000;
+const REDRAW_MS = 5000;
+
+let stream, timer, seenAt, drawnAt;
+
+function draw() {
+  byId('cluster').hidden = !state.parts.has('head');
+  if (byId('cluster').hidden) return;
+  drawnAt = state.now;
+  drawSummary();
+  drawTimeline(drawGrid(draw));
+}
+
+function setProblem(problem) {
+  const changed = state.problem !== problem;
+  state.problem = problem;
+  document.body.classList.toggle('cut-off', Boolean(problem));
+  fill(byId('connection'), problem && el('p', el('strong', `✕ ${text('cutOff')}: `), `${problem.replace(/\.$/, '')}. `,
+    seenAt && `${text('lastSeen', time(seenAt))} `, text('retrying')));
+  return changed;
+}
+
+function hangUp() {
+  stream?.close();
+  clearTimeout(timer);
+}
+
+function retry(problem = text('noServer')) {
+  hangUp();
+  if (setProblem(problem)) draw();
+  timer = setTimeout(connect, RETRY_MS);
+}
+
+function receive(event, parts) {
+  const changes = Object.entries(event.parts);
+  changes.forEach(([key, part]) => part === null ? parts.delete(key) : parts.set(key, part));
+  if (parts.size) state.parts = parts;
+  else if (!event.problem) return;
+  clearTimeout(timer);
+  timer = setTimeout(() => retry(), SILENCE_MS);
+  if (!event.problem) seenAt = event.now;
+  state.now = seenAt ?? event.now;
+  if (setProblem(event.problem) || changes.length || state.now - drawnAt >= REDRAW_MS) draw();
+  if (changes.length) refreshDetails();
+}
+
+async function connect() {
+  try {
+    state.viewer = await ask('session');
+  } catch (error) {
+    return error.status === 401 ? showLogin() : retry(error.message);
+  }
+  const { user, mayChange } = state.viewer;
+  const logOut = () => ask('logout', {}).then(showLogin, error => retry(error.message));
+  byId('login').hidden = true;
+  fill(byId('viewer'), !mayChange && el('span.quiet', text('readOnlyBadge')), user && button('button', text('logOut', user), logOut));
+  hangUp();
+  const parts = new Map();
+  stream = new EventSource('events');
+  stream.onmessage = message => receive(JSON.parse(message.data), parts);
+  stream.onerror = () => retry();
+  timer = setTimeout(() => retry(), 10 * SILENCE_MS); // The first event has the whole cluster.
+}
+
+function showLogin() {
+  hangUp();
+  closeDialogs();
+  setProblem(null);
+  state.parts = new Map();
+  seenAt = undefined;
+  ['viewer', 'health', 'facts', 'problems', 'grid', 'timeline', 'events'].forEach(id => fill(byId(id)));
+  draw();
+  document.title = text('logIn');
+  byId('login').hidden = false;
+  byId('login').user.focus();
+}
+
+byId('login').onsubmit = event => {
+  event.preventDefault();
+  const login = Object.fromEntries(new FormData(event.target));
+  event.target.password.value = '';
+  fill(byId('login-error'));
+  ask('login', login).then(connect, error => fill(byId('login-error'), error.message));
+};
+
+document.querySelectorAll('[data-text]').forEach(element => fill(element, text(element.dataset.text)));
+Object.assign(byId('filter'), { placeholder: text('filter'), ariaLabel: text('filter'), oninput: draw });
+fill(byId('connection'), el('p', text('connecting')));
+connect();

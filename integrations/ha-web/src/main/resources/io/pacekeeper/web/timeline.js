@@ -1,0 +1,45 @@
+// Where the shown resources ran, as far back as the history reaches.
+import { byId, el, fill, having, text, time } from './dom.js';
+import { state } from './state.js';
+
+const MINUTE_MS = 60_000;
+const COLOURS = 6;
+const MOST_LANES = 8;
+
+export function drawTimeline(rows) {
+  const { beginning, events = [], restarts = {} } = state.parts.get('past');
+  const names = state.parts.get('nodes').map(node => node.name);
+  const percent = at => Math.min(100, Math.max(0, 100 * (at - beginning) / Math.max(1, state.now - beginning)));
+
+  function mark(name, label, description, from, until = state.now) {
+    const element = having(el(name, label), { role: 'img', title: description, ariaLabel: description });
+    Object.assign(element.style, { left: `${percent(from)}%`, width: `${percent(until) - percent(from)}%` });
+    return element;
+  }
+
+  function span({ node, from, until }) {
+    const times = [time(from), until ? time(until) : text('now')];
+    return node
+      ? mark(`span.run.colour${Math.max(0, names.indexOf(node)) % COLOURS}`, node, text('ran', node, ...times), from, until)
+      : mark('span.gap', '', text('gap', ...times), from, until);
+  }
+
+  /** A clone has a lane for each node. */
+  function lanes({ kind, spans = [] }) {
+    const nodes = [...new Set(spans.map(one => one.node).filter(Boolean))].sort();
+    if (!kind || !nodes.length) return el('div.lane', spans.map(span));
+    return [nodes.slice(0, MOST_LANES).map(node => el('div.lane', spans.filter(one => !one.node || one.node === node).map(span))),
+      nodes.length > MOST_LANES && el('small', text('andMore', nodes.length - MOST_LANES))];
+  }
+
+  const track = (name, ...content) => el('div.track', el('div', name), el('div', content));
+  const fenced = event => mark('span.fenced', '◆', `${time(event.at)} ${event.text}`, event.at, event.at);
+  const restarted = ([minute, count]) =>
+    mark('span.count', `${count}`, text('restartsAt', count, time(Date.parse(minute))), Date.parse(minute), Date.parse(minute) + MINUTE_MS);
+  fill(byId('timeline'),
+    track('', el('div.axis', [beginning, (beginning + state.now) / 2, state.now].map(at => el('small', time(at))))),
+    rows.map(row => track(row.id, lanes(row))),
+    track(el('span.quiet', text('fencing')), el('div.lane', events.filter(event => event.kind === 'fencing').map(fenced))),
+    track(el('span.quiet', text('restarts')), el('div.lane', Object.entries(restarts).map(restarted))));
+  fill(byId('events'), events.map(event => el('li', el('small', `${time(event.at)} ${event.by}`), event.text)).reverse());
+}

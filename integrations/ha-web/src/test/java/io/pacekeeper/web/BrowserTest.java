@@ -1,0 +1,176 @@
+package io.pacekeeper.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.pacekeeper.api.Resource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.OutputType;
+
+/** What people see and do on the page. */
+class BrowserTest {
+  private static final String LEDGER = "#resource-ledger button";
+  private static final String CONFIRM = "#action .primary";
+
+  @AutoClose private final Browser browser = new Browser();
+  @AutoClose private Shop shop;
+  private PageServer server;
+
+  @BeforeEach
+  void start(@TempDir Path folder) {
+    shop = new Shop(folder);
+    server = shop.serve(shop.page().allowChanges(true), 0);
+  }
+
+  private static String ledgerOn(int node) {
+    return "#resource-ledger td:nth-of-type(" + node + ")";
+  }
+
+  @Test
+  void aFailoverIsSeenAsItHappens() {
+    browser.logIn(server, "bob");
+    browser.sees(ledgerOn(1), "Started");
+
+    shop.faults.put("ledger@node1", "the disk is full");
+
+    browser.sees(ledgerOn(2), "Started", "since");
+    browser.sees(ledgerOn(1), "Failures: 1");
+    browser.sees("#summary", "Degraded", "the disk is full");
+    assertThat(browser.number("document.querySelectorAll('#timeline .gap').length")).isPositive();
+  }
+
+  @Tag("thorough")
+  @Test
+  void anExplanationOpensAndClosesByKeyboard() {
+    browser.logIn(server, "bob");
+
+    browser.find("#filter").sendKeys("mailer", Keys.TAB, Keys.TAB, Keys.TAB, Keys.TAB, Keys.ENTER);
+    browser.sees("#details", "mailer", "node3", "What it would take");
+    browser.type(Keys.ESCAPE);
+
+    assertThat(browser.driver.switchTo().activeElement().getAccessibleName()).isEqualTo("mailer");
+  }
+
+  @Tag("thorough")
+  @Test
+  void aMoveIsShownBeforeItIsDone() {
+    browser.logIn(server, "ann");
+
+    browser.click(LEDGER);
+    browser.click("[title='Move ledger to node3?']");
+    browser.sees("#action .steps", "ledger", "node1", "node3");
+    assertThat(shop.node("node1").isActive("ledger")).isTrue();
+    browser.click(CONFIRM);
+
+    browser.sees(ledgerOn(3), "Started", "Moved here");
+    browser.sees("#facts", "by ann");
+  }
+
+  @Tag("thorough")
+  @Test
+  void zooKeeperRefusesTheChangeOfAnObserver() {
+    browser.logIn(server, "bob");
+
+    browser.click(LEDGER);
+    browser.click("[title='Disable ledger?']");
+    browser.click(CONFIRM);
+
+    browser.sees("#action [role=alert]", "permission denied", "operator");
+    assertThat(shop.node("node1").isActive("ledger")).isTrue();
+  }
+
+  @Tag("thorough")
+  @Test
+  void aLostConnectionIsShownUntilItReturns() {
+    browser.logIn(server, "bob");
+
+    shop.zooKeeper.stop();
+    browser.sees("#connection", "Cut off", "ZooKeeper", "What you see is from");
+    shop.zooKeeper.start();
+    browser.sees("body:not(.cut-off) #health", "Healthy");
+
+    int port = server.port();
+    server.close();
+    browser.sees("#connection", "Cut off", "server does not answer");
+    shop.serve(shop.page(), port);
+    browser.sees("#login", "Log in");
+  }
+
+  @Tag("thorough")
+  @Test
+  void hostileNamesAndReasonsStayText() {
+    String markup = "<img src=x onerror=alert(1)>";
+    browser.logIn(server, "ann");
+
+    // Names cannot hold markup, but they can be the names of things in a browser.
+    assertThatThrownBy(() -> Resource.whileOpen(markup, activation -> () -> {}).build())
+        .isInstanceOf(IllegalArgumentException.class);
+    for (String name : List.of("constructor", "head", "login")) {
+      shop.node("node2").add(Resource.whileOpen(name, activation -> () -> {}).build());
+      browser.sees("#resource-" + name, name, "Started");
+    }
+    shop.faults.put("mailer@node3", markup);
+    browser.sees("#problems", markup);
+    browser.click(LEDGER);
+    browser.click("[title='Disable ledger?']");
+    browser.find("[name=reason]").sendKeys(markup);
+    browser.click(CONFIRM);
+
+    browser.sees("#resource-ledger", markup);
+    assertThat(browser.driver.findElements(By.cssSelector("img[src=x]"))).isEmpty();
+  }
+
+  /** The pictures of the docs. {@code ci/screenshots} copies them there. */
+  @Tag("thorough")
+  @Test
+  void eachStateFitsADeskAndAPhone() throws IOException {
+    browser.logIn(server, "ann");
+    photograph("healthy");
+    shop.faults.put("ledger@node1", "the disk is full");
+    browser.sees(ledgerOn(2), "Started");
+    photograph("degraded");
+    shop.faults.put("mailer@node2", "the mail server refuses the login");
+    shop.node("node3").close();
+    browser.sees("#summary", "Failed", "refuses the login");
+    photograph("failed");
+    browser.driver.executeCdpCommand(
+        "Emulation.setEmulatedMedia",
+        Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", "dark"))));
+    browser.click("#resource-mailer button");
+    browser.sees("#details", "What it would take");
+    photograph("explanation");
+  }
+
+  private void photograph(String name) throws IOException {
+    // The time line needs some time to show.
+    String axis = "return document.querySelector('.axis').textContent";
+    Object before = browser.driver.executeScript(axis);
+    await()
+        .pollDelay(Duration.ofSeconds(6))
+        .atMost(Duration.ofSeconds(30))
+        .until(() -> !Objects.equals(before, browser.driver.executeScript(axis)));
+    Path folder = Files.createDirectories(Path.of("target", "screenshots"));
+    for (int width : List.of(390, 1440)) {
+      browser.resize(width, 800);
+      browser.resize(width, browser.number("document.body.scrollHeight"));
+      assertThat(browser.number("document.documentElement.scrollWidth")).isEqualTo(width);
+      Files.write(
+          folder.resolve(name + "-" + width + ".png"),
+          browser.driver.getScreenshotAs(OutputType.BYTES));
+    }
+  }
+}

@@ -1,0 +1,151 @@
+package io.pacekeeper.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.common.collect.Sets;
+import com.google.common.io.Closer;
+import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.zookeeper.ZooKeeperNode;
+import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
+import javax.management.JMException;
+import javax.management.ObjectName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.OutputType;
+
+/**
+ * 50 nodes with 5,000 resources. It prints what it measures; its limits leave room for a busy
+ * machine.
+ */
+@Tag("thorough")
+class LargeClusterTest {
+  private static final int ROUNDS = 9;
+
+  /** Notes when each change of the grid was painted. */
+  private static final String STOPWATCH =
+      """
+   window.painted = [];
+   new MutationObserver(() => {
+     const head = document.querySelector('#grid thead')?.textContent;
+     if (head) requestAnimationFrame(() => setTimeout(() => painted.push({ at: Date.now(), standby: head.includes('standby') })));
+   }).observe(document, { childList: true, subtree: true });
+   """;
+
+  @Test
+  void itIsShownQuicklyAndReadOnceForAllViewers(@TempDir Path folder) throws Exception {
+    try (Browser browser = new Browser();
+        EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder);
+        Closer closer = Closer.create()) {
+      zooKeeper.start();
+      for (int number = 0; number <= 50; number++) {
+        // The last node runs nothing, so that its standby is a change without consequences.
+        ZooKeeperNode.Builder builder =
+            Shop.builder(zooKeeper, "large", "node%02d".formatted(number))
+                .lease(Duration.ofMinutes(30));
+        for (int id = number; number < 50 && id < 5000; id += 50) {
+          builder.resource(
+              Resource.whileOpen("shard%04d".formatted(id), activation -> () -> {}).build());
+        }
+        HaNode node = builder.join();
+        closer.register(node::close);
+      }
+      ZooKeeperClusterClient admin =
+          ZooKeeperClusterClient.builder(zooKeeper.connectString()).connect();
+      closer.register(admin::close);
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .until(() -> admin.status().health() == ClusterStatus.Health.HEALTHY);
+      Set<ObjectName> others = connections();
+      PageServer server =
+          PageServer.start(ClusterPage.builder(zooKeeper.connectString()).build(), 0);
+      closer.register(server::close);
+      browser.driver.executeCdpCommand(
+          "Page.addScriptToEvaluateOnNewDocument", Map.of("source", STOPWATCH));
+
+      assertThat(
+              median(
+                  "first screen",
+                  () -> {
+                    browser.open(server);
+                    return paintedAt(browser, false) - browser.number("performance.timeOrigin");
+                  }))
+          .isLessThan(3000);
+      browser.sees("#paging", "of 5000");
+      Files.write(
+          Files.createDirectories(Path.of("target", "screenshots")).resolve("large.png"),
+          browser.driver.getScreenshotAs(OutputType.BYTES));
+
+      LongSupplier update =
+          () -> Math.max(standby(browser, admin, true), standby(browser, admin, false));
+      long before = requests(others);
+      assertThat(median("update, 1 viewer", update)).isLessThan(1000);
+      long ofOne = requests(others) - before;
+      for (int viewer = 1; viewer < 20; viewer++) {
+        InputStream events = closer.register(new Visitor(server).watch()).getInputStream();
+        new Thread(new FutureTask<>(() -> events.transferTo(OutputStream.nullOutputStream())))
+            .start();
+      }
+      before = requests(others);
+      assertThat(median("update, 20 viewers", update)).isLessThan(1000);
+      long ofTwenty = requests(others) - before;
+      System.out.println(
+          "requests to ZooKeeper: " + ofOne + " for 1 viewer, " + ofTwenty + " for 20");
+      assertThat(ofTwenty).isPositive().isLessThan(ofOne * 3 / 2);
+    }
+  }
+
+  private static long standby(Browser browser, ZooKeeperClusterClient admin, boolean standby) {
+    browser.number("painted.length = 0");
+    admin.setStandby("node50", standby, Shop.NOTE);
+    long stored = System.currentTimeMillis();
+    return paintedAt(browser, standby) - stored;
+  }
+
+  private static long paintedAt(Browser browser, boolean standby) {
+    return await()
+        .pollInterval(Duration.ofSeconds(1))
+        .until(
+            () -> browser.number("painted.find(one => one.standby === " + standby + ")?.at ?? 0"),
+            at -> at > 0);
+  }
+
+  private static long median(String what, LongSupplier millis) {
+    long[] all = LongStream.generate(millis).limit(ROUNDS).toArray();
+    System.out.println(what + ", ms: " + Arrays.toString(all));
+    Arrays.sort(all);
+    return all[ROUNDS / 2];
+  }
+
+  private static Set<ObjectName> connections() throws JMException {
+    return ManagementFactory.getPlatformMBeanServer()
+        .queryNames(new ObjectName("org.apache.ZooKeeperService:name1=Connections,*"), null);
+  }
+
+  private static long requests(Set<ObjectName> except) throws JMException {
+    long sum = 0;
+    for (ObjectName connection : Sets.difference(connections(), except)) {
+      sum +=
+          (Long)
+              ManagementFactory.getPlatformMBeanServer()
+                  .getAttribute(connection, "PacketsReceived");
+    }
+    return sum;
+  }
+}
