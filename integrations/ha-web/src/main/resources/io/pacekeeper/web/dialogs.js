@@ -51,7 +51,7 @@ export function showResource(resource) {
     const row = state.parts.get(`/${resource}`) ?? {};
     const verbs = [row.failures && 'cleanup', row.pins && 'clear', row.rests === 'disabled' ? 'enable' : 'disable'];
     const nodeCase = one => el('li', el('div', el('h3', one.node), reasons(one), one.promotion && reasons(one.promotion)),
-      el('div.buttons', [!row.kind && one.node !== why.assignedTo && 'move', 'ban'].map(verb => verb && offer(verb, { verb, resource, node: one.node }))));
+      one.score > -INFINITY && el('div.buttons', [!row.kind && one.node !== why.assignedTo && 'move', 'ban'].map(verb => verb && offer(verb, { verb, resource, node: one.node }))));
     return [el('div', el('p.lead', why.summary), remedy(why.remedy), row.failures?.map(one => el('p.bad', failureText(one)))),
       el('div.buttons', verbs.map(verb => verb && offer(verb, { verb, resource }))), el('ul.cases', why.nodes?.map(nodeCase))];
   });

@@ -50,7 +50,10 @@ class BrowserTest {
     browser.sees(ledgerOn(2), "Started", "since");
     browser.sees(ledgerOn(1), "Failures: 1");
     browser.sees("#summary", "Degraded", "the disk is full");
-    assertThat(browser.number("document.querySelectorAll('#timeline .gap').length")).isPositive();
+    assertThat(
+            browser.driver.findElements(
+                By.xpath("//*[@class='track'][div='ledger']//*[@class='gap']")))
+        .isNotEmpty();
   }
 
   @Tag("thorough")

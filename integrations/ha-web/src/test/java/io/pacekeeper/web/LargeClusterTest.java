@@ -58,7 +58,7 @@ class LargeClusterTest {
         // The last node runs nothing, so that its standby is a change without consequences.
         ZooKeeperNode.Builder builder =
             Shop.builder(zooKeeper, "large", "node%02d".formatted(number))
-                .lease(Duration.ofMinutes(30));
+                .lease(Duration.ofMinutes(1));
         for (int id = number; number < 50 && id < 5000; id += 50) {
           builder.resource(
               Resource.whileOpen("shard%04d".formatted(id), activation -> () -> {}).build());
