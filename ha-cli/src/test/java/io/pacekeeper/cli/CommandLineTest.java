@@ -26,7 +26,7 @@ class CommandLineTest {
         "resource debug begin ledger | pk: unknown operation 'begin'; operations: monitor, stop;"
             + " see pk resource debug --help",
         "resource update ledger start timeout=1m"
-            + " | pk: missing required parameter: 'NAME=VALUE'; see pk resource update --help",
+            + " | pk: expected the word op after the resource, not 'start'; see pk resource update --help",
         "token rise | pk: unknown command 'rise' (did you mean raise?); see pk token --help",
         "token raise --above last | pk: invalid token 'last': write a number such as 4294967306, or"
             + " its two parts such as 1.10; see pk token raise --help",

@@ -32,6 +32,7 @@ class JavadocExamplesTest {
   private static final String IMPORTS =
       Stream.of(
               "given.Given",
+              "io.pacekeeper.agents",
               "io.pacekeeper.api",
               "io.pacekeeper.api.annotation",
               "io.pacekeeper.api.fencing",
@@ -44,7 +45,9 @@ class JavadocExamplesTest {
               "io.pacekeeper.testkit.ScriptedFencingDevice",
               "io.pacekeeper.testkit.junit",
               "io.pacekeeper.testkit.simulation",
+              "io.pacekeeper.web",
               "io.pacekeeper.zookeeper",
+              "java.nio.file",
               "java.sql",
               "java.time",
               "java.util",

@@ -264,13 +264,24 @@ public final class ResourceEdit {
     private String resource;
 
     @Parameters(
-        index = "1..*",
-        arity = "1..*",
+        index = "1",
         paramLabel = "WORD",
-        description =
-            "[NAME=VALUE]... [op OPERATION NAME=VALUE...]... [meta NAME=VALUE...]. The operations are"
-                + " start, stop, monitor, promote, demote and promoted-monitor. NAME= removes a value.")
-    private List<String> words = new ArrayList<>();
+        description = "op, meta, or NAME=VALUE for a parameter of the agent.")
+    private String word;
+
+    @Parameters(
+        index = "2",
+        arity = "0..1",
+        paramLabel = "OPERATION",
+        description = "After op: start, stop, monitor, promote, demote or promoted-monitor.")
+    private @Nullable String operation;
+
+    @Parameters(
+        index = "3..*",
+        arity = "0..*",
+        paramLabel = "NAME=VALUE",
+        description = "The values; NAME= removes one. Another op or meta may follow.")
+    private List<String> values = new ArrayList<>();
 
     @Option(
         names = "--force",
@@ -279,11 +290,16 @@ public final class ResourceEdit {
 
     @Override
     public Integer call() {
-      String word = words.get(0);
+
       if (!word.contains("=") && !word.equals("op") && !word.equals("meta")) {
         throw new ParameterException(
             spec.commandLine(), "expected the word op after the resource, not '" + word + "'");
       }
+      List<String> words = new ArrayList<>(List.of(word));
+      if (operation != null) {
+        words.add(operation);
+      }
+      words.addAll(values);
       ResourceWords said = ResourceWords.parse(words);
       if (said.cloning() != null) {
         throw new HaException("update does not clone: use pk resource " + said.cloning());

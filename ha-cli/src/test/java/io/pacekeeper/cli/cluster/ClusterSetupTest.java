@@ -79,7 +79,8 @@ class ClusterSetupTest extends ClusterFixture {
         "the name of a node has 1 to 128 letters, digits, dots, dashes and underscores, and begins"
             + " with a letter or a digit, but it is 'node 1'");
     assertThat(pk("cluster", "setup", "shop").status()).isEqualTo(ExitStatus.NOT_UNDERSTOOD);
-    assertThat(pk("cluster").err()).startsWith("pk: missing command, one of: setup, start, ");
+    assertThat(pk("cluster").err())
+        .startsWith("pk: missing command, one of: setup, import, start,  ");
     Run none = pk("cluster", "start", "--all");
     assertThat(none.status()).isEqualTo(ExitStatus.FAILED);
     assertThat(none.err()).startsWith("pk: unknown cluster shop ").hasLineCount(1);

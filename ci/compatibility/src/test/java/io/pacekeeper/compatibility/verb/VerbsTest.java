@@ -31,6 +31,7 @@ class VerbsTest {
     missing.removeAll(present);
     // A parameter that had to be there may be optional now.
     missing.removeIf(line -> present.contains(line.replaceFirst(" 1 required$", " 0..1")));
+    missing.removeIf(line -> present.contains(line.replace(" 1..* required", " 0..*")));
     assertThat(missing).isEmpty();
   }
 

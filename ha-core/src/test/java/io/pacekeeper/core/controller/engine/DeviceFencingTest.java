@@ -213,7 +213,8 @@ class DeviceFencingTest {
     assertThat(ends).hasSize(1);
     assertThat(ends.get(0).transaction().steps())
         .contains(
-            new Transaction.Set(DocumentKey.lease("n3"), version + 1, lease.with(State.DEAD)));
+            new Transaction.Set(
+                DocumentKey.lease("n3"), version + 1, lease.dead(LeaseDocument.Host.OFF)));
     assertEverythingRuns();
   }
 

@@ -86,6 +86,9 @@ record OcfActions(String node, AgentCatalog catalog, AgentFolder folder) {
         return errors.substring(at + mark.length()).lines().findFirst().orElse("").strip();
       }
     }
-    return "";
+    return errors
+        .lines()
+        .filter(line -> !line.isBlank() && !line.matches(".*(INFO|DEBUG): .*"))
+        .reduce("", (earlier, last) -> last.strip());
   }
 }
