@@ -19,7 +19,8 @@ package io.pacekeeper.core.protocol;
  * <p>5: tickets, promotable and globally unique clones of groups, live migration, notifications,
  * multiple-active, and a minimum of members.
  *
- * <p>6: external agents, and resources and fencing devices that administrators make.
+ * <p>6: external agents, and resources and fencing devices that administrators make; compressed
+ * documents.
  */
 public final class FeatureSet {
   /** The oldest feature set that this version supports. */
@@ -45,6 +46,9 @@ public final class FeatureSet {
 
   /** The first feature set with external agents. */
   public static final int AGENTS = 6;
+
+  /** The first feature set whose large documents are compressed. */
+  public static final int COMPRESSION = 6;
 
   private FeatureSet() {}
 }

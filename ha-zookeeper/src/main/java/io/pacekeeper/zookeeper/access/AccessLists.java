@@ -153,6 +153,9 @@ public final class AccessLists {
     if (key != null) {
       return of(key);
     }
+    if (path.equals(paths.codeLists())) {
+      return ofContainer(Kind.MEMBER);
+    }
     if (path.equals(paths.container(Kind.TERM))) {
       return ofContainer(Kind.TERM);
     }

@@ -117,6 +117,7 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
     }
     DeathCertificate sample = new DeathCertificate(node, "nobody");
     for (int pass = 0; pass < WARM_UPS && !closed; pass++) {
+      sample.keys().forEach(lastReadings::forget); // So that the parser is warmed up, too.
       Transaction transaction = write(sample, read(zooKeeper, sample));
       if (transaction != null) {
         operations(transaction);
@@ -237,7 +238,7 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
     CompletableFuture<Map<DocumentKey, Stored>> done = new CompletableFuture<>();
     Map<DocumentKey, Stored> found = new TreeMap<>();
     List<DocumentKey> keys = certificate.keys();
-    // A fresh one, which makes each document anew, as it has to in the end.
+
     DocumentReader reader = new DocumentReader(paths, lastReadings);
     PendingReplies tally =
         new PendingReplies(

@@ -23,6 +23,8 @@ public final class ZnodePaths {
   public static final List<Kind> KINDS_BY_NODE =
       Arrays.stream(Kind.values()).filter(kind -> !kind.isSingle()).toList();
 
+  private static final String CODE = "code";
+
   private final String root;
   private final List<String> ancestors;
 
@@ -58,7 +60,18 @@ public final class ZnodePaths {
     containers.add(root);
     containers.add(parent(DocumentKey.TERM));
     KINDS_BY_NODE.forEach(kind -> containers.add(container(kind)));
+    containers.add(codeLists());
     return containers;
+  }
+
+  /** Returns the znode that holds the code lists of members. */
+  public String codeLists() {
+    return root + "/" + CODE;
+  }
+
+  /** Returns the znode with the code list of a node, which is a part of its member document. */
+  public String codeList(String node) {
+    return codeLists() + "/" + node;
   }
 
   /** Returns the znode that holds the documents of a kind, one for each node. */
@@ -83,7 +96,7 @@ public final class ZnodePaths {
     }
     List<String> names = List.of(path.substring(root.length() + 1).split("/"));
     int length = names.size();
-    if (length > 1 && DocumentParts.number(names.get(length - 1)) >= 0) {
+    if (length > 1 && DocumentParts.isPartOrChunk(names.get(length - 1))) {
       DocumentKey whole = keyOf(names.subList(0, length - 1));
       if (whole != null) {
         return whole;
@@ -100,6 +113,9 @@ public final class ZnodePaths {
       }
     }
     if (names.size() == 2) {
+      if (names.get(0).equals(CODE) && isNode(names.get(1))) {
+        return DocumentKey.member(names.get(1));
+      }
       for (Kind kind : KINDS_BY_NODE) {
         DocumentKey key = new DocumentKey(kind, names.get(1));
         if (key.path().equals(path) && isNode(key.node())) {

@@ -29,6 +29,8 @@ final class ConfigFormat {
   /** The resources that older nodes must not run. They keep this field, but do not read it. */
   private static final String NEWER_RESOURCES = "resourcesOfFeatureSet5";
 
+  private static final ResourceDefinition DEFAULTS = ResourceDefinition.ofDefaults("any");
+
   private ConfigFormat() {}
 
   static void write(JsonWriter out, ConfigDocument config) {
@@ -200,7 +202,7 @@ final class ConfigFormat {
   }
 
   private static void resource(JsonWriter out, ResourceDefinition resource) {
-    ResourceDefinition absent = ResourceDefinition.ofDefaults(resource.id());
+    ResourceDefinition absent = DEFAULTS;
     out.number("priority", resource.priority(), absent.priority())
         .number("stickiness", resource.stickiness(), absent.stickiness())
         .word("targetRole", FallbackValues.known(resource.targetRole()), absent.targetRole())
@@ -220,7 +222,7 @@ final class ConfigFormat {
   }
 
   private static ResourceDefinition resource(String id, JsonReader fields) {
-    ResourceDefinition absent = ResourceDefinition.ofDefaults(id);
+    ResourceDefinition absent = DEFAULTS;
     JsonReader group = fields.objectOrNull("group");
     ClonePolicy cloning = CompositionFormats.clone(group == null ? fields : group);
     return new ResourceDefinition(

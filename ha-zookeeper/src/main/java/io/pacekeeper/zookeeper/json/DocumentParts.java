@@ -60,9 +60,18 @@ public final class DocumentParts {
     return digits.matches("0|[1-9][0-9]{0,4}") ? Integer.parseInt(digits) : -1;
   }
 
+  /** Returns whether a child of a document's znode belongs to the document. */
+  public static boolean isPartOrChunk(String name) {
+    return number(name) >= 0 || DocumentChunks.isName(name);
+  }
+
   /** Returns what to store: first the document's own znode, then its parts, if it needs any. */
   public static List<byte[]> split(ObjectNode json) {
-    byte[] whole = DocumentFormat.bytes(json);
+    return split(json, DocumentFormat.bytes(json));
+  }
+
+  /** Does the same for JSON that has been made into bytes already. */
+  public static List<byte[]> split(ObjectNode json, byte[] whole) {
     if (whole.length <= LARGEST) {
       return List.of(whole);
     }

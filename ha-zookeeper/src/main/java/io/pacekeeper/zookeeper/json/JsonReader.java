@@ -130,11 +130,17 @@ public final class JsonReader {
   }
 
   public <E extends Enum<E>> E word(String name, Class<E> words) {
-    return parsed(name, text -> wordOf(words, text), oneOf(words));
+    String text = text(name);
+    for (E constant : words.getEnumConstants()) {
+      if (JsonWriter.wordOf(constant).equals(text)) {
+        return constant;
+      }
+    }
+    return parse(name, text, wrong -> wordOf(words, wrong), oneOf(words));
   }
 
   public <E extends Enum<E>> E word(String name, Class<E> words, E absent) {
-    return parsed(name, absent, text -> wordOf(words, text), oneOf(words));
+    return textOrNull(name) == null ? absent : word(name, words);
   }
 
   private static <E extends Enum<E>> String oneOf(Class<E> words) {
@@ -274,6 +280,9 @@ public final class JsonReader {
 
   /** Returns what nobody has asked for, here and in the objects inside that were asked for. */
   public UnknownFields extras() {
+    if (asked.size() == node.size() && children.isEmpty()) {
+      return UnknownFields.NONE;
+    }
     Map<String, JsonNode> fields = new HashMap<>();
     node.properties()
         .forEach(
@@ -296,8 +305,10 @@ public final class JsonReader {
   }
 
   private @Nullable JsonNode get(String name) {
-    asked.add(name);
     JsonNode value = node.get(name);
+    if (value != null) {
+      asked.add(name);
+    }
     return value == null || value.isNull() ? null : value;
   }
 

@@ -6,6 +6,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
+import io.pacekeeper.zookeeper.json.DocumentChunks;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.apache.curator.utils.ZKPaths;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.WatchedEvent;
@@ -195,6 +197,11 @@ final class ChangeWatcher {
       return;
     }
     DocumentKey key = paths.keyOf(path);
+    if (key != null
+        && event.getType() == Watcher.Event.EventType.NodeDataChanged
+        && DocumentChunks.isName(ZKPaths.getNodeFromPath(path))) {
+      reader.chunkChanged(key);
+    }
     if (key != null && current.includes(key) && isToBeRead.test(key)) {
       refresh(key);
     }

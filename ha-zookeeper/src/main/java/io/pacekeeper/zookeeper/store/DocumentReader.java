@@ -3,18 +3,19 @@ package io.pacekeeper.zookeeper.store;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
+import io.pacekeeper.zookeeper.json.CodeList;
+import io.pacekeeper.zookeeper.json.DocumentChunks;
 import io.pacekeeper.zookeeper.json.DocumentFormat;
 import io.pacekeeper.zookeeper.json.DocumentParts;
 import io.pacekeeper.zookeeper.json.JsonReader;
 import io.pacekeeper.zookeeper.json.UnknownFields;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
@@ -37,27 +38,22 @@ public final class DocumentReader {
 
   private final ZnodePaths paths;
   private final LastReadings lastReadings;
-  private final Map<DocumentKey, Known> known = new ConcurrentHashMap<>();
+  private final @Nullable CodeLists codeLists;
 
-  /**
-   * What was made of a document that is in one znode: as long as the bytes are the same, so is
-   * that.
-   */
-  private static final class Known {
-    private final byte[] data;
-    private final @Nullable Document document;
-    private final UnknownFields extras;
-
-    Known(byte[] data, @Nullable Document document, UnknownFields extras) {
-      this.data = data;
-      this.document = document;
-      this.extras = extras;
-    }
+  /** Creates a reader that leaves code lists out. A companion has no use and no memory for them. */
+  public DocumentReader(ZnodePaths paths, LastReadings lastReadings) {
+    this(paths, lastReadings, null);
   }
 
-  public DocumentReader(ZnodePaths paths, LastReadings lastReadings) {
+  DocumentReader(ZnodePaths paths, LastReadings lastReadings, @Nullable CodeLists codeLists) {
     this.paths = paths;
     this.lastReadings = lastReadings;
+    this.codeLists = codeLists;
+  }
+
+  /** A chunk of a document was written over, which only damage or its repair does. */
+  void chunkChanged(DocumentKey key) {
+    lastReadings.distrust(key);
   }
 
   /** Makes of a document what is stored, and that into a document, as reading it does. */
@@ -81,39 +77,22 @@ public final class DocumentReader {
     new Reading(zooKeeper, key, answer).begin();
   }
 
-  /** What is in a document's own znode. */
-  private static final class Own {
-    private final Stat stat;
-    private @Nullable ObjectNode json;
-    private DocumentParts.@Nullable Header header;
-    private @Nullable String problem;
-
-    Own(Stat stat, byte @Nullable [] data) {
-      this.stat = stat;
-      try {
-        ObjectNode parsed = DocumentFormat.parse(data == null ? new byte[0] : data);
-        header = DocumentParts.takeHeader(parsed);
-        json = parsed;
-      } catch (RuntimeException e) {
-        problem = DocumentFormat.problem(e);
-      }
-    }
-
-    int parts() {
-      return header == null ? 0 : header.count();
-    }
-
-    boolean isSplit() {
-      return header != null || stat.getNumChildren() > 0;
-    }
-  }
-
   /** The reading of one document. */
   private final class Reading {
     private final ZooKeeper zooKeeper;
     private final DocumentKey key;
     private final String path;
     private final Answer answer;
+
+    /** The parts or chunks that the document needs. */
+    private final Map<String, byte[]> children = new ConcurrentHashMap<>();
+
+    /** The names of all that are there. */
+    private Set<String> present = Set.of();
+
+    private Stat stat = new Stat();
+    private byte[] own = new byte[0];
+    private int failures;
 
     Reading(ZooKeeper zooKeeper, DocumentKey key, Answer answer) {
       this.zooKeeper = zooKeeper;
@@ -126,33 +105,55 @@ public final class DocumentReader {
       zooKeeper.getData(
           path,
           false,
-          (rc, p, ctx, data, stat) -> {
-            Code code = Code.get(rc);
-            if (code != Code.OK || stat == null) {
-              notRead(code);
+          (rc, p, ctx, data, read) -> {
+            if (rc != Code.OK.intValue() || read == null) {
+              notRead(Code.get(rc));
               return;
             }
-            Known same = data == null || stat.getNumChildren() > 0 ? null : known.get(key);
-            if (same != null && Arrays.equals(same.data, data)) {
-              found(stat, Set.of(), same.extras, same.document, null);
-              return;
-            }
-            Own own = new Own(stat, data);
-            if (own.isSplit()) {
-              known.remove(key);
-              readWithParts(own.parts(), 1);
+            take(read, data, List.of());
+            StoredForm last = lastForm();
+            if (stat.getNumChildren() == 0) {
+              finish();
             } else {
-              finish(own, Set.of(), data);
+              readWithParts(
+                  last != null && !last.hasChunks() && failures == 0
+                      ? last.children().size()
+                      : parts());
             }
           },
           null);
     }
 
-    /** Reads the document's own znode, the names of its parts and so many of them. */
-    private void readWithParts(int count, int attempt) {
-      List<Op> operations = new ArrayList<>();
-      operations.add(Op.getData(path));
-      operations.add(Op.getChildren(path));
+    private void take(Stat read, byte @Nullable [] data, List<String> names) {
+      if (read.getMzxid() != stat.getMzxid()) {
+        failures = Math.min(failures, 1); // It was written meanwhile, which is no damage.
+      }
+      stat = read;
+      own = data == null ? new byte[0] : data;
+      children.clear();
+      present =
+          names.isEmpty()
+              ? Set.of()
+              : Set.copyOf(names.stream().filter(DocumentParts::isPartOrChunk).toList());
+    }
+
+    private @Nullable StoredForm lastForm() {
+      LastReadings.Reading last = lastReadings.newest(key);
+      return last == null ? null : last.form();
+    }
+
+    private int parts() {
+      try {
+        DocumentParts.Header header = DocumentParts.takeHeader(DocumentFormat.parse(own));
+        return header == null ? 0 : header.count();
+      } catch (IllegalArgumentException e) {
+        return 0; // The next step says what is wrong.
+      }
+    }
+
+    /** Reads the document's own znode, the names of its children and so many parts. */
+    private void readWithParts(int count) {
+      List<Op> operations = new ArrayList<>(List.of(Op.getData(path), Op.getChildren(path)));
       for (int part = 0; part < count; part++) {
         operations.add(Op.getData(path + "/" + DocumentParts.name(part)));
       }
@@ -161,8 +162,15 @@ public final class DocumentReader {
           (rc, p, ctx, results) -> {
             if (results == null || results.size() != operations.size()) {
               notRead(Code.get(rc));
-            } else if (results.get(0) instanceof OpResult.GetDataResult own) {
-              join(new Own(own.getStat(), own.getData()), results, attempt);
+            } else if (results.get(0) instanceof OpResult.GetDataResult read
+                && results.get(1) instanceof OpResult.GetChildrenResult names) {
+              take(read.getStat(), read.getData(), names.getChildren());
+              for (int part = 0; part < count; part++) {
+                if (results.get(part + 2) instanceof OpResult.GetDataResult content) {
+                  put(DocumentParts.name(part), content.getData());
+                }
+              }
+              readChunks();
             } else {
               notRead(codeOf(results.get(0)));
             }
@@ -170,82 +178,134 @@ public final class DocumentReader {
           null);
     }
 
-    private void join(Own own, List<OpResult> results, int attempt) {
-      DocumentParts.Header header = own.header;
-      if (own.json != null && header != null) {
-        try {
-          for (int part = 0; part < header.count(); part++) {
-            DocumentParts.join(own.json, header, part, content(results, part));
-          }
-        } catch (RuntimeException e) {
-          if (attempt < MOST_ATTEMPTS) {
-            readWithParts(header.count(), attempt + 1);
-            return;
-          }
-          own.problem = DocumentFormat.problem(e);
+    /**
+     * Reads the chunks that are new, each by itself: together they may be too large for an answer.
+     */
+    private void readChunks() {
+      StoredForm last = lastForm();
+      PendingReplies tally =
+          new PendingReplies(
+              1,
+              code -> {
+                if (code == Code.OK) {
+                  finish();
+                } else {
+                  answer.failed(code);
+                }
+              });
+      for (String name : present.stream().filter(DocumentChunks::isName).toList()) {
+        byte[] known = last == null ? null : last.children().get(name);
+        put(name, known);
+        if (known == null) {
+          tally.expect();
+          zooKeeper.getData(
+              path + "/" + name,
+              false,
+              (rc, p, ctx, data, read) -> {
+                put(name, data);
+                tally.arrived(Code.get(rc));
+              },
+              null);
         }
       }
-      Set<Integer> present = new TreeSet<>();
-      if (results.get(1) instanceof OpResult.GetChildrenResult children) {
-        children.getChildren().stream()
-            .map(DocumentParts::number)
-            .filter(number -> number >= 0)
-            .forEach(present::add);
-      }
-      finish(own, present, null);
+      tally.arrived(Code.OK);
     }
 
-    private ObjectNode content(List<OpResult> results, int part) {
-      int place = part + 2;
-      if (place >= results.size()
-          || !(results.get(place) instanceof OpResult.GetDataResult result)) {
-        throw new IllegalArgumentException("its part " + part + " is missing");
-      }
-      byte[] data = result.getData();
-      try {
-        return DocumentFormat.parse(data == null ? new byte[0] : data);
-      } catch (IllegalArgumentException e) {
-        throw new IllegalArgumentException("in its part " + part + " " + e.getMessage(), e);
-      }
+    private void put(String name, byte @Nullable [] content) {
+      children.put(name, content == null ? new byte[0] : content);
     }
 
     private void notRead(Code code) {
       if (code == Code.NONODE) {
         lastReadings.forget(key);
-        known.remove(key);
         answer.absent();
       } else {
         answer.failed(code);
       }
     }
 
-    /** Makes a document of what was read, which is in one znode if its data is given. */
-    private void finish(Own own, Set<Integer> parts, byte @Nullable [] data) {
-      Document document = null;
-      UnknownFields extras = UnknownFields.NONE;
-      if (own.json != null && own.problem == null) {
+    /** Makes a document of what was read. */
+    private void finish() {
+      LastReadings.Reading last = lastReadings.newest(key);
+      StoredForm form = last == null ? null : last.form();
+      UnknownFields extras = last == null ? UnknownFields.NONE : last.extras();
+      if (form == null || !form.holds(own, children)) {
         try {
-          JsonReader fields = JsonReader.of(own.json);
-          document = DocumentFormat.read(key.kind(), fields);
+          ObjectNode json = joined();
+          String codeList = key.kind() == DocumentKey.Kind.MEMBER ? CodeList.takeName(json) : null;
+          JsonReader fields = JsonReader.of(json);
+          form =
+              new StoredForm(
+                  own, Map.copyOf(children), codeList, DocumentFormat.read(key.kind(), fields));
           extras = fields.extras();
         } catch (RuntimeException e) {
-          own.problem = DocumentFormat.problem(e);
+          unreadable(DocumentFormat.problem(e), !present.isEmpty());
+          return;
         }
       }
-      if (data != null && own.problem == null) {
-        known.put(key, new Known(data, document, extras));
-      }
-      found(own.stat, parts, extras, document, own.problem);
+      addCode(form, extras);
     }
 
-    private void found(
-        Stat stat,
-        Set<Integer> parts,
-        UnknownFields extras,
-        @Nullable Document document,
-        @Nullable String problem) {
+    private ObjectNode joined() {
+      ObjectNode json = DocumentFormat.parse(own);
+      List<String> chunks = json.has("chunks") ? DocumentChunks.names(json) : List.of();
+      if (!chunks.isEmpty()) {
+        children.keySet().retainAll(Set.copyOf(chunks));
+        return DocumentFormat.parse(DocumentChunks.join(chunks, children));
+      }
+      children.keySet().removeIf(DocumentChunks::isName);
+      DocumentParts.Header header = DocumentParts.takeHeader(json);
+      for (int part = 0; header != null && part < header.count(); part++) {
+        DocumentParts.join(json, header, part, content(part));
+      }
+      return json;
+    }
+
+    private ObjectNode content(int part) {
+      byte[] data = children.get(DocumentParts.name(part));
+      if (data == null) {
+        throw new IllegalArgumentException("its part " + part + " is missing");
+      }
+      try {
+        return DocumentFormat.parse(data);
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException("in its part " + part + " " + e.getMessage(), e);
+      }
+    }
+
+    private void addCode(StoredForm form, UnknownFields extras) {
+      String name = form.codeList();
+      if (name == null
+          || codeLists == null
+          || !(form.document() instanceof MemberDocument member)) {
+        found(form, extras, null);
+        return;
+      }
+      codeLists.read(
+          zooKeeper,
+          key.node(),
+          name,
+          code -> found(new StoredForm(own, Map.of(), name, member.withAgents(code)), extras, null),
+          error -> {
+            if (error == Code.NONODE) {
+              unreadable("its code list is missing or damaged", true);
+            } else {
+              answer.failed(error);
+            }
+          });
+    }
+
+    private void unreadable(String problem, boolean mayHaveChanged) {
+      if (mayHaveChanged && ++failures < MOST_ATTEMPTS) {
+        begin();
+      } else {
+        found(null, UnknownFields.NONE, problem);
+      }
+    }
+
+    private void found(@Nullable StoredForm form, UnknownFields extras, @Nullable String problem) {
       lastReadings.note(
-          key, new LastReadings.Reading(stat.getVersion(), stat.getMzxid(), parts, extras));
+          key, new LastReadings.Reading(stat.getVersion(), stat.getMzxid(), present, extras, form));
       answer.found(
           new Stored(
               key,
@@ -253,7 +313,7 @@ public final class DocumentReader {
               stat.getMzxid(),
               stat.getEphemeralOwner(),
               stat.getCzxid(),
-              document,
+              form == null ? null : form.document(),
               problem));
     }
 

@@ -1,6 +1,10 @@
 package io.pacekeeper.zookeeper.store;
 
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.zookeeper.json.UnknownFields;
 import java.util.Map;
 import java.util.Set;
@@ -13,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LastReadings {
   private final Map<DocumentKey, Reading> readings = new ConcurrentHashMap<>();
+  private volatile int featureSet = FeatureSet.OLDEST;
 
   /**
    * One reading of a document.
@@ -21,8 +26,14 @@ public final class LastReadings {
    * @param modified the transaction that wrote it
    * @param parts which parts are there, needed by the document or not
    * @param extras what this version does not know
+   * @param form how it is stored; null if it is unreadable, or may have been damaged since
    */
-  record Reading(int version, long modified, Set<Integer> parts, UnknownFields extras) {
+  record Reading(
+      int version,
+      long modified,
+      Set<String> parts,
+      UnknownFields extras,
+      @Nullable StoredForm form) {
     Reading {
       parts = Set.copyOf(parts);
     }
@@ -30,6 +41,10 @@ public final class LastReadings {
 
   /** Notes a reading, unless a newer one is known. */
   void note(DocumentKey key, Reading reading) {
+    StoredForm form = reading.form();
+    if (form != null && form.document() instanceof ConfigDocument config) {
+      featureSet = config.featureSet();
+    }
     readings.merge(key, reading, (old, now) -> now.modified() < old.modified() ? old : now);
   }
 
@@ -39,8 +54,38 @@ public final class LastReadings {
     return reading != null && reading.version() == version ? reading : null;
   }
 
+  @Nullable Reading newest(DocumentKey key) {
+    return readings.get(key);
+  }
+
+  /**
+   * Has the next reading of a document fetch its chunks again, and the next writing write them all.
+   */
+  void distrust(DocumentKey key) {
+    readings.computeIfPresent(
+        key,
+        (same, old) -> new Reading(old.version(), old.modified(), old.parts(), old.extras(), null));
+  }
+
+  /** The same for all documents, after a time in which damage would not have been heard of. */
+  void distrustAll() {
+    readings.keySet().forEach(this::distrust);
+  }
+
+  /** Returns whether every member reads compressed documents. */
+  boolean mayCompress(Document written) {
+    if (written instanceof ConfigDocument config) {
+      return config.featureSet() >= FeatureSet.COMPRESSION;
+    }
+    // The first member of a cluster gives it its own feature set.
+    boolean first =
+        !readings.containsKey(DocumentKey.CONFIG) && !readings.containsKey(DocumentKey.TERM);
+    return (first && written instanceof MemberDocument member ? member.featureSet() : featureSet)
+        >= FeatureSet.COMPRESSION;
+  }
+
   /** Notes that a document is not there. */
-  void forget(DocumentKey key) {
+  public void forget(DocumentKey key) {
     readings.remove(key);
   }
 }

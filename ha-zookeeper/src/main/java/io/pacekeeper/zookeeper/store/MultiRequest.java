@@ -3,11 +3,14 @@ package io.pacekeeper.zookeeper.store;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.zookeeper.access.AccessLists;
 import io.pacekeeper.zookeeper.access.AccessTracker;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
+import io.pacekeeper.zookeeper.json.CodeList;
+import io.pacekeeper.zookeeper.json.DocumentChunks;
 import io.pacekeeper.zookeeper.json.DocumentFormat;
 import io.pacekeeper.zookeeper.json.DocumentParts;
 import io.pacekeeper.zookeeper.json.UnknownFields;
@@ -18,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.zookeeper.CreateMode;
@@ -25,6 +29,7 @@ import org.apache.zookeeper.CreateOptions;
 import org.apache.zookeeper.MultiOperationRecord;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +47,7 @@ public final class MultiRequest {
   private final List<Op> operations = new ArrayList<>();
   private final List<DocumentKey> keys = new ArrayList<>();
   private final List<Written> written = new ArrayList<>();
+  private final List<DocumentKey> listing = new ArrayList<>();
   private boolean creates;
 
   /**
@@ -49,12 +55,7 @@ public final class MultiRequest {
    *
    * @param operation which operation writes the document's own znode
    */
-  private record Written(
-      DocumentKey key,
-      Document document,
-      int operation,
-      Set<Integer> parts,
-      UnknownFields extras) {}
+  private record Written(DocumentKey key, StoredForm form, int operation, UnknownFields extras) {}
 
   /**
    * Makes the multi.
@@ -82,6 +83,22 @@ public final class MultiRequest {
 
   public List<Op> operations() {
     return operations;
+  }
+
+  /**
+   * Creates the znodes of code lists, in case they are missing. ZooKeeper does that before the
+   * multi that is sent next.
+   */
+  void prepare(ZooKeeper zooKeeper) {
+    for (DocumentKey member : listing) {
+      zooKeeper.create(
+          paths.codeList(member.node()),
+          new byte[0],
+          access.of(member),
+          CreateMode.PERSISTENT,
+          (rc, path, context, name) -> {},
+          null);
+    }
   }
 
   /** Returns how many bytes the request has on the wire. */
@@ -113,7 +130,12 @@ public final class MultiRequest {
       }
       lastReadings.note(
           one.key(),
-          new LastReadings.Reading(stat.getVersion(), stat.getMzxid(), one.parts(), one.extras()));
+          new LastReadings.Reading(
+              stat.getVersion(),
+              stat.getMzxid(),
+              one.form().children().keySet(),
+              one.extras(),
+              one.form()));
       stored.add(
           new Stored(
               one.key(),
@@ -121,7 +143,7 @@ public final class MultiRequest {
               stat.getMzxid(),
               stat.getEphemeralOwner(),
               stat.getCzxid(),
-              one.document(),
+              one.form().document(),
               null));
     }
     return stored;
@@ -141,16 +163,12 @@ public final class MultiRequest {
     } else if (step instanceof Transaction.Set set) {
       set(key, set);
     } else if (step instanceof Transaction.Create create) {
-      List<byte[]> contents = contents(key, create.document(), UnknownFields.NONE);
-      note(key, create.document(), contents, UnknownFields.NONE);
-      create(key, paths.of(key), contents.get(0));
-      for (int part = 0; part < contents.size() - 1; part++) {
-        create(key, partPath(key, part), contents.get(part + 1));
-      }
+      StoredForm form = form(key, create.document(), UnknownFields.NONE, null);
+      written.add(new Written(key, form, operations.size(), UnknownFields.NONE));
+      create(key, paths.of(key), form.own());
+      form.children().forEach((name, content) -> create(key, partPath(key, name), content));
     } else if (step instanceof Transaction.Delete delete) {
-      for (int part : present(key, delete.version())) {
-        add(key, Op.delete(partPath(key, part), -1));
-      }
+      present(key, delete.version()).forEach(name -> add(key, Op.delete(partPath(key, name), -1)));
       add(key, Op.delete(paths.of(key), delete.version()));
     }
   }
@@ -158,50 +176,66 @@ public final class MultiRequest {
   private void set(DocumentKey key, Transaction.Set set) {
     LastReadings.Reading reading = lastReadings.of(key, set.version());
     UnknownFields extras = reading == null ? UnknownFields.NONE : reading.extras();
-    List<byte[]> contents = contents(key, set.document(), extras);
-    Set<Integer> present = new HashSet<>(present(key, set.version()));
-    note(key, set.document(), contents, extras);
-    add(key, Op.setData(paths.of(key), contents.get(0), set.version()));
-    for (int part = 0; part < contents.size() - 1; part++) {
-      byte[] content = contents.get(part + 1);
-      if (present.remove(part)) {
-        add(key, Op.setData(partPath(key, part), content, -1));
-      } else {
-        create(key, partPath(key, part), content);
-      }
-    }
-    for (int part : present) {
-      add(key, Op.delete(partPath(key, part), -1));
-    }
+    StoredForm before = reading == null ? null : reading.form();
+    StoredForm form = form(key, set.document(), extras, before);
+    Set<String> present = new HashSet<>(present(key, set.version()));
+    written.add(new Written(key, form, operations.size(), extras));
+    add(key, Op.setData(paths.of(key), form.own(), set.version()));
+    form.children()
+        .forEach(
+            (name, content) -> {
+              if (!present.remove(name)) {
+                create(key, partPath(key, name), content);
+              } else if (before != null
+                  && DocumentChunks.isName(name)
+                  && before.children().containsKey(name)) {
+                add(key, Op.check(partPath(key, name), -1));
+              } else {
+                add(key, Op.setData(partPath(key, name), content, -1));
+              }
+            });
+    present.forEach(name -> add(key, Op.delete(partPath(key, name), -1)));
   }
 
   /** Returns which parts are there if the document has this version. */
-  private Set<Integer> present(DocumentKey key, int version) {
+  private Set<String> present(DocumentKey key, int version) {
     LastReadings.Reading reading = lastReadings.of(key, version);
     return reading == null ? Set.of() : reading.parts();
   }
 
-  private void note(
-      DocumentKey key, Document document, List<byte[]> contents, UnknownFields extras) {
-    Set<Integer> parts = new HashSet<>();
-    for (int part = 0; part < contents.size() - 1; part++) {
-      parts.add(part);
-    }
-    written.add(new Written(key, document, operations.size(), parts, extras));
-  }
-
-  /** Returns the contents of a document's own znode and of its parts. */
-  private static List<byte[]> contents(DocumentKey key, Document document, UnknownFields extras) {
+  /** Returns how a document is to be stored. */
+  private StoredForm form(
+      DocumentKey key, Document document, UnknownFields extras, @Nullable StoredForm before) {
     if (DocumentFormat.kindOf(document) != key.kind()) {
       throw new IllegalArgumentException(
           "a " + document.getClass().getSimpleName() + " cannot be stored as " + key);
     }
     ObjectNode json = DocumentFormat.write(document);
     extras.addTo(json);
-    // An ephemeral znode cannot have children.
-    return key.kind().isEphemeral()
-        ? List.of(DocumentFormat.bytes(json))
-        : DocumentParts.split(json);
+    boolean compresses = lastReadings.mayCompress(document);
+    String codeList =
+        compresses
+                && document instanceof MemberDocument member
+                && member.agents().size() > CodeList.THRESHOLD
+            ? addCodeList(key, json, before)
+            : null;
+    byte[] whole = DocumentFormat.bytes(json);
+    if (key.kind().isEphemeral()) {
+      return new StoredForm(whole, Map.of(), codeList, document); // It cannot have children.
+    }
+    return compresses && whole.length > DocumentChunks.THRESHOLD
+        ? StoredForm.inChunks(document, whole, before)
+        : StoredForm.inParts(document, DocumentParts.split(json, whole));
+  }
+
+  private String addCodeList(DocumentKey key, ObjectNode member, @Nullable StoredForm before) {
+    byte[] list = CodeList.moveOut(member);
+    String name = DocumentChunks.name(list);
+    if (before == null || !name.equals(before.codeList())) {
+      listing.add(key);
+      add(key, Op.setData(paths.codeList(key.node()), DocumentChunks.compress(list), -1));
+    }
+    return name;
   }
 
   private void create(DocumentKey key, String path, byte[] content) {
@@ -215,7 +249,7 @@ public final class MultiRequest {
     operations.add(operation);
   }
 
-  private String partPath(DocumentKey key, int part) {
-    return paths.of(key) + "/" + DocumentParts.name(part);
+  private String partPath(DocumentKey key, String name) {
+    return paths.of(key) + "/" + name;
   }
 }

@@ -97,7 +97,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
     this.access = new AccessTracker(options);
     this.errors = new ZooKeeperErrors(options, access);
     this.containers = new ContainerZnodes(options, access);
-    this.reader = new DocumentReader(paths, lastReadings);
+    this.reader = new DocumentReader(paths, lastReadings, new CodeLists(paths, node));
     this.largestRequest = options.largestRequest();
     this.connection = new ZooKeeperConnection(options, new Connected());
     this.silence = new SilenceWatch(options.patience(), connection::leaveServer);
@@ -228,6 +228,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
                     + ": raise jute.maxbuffer on the servers and here"));
         return;
       }
+      multiRequest.prepare(current.zooKeeper());
       current
           .zooKeeper()
           .multi(
@@ -269,6 +270,10 @@ public final class ZooKeeperLayer implements ClusterLayer {
     for (Transaction.Step step : transaction.steps()) {
       if (step instanceof Transaction.Create && step.key().kind() == DocumentKey.Kind.MEMBER) {
         OperatorDocuments.create(zooKeeper, paths, access.lists(), step.key().node());
+      } else if (step instanceof Transaction.Delete
+          && step.key().kind() == DocumentKey.Kind.LEASE) {
+        // The node is removed for good. Most nodes have no code list.
+        zooKeeper.delete(paths.codeList(step.key().node()), -1, (rc, path, context) -> {}, null);
       }
     }
   }
@@ -357,6 +362,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
                 + " then run pk access protect",
             options.describe());
       }
+      lastReadings.distrustAll();
       long id = zooKeeper.getSessionId();
       // In this order, so that an interest that comes in between is watched, too.
       session = new Session(zooKeeper, id, mine);

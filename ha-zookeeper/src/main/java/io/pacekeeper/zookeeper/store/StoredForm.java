@@ -1,0 +1,55 @@
+package io.pacekeeper.zookeeper.store;
+
+import io.pacekeeper.core.document.Document;
+import io.pacekeeper.zookeeper.json.DocumentChunks;
+import io.pacekeeper.zookeeper.json.DocumentFormat;
+import io.pacekeeper.zookeeper.json.DocumentParts;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A document as it is in ZooKeeper. As long as the bytes are the same, it need not be parsed again.
+ *
+ * @param own what its own znode holds
+ * @param children what its parts or chunks hold, by name
+ * @param codeList the name of the code list that a member points to, or null
+ */
+@SuppressWarnings("ArrayRecordComponent") // They are never changed or compared as records.
+record StoredForm(
+    byte[] own, Map<String, byte[]> children, @Nullable String codeList, Document document) {
+  static StoredForm inParts(Document document, List<byte[]> contents) {
+    Map<String, byte[]> parts = new LinkedHashMap<>();
+    for (int part = 1; part < contents.size(); part++) {
+      parts.put(DocumentParts.name(part - 1), contents.get(part));
+    }
+    return new StoredForm(contents.get(0), parts, null, document);
+  }
+
+  static StoredForm inChunks(Document document, byte[] json, @Nullable StoredForm before) {
+    List<String> names = new ArrayList<>();
+    Map<String, byte[]> chunks = new LinkedHashMap<>();
+    for (byte[] chunk : DocumentChunks.cut(json)) {
+      String name = DocumentChunks.name(chunk);
+      byte[] known = before == null ? null : before.children.get(name);
+      names.add(name);
+      chunks.put(name, known == null ? DocumentChunks.compress(chunk) : known);
+    }
+    return new StoredForm(
+        DocumentChunks.header(DocumentFormat.kindOf(document), names), chunks, null, document);
+  }
+
+  boolean hasChunks() {
+    return children.keySet().stream().anyMatch(DocumentChunks::isName);
+  }
+
+  boolean holds(byte[] otherOwn, Map<String, byte[]> others) {
+    return Arrays.equals(own, otherOwn)
+        && children.size() == others.size()
+        && children.entrySet().stream()
+            .allMatch(child -> Arrays.equals(child.getValue(), others.get(child.getKey())));
+  }
+}
