@@ -2,9 +2,11 @@ package io.pacekeeper.runtime;
 
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.controller.dc.DecisionPreparation;
 import io.pacekeeper.core.scheduler.Transition;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -19,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  * must go on to renew the lease, whatever has been declared. Otherwise a cluster that takes too
  * long to decide about would end one DC after the other.
  */
-final class DecisionThread implements BiFunction<Cib, Instant, Transition>, AutoCloseable {
-  /** Longer than a DC at rest pauses between two decisions. */
-  private static final Duration KEEP_IDLE = Duration.ofMinutes(1);
+final class DecisionThread
+    implements BiFunction<Cib, Instant, Transition>, DecisionPreparation.Target, AutoCloseable {
+  private static final Duration KEEP_IDLE = Duration.ofSeconds(10);
 
-  private final BiFunction<Cib, Instant, Transition> scheduler;
+  private final KnownDecisions decisions;
   private final Duration longest;
   private final Runnable ready;
   private final ThreadPoolExecutor thread;
@@ -47,7 +49,7 @@ final class DecisionThread implements BiFunction<Cib, Instant, Transition>, Auto
       BiFunction<Cib, Instant, Transition> scheduler,
       Duration longest,
       Runnable ready) {
-    this.scheduler = scheduler;
+    this.decisions = new KnownDecisions(scheduler, task -> inBackground(cluster, task));
     this.longest = longest;
     this.ready = ready;
     this.thread =
@@ -72,11 +74,15 @@ final class DecisionThread implements BiFunction<Cib, Instant, Transition>, Auto
    */
   @Override
   public Transition apply(Cib cib, Instant now) {
-    FutureTask<Transition> decision = new FutureTask<>(() -> scheduler.apply(cib, now));
+    Transition known = decisions.find(cib, now);
+    if (known != null) {
+      return known;
+    }
+    FutureTask<Transition> decision = new FutureTask<>(() -> decisions.decide(cib, now));
     try {
-      Transition known = lateResult(cib, now);
-      if (known != null) {
-        return known;
+      Transition result = lateResult(cib, now);
+      if (result != null) {
+        return result;
       }
       late = null;
       thread.execute(decision);
@@ -111,9 +117,24 @@ final class DecisionThread implements BiFunction<Cib, Instant, Transition>, Auto
     if (last == null || now.isBefore(last.at()) || !last.cib().equals(cib)) {
       return null;
     }
-    Transition result = last.decision().get();
-    Instant until = result.recheckAt();
-    return until == null || now.isBefore(until) ? result : null;
+    last.decision().get(); // It throws if that decision has failed.
+    return decisions.find(cib, now);
+  }
+
+  @Override
+  public void prepare(List<Cib> inputs, Instant now) {
+    decisions.prepare(inputs, now);
+  }
+
+  /** Preparations have a thread of their own, so that no real decision waits for one. */
+  private static void inBackground(String cluster, Runnable task) {
+    Thread created = new Thread(task, "ha-" + cluster + "-preparation");
+    created.setDaemon(true);
+    try {
+      created.start();
+    } catch (OutOfMemoryError e) {
+      // Without a thread, each decision is made when it is needed.
+    }
   }
 
   private static RuntimeException rethrown(@Nullable Throwable cause) {
@@ -127,6 +148,7 @@ final class DecisionThread implements BiFunction<Cib, Instant, Transition>, Auto
 
   @Override
   public void close() {
+    decisions.prepare(List.of(), Instant.EPOCH);
     thread.shutdown();
   }
 }

@@ -47,8 +47,8 @@ public final class NodeLoop {
       Consumer<? super NodeKnowledge> known,
       Consumer<? super String> finished) {}
 
-  /** The most results of operations that are passed to the controller together. */
-  private static final int RETURNED_AT_ONCE = 100;
+  /** The most inputs that are passed to the controller together. */
+  private static final int MOST_AT_ONCE = 1000;
 
   private final Controller controller;
   private final Handlers handlers;
@@ -108,25 +108,27 @@ public final class NodeLoop {
   }
 
   /**
-   * Takes the next input, or several results of operations at once. With hundreds of short
-   * operations, the controller then needs to consider the consequences only once.
+   * Takes the next input, or several of those that come in hundreds. The controller then considers
+   * the consequences only once.
    */
   private List<Input> next() {
     List<Input> inputs = new ArrayList<>();
     for (Input input = mailbox.peek();
-        input != null && inputs.size() < RETURNED_AT_ONCE;
+        input != null && inputs.size() < MOST_AT_ONCE;
         input = mailbox.peek()) {
-      boolean returned = input instanceof Input.OperationReturned;
-      if (!inputs.isEmpty() && !returned) {
+      if (!inputs.isEmpty() && !(isFrequent(input) && isFrequent(inputs.get(0)))) {
         break;
       }
-      inputs.add(input);
-      mailbox.remove();
-      if (!returned) {
-        break;
-      }
+      inputs.add(mailbox.remove());
     }
     return inputs;
+  }
+
+  private static boolean isFrequent(Input input) {
+    return input instanceof Input.OperationReturned
+        || input instanceof Input.Changed
+        || input instanceof Input.Removed
+        || input instanceof Input.ResourceAdded;
   }
 
   /** Arms the guard before any other effect, so that nothing starts without its protection. */

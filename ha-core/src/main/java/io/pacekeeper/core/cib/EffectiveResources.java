@@ -229,6 +229,11 @@ public record EffectiveResources(
       List<LocationConstraint> constraints,
       Instant now) {
     String id = definition.id();
+    if (constraints.isEmpty()
+        && !directives.resourceMaintenance().containsKey(id)
+        && !directives.stopped().containsKey(id)) {
+      return definition;
+    }
     EditedDefinition edited = new EditedDefinition(definition);
     edited.maintenance |=
         Claim.anyHolds(DirectivesDocument.of(directives.resourceMaintenance(), id), now);

@@ -51,7 +51,7 @@ public record NodeState(
 
   public NodeState {
     attributes = ImmutableSortedMap.copyOfSorted(attributes);
-    agents = ImmutableSortedSet.copyOfSorted(agents);
+    agents = ImmutableSortedSet.copyOf(agents);
     resources = ImmutableSortedMap.copyOfSorted(resources);
     capacity = ImmutableSortedMap.copyOfSorted(capacity);
     released = ImmutableSortedMap.copyOfSorted(released);

@@ -81,7 +81,8 @@ public record MemberDocument(
   }
 
   public MemberDocument {
-    agents = ImmutableSortedSet.copyOfSorted(agents);
+    agents = ImmutableSortedSet.copyOf(agents); // Members with the same code share one set.
+
     attributes = ImmutableSortedMap.copyOfSorted(attributes);
     devices = ImmutableSortedMap.copyOfSorted(devices);
     capacity = ImmutableSortedMap.copyOfSorted(capacity);

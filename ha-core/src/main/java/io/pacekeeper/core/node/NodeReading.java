@@ -1,6 +1,8 @@
 package io.pacekeeper.core.node;
 
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.NodeState.Membership;
@@ -19,7 +21,6 @@ import io.pacekeeper.core.protocol.InstanceName;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -251,8 +252,9 @@ public record NodeReading(
         @Nullable MemberDocument member,
         @Nullable String incarnation,
         @Nullable OrdersDocument orders) {
-      SortedMap<String, ResourceState> states = new TreeMap<>();
-      resources.forEach(id -> states.put(id, ResourceState.STOPPED.with(Phase.UNKNOWN)));
+      ResourceState unknown = ResourceState.STOPPED.with(Phase.UNKNOWN);
+      SortedMap<String, ResourceState> states =
+          Maps.asMap(ImmutableSortedSet.copyOf(resources), id -> unknown);
       NodeFacts facts = new NodeFacts(membership, settings(), member, false, states);
       return new NodeReading(facts, incarnation, true, orders, false, false);
     }

@@ -66,6 +66,7 @@ final class EngineInput {
   private final History history;
   private final List<ConstraintDefinition> constraints = new ArrayList<>();
   private final Map<Rule, BitSet> matches = new HashMap<>();
+  private final Map<BitSet, List<String>> nodeNames = new HashMap<>();
   private final @Nullable Map<String, LocationConstraint> origins;
 
   private EngineInput(
@@ -278,7 +279,7 @@ final class EngineInput {
           origins.put(constraints.get(i).id(), location);
         }
       }
-      banWithoutCode(r);
+      addLocation("location", r, roster.withoutCode(r), -Score.INFINITY, Role.STARTED);
       if (roster.lackOfMembers != null) {
         banWhereInactive(r);
       }
@@ -306,44 +307,41 @@ final class EngineInput {
   }
 
   private void addLocation(int r, LocationConstraint location) {
-    if (location.node() != null) {
-      if (roster.node(location.node()) >= 0) {
-        addLocation(r, location.node(), location.score(), location.role());
-      }
-      return;
+    String node = location.node();
+    BitSet nodes =
+        node == null ? matches.computeIfAbsent(location.rule(), roster::matching) : new BitSet();
+    if (node != null && roster.node(node) >= 0) {
+      nodes.set(roster.node(node));
     }
-    Rule rule = location.rule();
-    BitSet matching = matches.computeIfAbsent(rule, roster::matching);
-    for (int n = matching.nextSetBit(0); n >= 0; n = matching.nextSetBit(n + 1)) {
-      addLocation(r, roster.nodeName(n), location.score(), location.role());
+    addLocation("location", r, nodes, location.score(), location.role());
+  }
+
+  private void addLocation(String kind, int r, BitSet nodes, int score, Role role) {
+    if (!nodes.isEmpty()) {
+      constraints.add(
+          new LocationDefinition(
+              nextId(kind),
+              roster.engineTop(r),
+              null,
+              null,
+              Score.format(score),
+              role == Role.STARTED ? null : word(role),
+              null,
+              List.of(),
+              List.of(),
+              List.of(),
+              nodeNames.computeIfAbsent(nodes, this::names)));
     }
   }
 
-  private void addLocation(int r, String node, int score, Role role) {
-    addLocation("location", r, node, score, role);
+  private List<String> names(BitSet nodes) {
+    return List.copyOf(nodes.stream().mapToObj(roster::nodeName).toList());
   }
 
-  private void addLocation(String kind, int r, String node, int score, Role role) {
-    constraints.add(
-        new LocationDefinition(
-            nextId(kind),
-            roster.engineTop(r),
-            null,
-            node,
-            Score.format(score),
-            role == Role.STARTED ? null : word(role),
-            null,
-            List.of(),
-            List.of(),
-            List.of()));
-  }
-
-  private void banWithoutCode(int r) {
-    for (int n = 0; n < roster.nodes.size(); n++) {
-      if (!roster.hasCode(r, n) && roster.isUp(n)) {
-        addLocation(r, roster.nodeName(n), -Score.INFINITY, Role.STARTED);
-      }
-    }
+  private BitSet allNodes() {
+    BitSet all = new BitSet();
+    all.set(0, roster.nodes.size());
+    return all;
   }
 
   /** Keeps a resource from being stopped for a move that could not be finished. */
@@ -353,19 +351,15 @@ final class EngineInput {
     if (group != null && group.get(0) != r) {
       return;
     }
-    BitSet active = new BitSet();
+    BitSet inactive = allNodes();
     for (int member : group == null ? List.of(r) : group) {
-      history.of(member).active().forEach(place -> active.set(place.node()));
+      history.of(member).active().forEach(place -> inactive.clear(place.node()));
     }
-    for (int n = active.nextClearBit(0); n < roster.nodes.size(); n = active.nextClearBit(n + 1)) {
-      addLocation(MIN_MEMBERS, r, roster.nodeName(n), -Score.INFINITY, Role.STARTED);
-    }
+    addLocation(MIN_MEMBERS, r, inactive, -Score.INFINITY, Role.STARTED);
   }
 
   private void banPromotion(String kind, int r) {
-    for (int n = 0; n < roster.nodes.size(); n++) {
-      addLocation(kind, r, roster.nodeName(n), -Score.INFINITY, Role.PROMOTED);
-    }
+    addLocation(kind, r, allNodes(), -Score.INFINITY, Role.PROMOTED);
   }
 
   /** The engine learns only of missing tickets. {@link History} freezes, and the DC fences. */

@@ -17,12 +17,15 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +54,11 @@ final class Roster {
   final SortedMap<String, String> activeTwice;
 
   private final int declared;
-  private final BitSet code;
+  private final BitSet[] code;
+
+  /** The living nodes that lack the code of any resource. */
+  private final int[] lacking;
+
   private final Map<String, Integer> nodeNumbers = new HashMap<>();
   private final Map<String, Integer> resourceNumbers;
   private final Map<String, Integer> orphans = new HashMap<>();
@@ -76,6 +83,10 @@ final class Roster {
     }
     addOrphans();
     this.code = code();
+    this.lacking =
+        IntStream.range(0, nodes.size())
+            .filter(n -> isUp(n) && code[n].cardinality() < declared.size())
+            .toArray();
     addGroups();
   }
 
@@ -105,18 +116,23 @@ final class Roster {
     }
   }
 
-  /** Returns the nodes that have the code of each resource. */
-  private BitSet code() {
-    BitSet known = new BitSet(resources.size() * nodes.size());
-    for (int n = 0; n < nodes.size(); n++) {
-      for (String agent : nodes.get(n).agents()) {
-        Integer resource = resourceNumbers.get(agent);
-        if (resource != null) {
-          known.set(resource * nodes.size() + n);
-        }
+  /** Returns the resources that each node has code for. Nodes often share one list. */
+  private BitSet[] code() {
+    IdentityHashMap<Set<String>, BitSet> known = new IdentityHashMap<>();
+    return nodes.stream()
+        .map(node -> known.computeIfAbsent(node.agents(), this::numbers))
+        .toArray(BitSet[]::new);
+  }
+
+  private BitSet numbers(Set<String> ids) {
+    BitSet numbers = new BitSet();
+    for (String id : ids) {
+      Integer resource = resourceNumbers.get(id);
+      if (resource != null) {
+        numbers.set(resource);
       }
     }
-    return known;
+    return numbers;
   }
 
   private void addGroups() {
@@ -138,7 +154,18 @@ final class Roster {
 
   /** Returns whether a node has the code of a resource. */
   boolean hasCode(int resource, int node) {
-    return code.get(resource * nodes.size() + node);
+    return code[node].get(resource);
+  }
+
+  /** Returns the living nodes that lack the code of a resource. */
+  BitSet withoutCode(int resource) {
+    BitSet without = new BitSet();
+    for (int node : lacking) {
+      if (!hasCode(resource, node)) {
+        without.set(node);
+      }
+    }
+    return without;
   }
 
   /** Returns whether a node is alive. */
@@ -180,12 +207,12 @@ final class Roster {
 
   /** Returns the number of the resource with this name in the engine, or -1. */
   int ofEngine(String engineId) {
-    for (int r = 0; r < resources.size(); r++) {
+    for (int r = declared; r < resources.size(); r++) {
       if (engineId(r).equals(engineId)) {
         return r;
       }
     }
-    return -1;
+    return resource(engineId);
   }
 
   /**

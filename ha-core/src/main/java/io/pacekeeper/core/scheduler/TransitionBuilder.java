@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -192,7 +193,8 @@ final class TransitionBuilder {
 
   /** Returns the node of each resource; the nodes of an anonymous clone are joined. */
   private SortedMap<String, String> assignment() {
-    Map<String, TreeSet<String>> nodes = new HashMap<>();
+    // In the order of the roster, which leaves little to sort.
+    Map<String, TreeSet<String>> nodes = new LinkedHashMap<>();
     for (int r = 0; r < roster.resources.size(); r++) {
       Hold hold = history.of(r).hold();
       if (hold != null && roster.resources.get(r).cloning() == null) {
@@ -209,7 +211,9 @@ final class TransitionBuilder {
       }
     }
     ImmutableSortedMap.Builder<String, String> assignment = ImmutableSortedMap.naturalOrder();
-    nodes.forEach((name, places) -> assignment.put(name, String.join(", ", places)));
+    nodes.forEach(
+        (name, places) ->
+            assignment.put(name, places.size() == 1 ? places.first() : String.join(", ", places)));
     return assignment.build();
   }
 }

@@ -44,6 +44,9 @@ public final class Election {
   /** How many candidates read all documents. */
   private static final int OBSERVERS = 2;
 
+  private static final Comparator<Stored> BY_JOINING =
+      Comparator.comparingLong(Stored::created).thenComparing(Stored::key);
+
   private final NodeContext self;
   private final LeaseObservations observations;
   private boolean underWay;
@@ -316,15 +319,14 @@ public final class Election {
   private int rank() {
     TermDocument term = self.documents.get(DocumentKey.TERM, TermDocument.class);
     String dc = term == null ? "" : term.node();
-    List<Stored> members = new ArrayList<>(self.documents.all(Kind.MEMBER));
-    members.removeIf(member -> member.key().node().equals(dc));
-    members.sort(Comparator.comparingLong(Stored::created));
-    for (int i = 0; i < members.size(); i++) {
-      if (members.get(i).key().node().equals(self.node())) {
-        return i;
+    Stored own = dc.equals(self.node()) ? null : self.documents.get(self.memberKey);
+    int before = 0;
+    for (Stored member : self.documents.all(Kind.MEMBER)) {
+      if (!member.key().node().equals(dc) && (own == null || BY_JOINING.compare(member, own) < 0)) {
+        before++;
       }
     }
-    return members.size();
+    return before;
   }
 
   public long wakeAtNanos(Moment now) {

@@ -6,6 +6,7 @@ import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.dc.DecisionPreparation;
 import io.pacekeeper.core.controller.dc.DecisionWarmup;
 import io.pacekeeper.core.controller.dc.DesignatedController;
 import io.pacekeeper.core.controller.dc.Election;
@@ -72,6 +73,8 @@ public final class Controller {
   private final LeaseObservations observations;
   private final Election election;
   private final DecisionWarmup decisionWarmup;
+  private final DecisionPreparation preparation;
+  private final DecisionDelay delay = new DecisionDelay();
   private final HealthMonitor healthMonitor;
   private final AgentDevices agentDevices;
   private @Nullable DesignatedController duties;
@@ -84,12 +87,6 @@ public final class Controller {
   private long readAtNanos;
   private long resyncAtNanos;
   private long wakeAtNanos = Long.MAX_VALUE;
-
-  /**
-   * Whether the DC has to decide in a step of its own, after the operations of this step have
-   * begun.
-   */
-  private boolean decidesNext;
 
   /** Creates the controller of a node, which joins as soon as its cluster layer is connected. */
   public Controller(ControllerOptions options) {
@@ -131,6 +128,7 @@ public final class Controller {
     observations = new LeaseObservations(self);
     election = new Election(self, observations);
     decisionWarmup = new DecisionWarmup(self, observations, scheduler, warmupDecisions);
+    preparation = new DecisionPreparation(self, observations, scheduler);
     healthMonitor = new HealthMonitor(self);
     agentDevices = new AgentDevices(self);
   }
@@ -180,7 +178,7 @@ public final class Controller {
       boolean known = documents.remove(removed.key());
       news(removed.key(), known ? News.CONTENT : News.NONE, now);
     } else if (input instanceof Input.Committed committed) {
-      committed(committed);
+      committed(committed, now);
     } else if (input instanceof Input.Conflicted conflicted) {
       out.answered(
           conflicted.request(),
@@ -234,7 +232,7 @@ public final class Controller {
     } else if (input instanceof Input.AttributeSet set) {
       self.attributes.set(set.name(), set.value());
     } else if (input instanceof Input.DeviceChanged device) {
-      self.devices.replace(device.device(), device.problem());
+      agentDevices.changed(device);
     } else if (input instanceof Input.Fenced fenced) {
       if (duties != null) {
         duties.fenced(fenced, now);
@@ -287,11 +285,14 @@ public final class Controller {
     }
   }
 
-  private void committed(Input.Committed committed) {
+  private void committed(Input.Committed committed, Moment now) {
     for (Stored stored : committed.written()) {
       News news = documents.put(stored);
       directory.read(stored.key());
       knowledge.read(stored.key());
+      if (news == News.CONTENT) {
+        preparation.changed(stored.key(), now);
+      }
       if (news == News.CONTENT && duties != null) {
         duties.changed();
       }
@@ -314,6 +315,7 @@ public final class Controller {
     if (news != News.CONTENT) {
       return;
     }
+    preparation.changed(key, now);
     directory.read(key);
     knowledge.read(key);
     Stored stored = documents.get(key);
@@ -360,17 +362,19 @@ public final class Controller {
       reporter.advance(now);
       election.advance(now);
       settleDuties();
-      // A decision takes longer than anything else, so operations begin before it.
-      decidesNext = duties != null && duties.isDue(now) && out.beginsOperations();
+      boolean queued = services.outstanding() > self.options.settings().operationThreads();
+      boolean waits =
+          delay.delays(duties != null && duties.isDue(now), out.beginsOperations(), queued, now);
       if (duties == null && services.isQuiet()) {
         decisionWarmup.advance(now);
-      } else if (duties != null && !decidesNext) {
+      } else if (duties != null && !waits) {
         duties.advance(now);
       }
     } else {
       settleDuties();
       services.advance(now, conditions(now));
     }
+    preparation.advance(now);
     requests.answer(now);
     directory.advance();
     knowledge.advance();
@@ -456,13 +460,12 @@ public final class Controller {
     if (self.phase() == NodeContext.Phase.FINISHED) {
       return Long.MAX_VALUE;
     }
-    if (decidesNext) {
-      return now.nanos();
-    }
+
     long wake = WakeTimes.earlier(keeper.wakeAtNanos(now), joining.wakeAtNanos());
     wake = WakeTimes.earlier(wake, services.wakeAtNanos(conditions(now)));
     wake = WakeTimes.earlier(wake, reporter.wakeAtNanos());
     wake = WakeTimes.earlier(wake, requests.wakeAtNanos());
+    wake = WakeTimes.earlier(wake, preparation.wakeAtNanos());
     if (self.takesPart()) {
       wake = WakeTimes.earlier(wake, healthMonitor.wakeAtNanos());
     }
@@ -472,7 +475,7 @@ public final class Controller {
       wake = WakeTimes.earlier(wake, decisionWarmup.wakeAtNanos(now));
     }
     if (duties != null) {
-      wake = WakeTimes.earlier(wake, duties.wakeAtNanos(now));
+      wake = WakeTimes.earlier(wake, delay.wakeAtNanos(duties.wakeAtNanos(now)));
     }
     if (self.wantsRead() && self.isConnected() && readRequest == 0) {
       wake = WakeTimes.earlier(wake, readAtNanos);

@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller.membership;
 
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.document.ConfigDocument;
 import java.util.List;
@@ -14,6 +15,13 @@ public final class AgentDevices {
 
   public AgentDevices(NodeContext self) {
     this.self = self;
+  }
+
+  /** Takes in what a device says of itself, unless an administrator has deleted it meanwhile. */
+  public void changed(Input.DeviceChanged news) {
+    if (!self.options.hostAgents() || self.devices.containsKey(news.device())) {
+      self.devices.put(news.device(), news.problem());
+    }
   }
 
   public void advance() {

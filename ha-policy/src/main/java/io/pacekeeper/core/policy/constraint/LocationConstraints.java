@@ -14,8 +14,11 @@ import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.policy.working.WorkingSet;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -26,6 +29,10 @@ final class LocationConstraints {
   private final WorkingSet working;
   private final SetExpansion expansion;
   private final Parameters parameters;
+
+  // Thousands of constraints have the same nodes and the same score, so they share their arrays.
+  private final IdentityHashMap<List<String>, int[]> indexesOfNodes = new IdentityHashMap<>();
+  private final Map<Integer, int[]> repeatedScores = new HashMap<>();
 
   LocationConstraints(WorkingSet working, SetExpansion expansion, Parameters parameters) {
     this.working = working;
@@ -91,14 +98,18 @@ final class LocationConstraints {
       @Nullable String setScore,
       @Nullable List<String> matches) {
     String score = setScore == null ? location.score() : setScore;
-    if (location.node() == null || score == null) {
+    String node = location.node();
+    if ((node == null && location.nodes().isEmpty()) || score == null) {
       for (Rule rule : location.rules()) {
         unpackRule(location, resource, rule, matches);
       }
       return;
     }
-    WorkingNode node = working.nodeByName(location.node());
-    if (node == null) {
+    int[] nodes =
+        node == null
+            ? indexesOfNodes.computeIfAbsent(location.nodes(), this::indexes)
+            : indexes(List.of(node));
+    if (nodes.length == 0) {
       return;
     }
     Role role = Role.of(setRole == null ? location.role() : setRole);
@@ -110,8 +121,26 @@ final class LocationConstraints {
             resource,
             filters ? role : Role.UNKNOWN,
             discovery(location),
-            new int[] {node.index()},
-            new int[] {working.options().score(score)}));
+            nodes,
+            repeatedScores.computeIfAbsent(working.options().score(score), this::forEveryNode)));
+  }
+
+  private int[] indexes(List<String> names) {
+    int[] indexes = new int[names.size()];
+    int count = 0;
+    for (String name : names) {
+      WorkingNode node = working.nodeByName(name);
+      if (node != null) {
+        indexes[count++] = node.index();
+      }
+    }
+    return Arrays.copyOf(indexes, count);
+  }
+
+  private int[] forEveryNode(int score) {
+    int[] scores = new int[working.nodes().size()];
+    Arrays.fill(scores, score);
+    return scores;
   }
 
   private void unpackRule(

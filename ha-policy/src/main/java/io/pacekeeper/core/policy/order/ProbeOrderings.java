@@ -41,6 +41,10 @@ final class ProbeOrderings {
   }
 
   void create() {
+    if (working.actions().all().stream()
+        .noneMatch(action -> action.interval() == 0 && action.task().equals(Task.MONITOR))) {
+      return;
+    }
     findWhatLeadsToEnds();
     for (WorkingResource resource : working.resources()) {
       orderBeforeRestarts(resource);

@@ -15,7 +15,9 @@ public final class AllowedNodes {
 
   private final int[] scores;
   private final byte[] discovery;
-  private final int[] counts;
+
+  /** Null while all are zero. Only clones count. */
+  private int @Nullable [] counts;
 
   /** How often it has been copied since it was filled; one that is filled anew is a model. */
   private int copies = -1;
@@ -25,14 +27,14 @@ public final class AllowedNodes {
   /** Makes a table that knows no node. */
   public AllowedNodes(int nodes) {
     scores = new int[nodes];
-    counts = new int[nodes];
+
     discovery = new byte[nodes];
     Arrays.fill(discovery, ABSENT);
   }
 
   private AllowedNodes(AllowedNodes other) {
     scores = other.scores.clone();
-    counts = other.counts.clone();
+    counts = other.counts == null ? null : other.counts.clone();
     discovery = other.discovery.clone();
     copies = other.copies + 1;
   }
@@ -59,7 +61,7 @@ public final class AllowedNodes {
   public void assign(AllowedNodes other) {
     tellWatcher();
     System.arraycopy(other.scores, 0, scores, 0, scores.length);
-    System.arraycopy(other.counts, 0, counts, 0, counts.length);
+    counts = other.counts == null ? null : other.counts.clone();
     System.arraycopy(other.discovery, 0, discovery, 0, discovery.length);
     copies = other.copies;
   }
@@ -116,7 +118,7 @@ public final class AllowedNodes {
     tellWatcher();
     discovery[node] = ABSENT;
     scores[node] = 0;
-    counts[node] = 0;
+    setCount(node, 0);
   }
 
   public Discovery discovery(int node) {
@@ -132,10 +134,13 @@ public final class AllowedNodes {
   }
 
   public int count(int node) {
-    return counts[node];
+    return counts == null ? 0 : counts[node];
   }
 
   public void setCount(int node, int count) {
+    if (counts == null) {
+      counts = new int[scores.length];
+    }
     counts[node] = count;
   }
 

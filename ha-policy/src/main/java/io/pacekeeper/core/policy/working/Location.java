@@ -5,7 +5,7 @@ package io.pacekeeper.core.policy.working;
  *
  * @param role it counts only while that is the next role of the resource; UNKNOWN: always
  * @param nodes the indexes of the nodes
- * @param scores the score of each of them
+ * @param scores the score of each of them; further entries mean nothing
  */
 @SuppressWarnings("ArrayRecordComponent") // made once for each constraint, read by index
 public record Location(

@@ -1,0 +1,218 @@
+package io.pacekeeper.core.controller.engine;
+
+import com.google.common.collect.Interner;
+import com.google.common.collect.Interners;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.document.Document;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.lease.DeathCertificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Controllers around a store in memory that answers at once. Every operation succeeds. It is for
+ * warming up and for measuring.
+ */
+public final class MemoryCluster {
+  private static final Duration STEP = Duration.ofMillis(50);
+
+  /** Time goes on if one moment needs more rounds than this. */
+  private static final int MOST_ROUNDS = 5_000;
+
+  private static final Instant WALL = Instant.parse("2026-01-01T00:00:00Z");
+
+  /** Sees each step of a controller. */
+  public interface Observer {
+    /** Must run the step, and return its effects. */
+    List<Effect> step(String node, Supplier<List<Effect>> step);
+  }
+
+  private final Observer observer;
+  private final Map<DocumentKey, Stored> store = new TreeMap<>();
+  private final Interner<SortedSet<String>> codeLists = Interners.newStrongInterner();
+  private final List<Actor> actors = new ArrayList<>();
+  private long nanos;
+  private long last;
+
+  /** A simulated node. */
+  private final class Actor {
+    final String name;
+    final Controller controller;
+    final long session = ++last;
+    final List<Input> inbox = new ArrayList<>();
+    Effect.@Nullable Interest interest;
+
+    Actor(String name, Controller controller) {
+      this.name = name;
+      this.controller = controller;
+      inbox.add(new Input.Connected(session));
+    }
+  }
+
+  public MemoryCluster(Observer observer) {
+    this.observer = observer;
+  }
+
+  /** Adds a node, which joins when time passes. */
+  public void add(String node, Controller controller) {
+    actors.add(new Actor(node, controller));
+  }
+
+  /** Ends a node, and confirms its death as its companion would. */
+  public void kill(String node) {
+    actors.removeIf(actor -> actor.name.equals(node));
+    Stored stored = store.get(DocumentKey.lease(node));
+    LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
+    if (lease != null) {
+      DeathCertificate certificate = new DeathCertificate(node, lease.incarnation());
+      List<DocumentKey> keys = certificate.keys();
+      Transaction transaction =
+          certificate.write(
+              stored, store.get(keys.get(1)), store.get(keys.get(2)), WALL.plusNanos(nanos));
+      if (transaction != null) {
+        commit(transaction, 0);
+      }
+    }
+  }
+
+  public Moment now() {
+    return new Moment(nanos, WALL.plusNanos(nanos));
+  }
+
+  public List<Stored> documents() {
+    return List.copyOf(store.values());
+  }
+
+  /** Lets time pass while there is a reason to, and lets the nodes work meanwhile. */
+  public void pass(Duration time, BooleanSupplier goesOn) {
+    long end = nanos + time.toNanos();
+    while (nanos - end < 0 && goesOn.getAsBoolean()) {
+      boolean busy = true;
+      for (int round = 0; busy && round < MOST_ROUNDS; round++) {
+        busy = false;
+        for (Actor actor : actors) {
+          busy |= step(actor);
+        }
+      }
+      nanos += STEP.toNanos();
+    }
+  }
+
+  private boolean step(Actor actor) {
+    long wake = actor.controller.wakeAtNanos();
+    if (actor.inbox.isEmpty() && (wake == Long.MAX_VALUE || nanos - wake < 0)) {
+      return false;
+    }
+    List<Input> inputs = List.copyOf(actor.inbox);
+    actor.inbox.clear();
+    observer
+        .step(actor.name, () -> actor.controller.step(inputs, now()))
+        .forEach(effect -> perform(actor, effect));
+    return true;
+  }
+
+  private void perform(Actor actor, Effect effect) {
+    if (effect instanceof Effect.Commit commit) {
+
+      DocumentKey conflict = conflict(commit.transaction());
+      actor.inbox.add(
+          conflict == null
+              ? new Input.Committed(commit.request(), commit(commit.transaction(), actor.session))
+              : new Input.Conflicted(commit.request(), conflict));
+    } else if (effect instanceof Effect.Read read) {
+      List<Stored> documents =
+          store.values().stream().filter(one -> read.interest().includes(one.key())).toList();
+      actor.inbox.add(new Input.ReadDone(read.request(), documents));
+    } else if (effect instanceof Effect.Watch watch) {
+      actor.interest = watch.interest();
+    } else if (effect instanceof Effect.RunOperation run) {
+      actor.inbox.add(new Input.OperationReturned(run.id(), null));
+    } else if (effect instanceof Effect.AskThreads ask) {
+      actor.inbox.add(new Input.ThreadsAnswered(ask.question()));
+    } else if (effect instanceof Effect.Refresh refresh) {
+      refresh.keys().forEach(key -> actor.inbox.add(news(key)));
+    }
+  }
+
+  private @Nullable DocumentKey conflict(Transaction transaction) {
+    for (Transaction.Step step : transaction.steps()) {
+      Stored stored = store.get(step.key());
+      int version = stored == null ? -1 : stored.version();
+      int expected = -1;
+      if (step instanceof Transaction.Check check) {
+        expected = check.version();
+      } else if (step instanceof Transaction.Set set) {
+        expected = set.version();
+      } else if (step instanceof Transaction.Delete delete) {
+        expected = delete.version();
+      }
+      if (version != expected) {
+        return step.key();
+      }
+    }
+    return null;
+  }
+
+  private List<Stored> commit(Transaction transaction, long session) {
+    last++;
+    Map<DocumentKey, Stored> result = new HashMap<>();
+    for (Transaction.Step step : transaction.steps()) {
+      if (step instanceof Transaction.Set set) {
+        result.put(set.key(), put(set.key(), set.document(), session));
+      } else if (step instanceof Transaction.Create create) {
+        result.put(create.key(), put(create.key(), create.document(), session));
+      } else if (step instanceof Transaction.Delete delete) {
+        store.remove(delete.key());
+      } else {
+        continue;
+      }
+      for (Actor actor : actors) {
+        Effect.Interest interest = actor.interest;
+        if (interest != null && interest.includes(step.key())) {
+          actor.inbox.add(news(step.key()));
+        }
+      }
+    }
+    return List.copyOf(result.values());
+  }
+
+  private Stored put(DocumentKey key, Document written, long session) {
+    // Members with the same code share one set, as they do when they are read from ZooKeeper.
+    Document document =
+        written instanceof MemberDocument member
+            ? member.withAgents(codeLists.intern(member.agents()))
+            : written;
+    Stored before = store.get(key);
+    Stored after =
+        new Stored(
+            key,
+            before == null ? 0 : before.version() + 1,
+            last,
+            key.kind().isEphemeral() ? session : 0,
+            before == null ? last : before.created(),
+            document,
+            null);
+    store.put(key, after);
+    return after;
+  }
+
+  private Input news(DocumentKey key) {
+    Stored stored = store.get(key);
+    return stored == null ? new Input.Removed(key) : new Input.Changed(stored);
+  }
+}
