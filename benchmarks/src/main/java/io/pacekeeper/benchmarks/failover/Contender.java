@@ -11,11 +11,17 @@ enum Contender {
   METERED("Pacekeeper with meters"),
   /** Curator's LeaderLatch: a latch in each JVM for each service. */
   LATCH("LeaderLatch"),
+  /** Apache Helix: one resource with a partition for each service, which is its faster form. */
+  HELIX("Helix"),
+
   /** What nobody who coordinates through ZooKeeper can do without: a watch, a write, a watch. */
   FLOOR("floor");
 
   /** What is done to a cluster. */
   enum Step {
+    /** The services are added to three JVMs that are connected. */
+    DEPLOY("deploy"),
+
     /** {@code kill -9} of a JVM, with Pacekeeper one that is not the DC. */
     CRASH("crash"),
     /** {@code kill -9} of the DC's JVM. */
@@ -50,8 +56,8 @@ enum Contender {
 
   List<Step> steps() {
     return isPacekeeper()
-        ? List.of(Step.CRASH, Step.CRASH_DC, Step.LEAVE)
-        : List.of(Step.CRASH, Step.LEAVE);
+        ? List.of(Step.DEPLOY, Step.CRASH, Step.CRASH_DC, Step.LEAVE)
+        : List.of(Step.DEPLOY, Step.CRASH, Step.LEAVE);
   }
 
   static Contender parse(String word) {
@@ -61,7 +67,7 @@ enum Contender {
       }
     }
     throw new IllegalArgumentException(
-        "the contenders are pacekeeper, metered, latch and floor, but one is called '"
+        "the contenders are pacekeeper, metered, latch, helix and floor, but one is called '"
             + word
             + "'");
   }

@@ -5,7 +5,6 @@ import io.pacekeeper.examples.evidence.EvidenceFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,7 +16,7 @@ import java.util.Set;
  * ran is active elsewhere.
  *
  * <p>ZooKeeper is an ensemble of {@code --servers} as they are. A killed JVM is started again, and
- * the next is killed when the shares are even again and nothing has been done for six seconds;
+ * the next is killed when the shares are even again and nothing has been done for some seconds;
  * every other time it is the DC's. Before the first round that counts each JVM is killed once. A
  * {@link Contender#LATCH LeaderLatch} does not give even shares back, so its JVMs are all fresh in
  * each round; it makes as many rounds as {@code --repetitions}, because each lasts a session
@@ -25,8 +24,6 @@ import java.util.Set;
  * has to free when it is killed. With {@code --kill host} its companion is killed with it.
  */
 final class CrashSeries {
-  /** Longer than a node that has joined warms up its code, which takes both processors. */
-  private static final Duration REST = Duration.ofSeconds(6);
 
   private final Options options;
   private final Machine machine = new Machine();
@@ -73,6 +70,7 @@ final class CrashSeries {
     private final List<EvidenceCheck.Death> deaths = new ArrayList<>();
     private final List<Double> ofTheDc = new ArrayList<>();
     private final List<Double> ofOthers = new ArrayList<>();
+    private final List<Double> untilGone = new ArrayList<>();
 
     Series(Ensemble ensemble, Contender contender, int resources, Path folder) throws IOException {
       this.contender = contender;
@@ -92,12 +90,13 @@ final class CrashSeries {
           index,
           Participants.COUNT,
           resources,
-          0,
+          Participants.COUNT - 1,
           options.lease(),
           options.sessionTimeout(),
           options.companion(),
           options.ballast(),
-          evidence);
+          evidence,
+          false);
     }
 
     void kill() throws Exception {
@@ -121,6 +120,9 @@ final class CrashSeries {
       List<Double> all = new ArrayList<>(ofTheDc);
       all.addAll(ofOthers);
       summarize("any", all);
+      summarize(
+          "of that, until the process is gone",
+          untilGone.subList(Participants.COUNT, untilGone.size()));
       store.clear();
     }
 
@@ -137,11 +139,13 @@ final class CrashSeries {
         try (Participants fresh = new Participants(this::optionsOf, folder, options.flags())) {
           fresh.start();
           Patience.await("even shares", () -> activity().isSettled(resources, Participants.COUNT));
-          Set<String> held = activity().on(ParticipantOptions.nameOf(0));
+          int victim = Participants.COUNT - 1;
+          String name = ParticipantOptions.nameOf(victim);
+          Set<String> held = activity().on(name);
           long begun = System.nanoTime();
-          fresh.get(0).close();
-          note(round, ParticipantOptions.nameOf(0), false, millisToActive(0, held, begun));
-          for (int i = 1; i < Participants.COUNT; i++) {
+          fresh.get(victim).close();
+          note(round, name, false, millisToActive(victim, held, begun));
+          for (int i = 0; i < victim; i++) {
             fresh.get(i).say(ParticipantJvm.LEAVE);
             fresh.get(i).hear(ParticipantJvm.DONE);
           }
@@ -157,8 +161,7 @@ final class CrashSeries {
 
     private void rest() throws Exception {
       Patience.await("even shares", () -> tail.activity().isSettled(resources, Participants.COUNT));
-      long end = System.nanoTime() + REST.toNanos();
-      Patience.await("the time at rest", () -> System.nanoTime() - end >= 0);
+      Patience.awaitIdleJvms();
       tail.shorten();
     }
 
@@ -172,6 +175,8 @@ final class CrashSeries {
         jvms.get(victim).close();
       }
       deaths.add(new EvidenceCheck.Death(name, System.nanoTime()));
+      untilGone.add((System.nanoTime() - begun) / 1e6);
+      Patience.keepStill();
       Patience.await(
           "everything to be active elsewhere",
           () -> tail.activity().startedElsewhere(name, begun).keySet().containsAll(held));

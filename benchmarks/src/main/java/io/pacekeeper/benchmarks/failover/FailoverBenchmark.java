@@ -9,14 +9,14 @@ import java.util.Locale;
 
 /**
  * How long services are away when a JVM is killed or leaves, and what that costs the store:
- * Pacekeeper beside Curator's LeaderLatch and beside the floor, which is what ZooKeeper itself
- * costs.
+ * Pacekeeper beside Curator's LeaderLatch, Apache Helix and the floor, which is what ZooKeeper
+ * itself costs.
  *
  * <p>One ZooKeeper server in a JVM of its own, its log on disk and forced to it, a tick of 500 ms;
  * three JVMs that take part. The contenders take turns within each repetition, each time with fresh
- * JVMs; a first repetition is thrown away. All times are {@link System#nanoTime} of the process in
- * which something happens, which is one clock for all processes of a host. Transactions are counted
- * by the server itself.
+ * JVMs; a first trial is thrown away. All times are {@link System#nanoTime} of the process in which
+ * something happens, which is one clock for all processes of a host. Transactions are counted by
+ * the server itself.
  *
  * <p>Options, each with a value:
  *
@@ -24,7 +24,7 @@ import java.util.Locale;
  *   <li>{@code --resources}: how many services there are, several numbers with commas in between
  *       (1,100,1000)
  *   <li>{@code --repetitions}: how many are counted (5)
- *   <li>{@code --contenders}: out of pacekeeper, metered, latch and floor (all but metered)
+ *   <li>{@code --contenders}: out of pacekeeper, metered, latch, helix and floor (all but metered)
  *   <li>{@code --lease}: Pacekeeper's lease (2s)
  *   <li>{@code --session-timeout}: ZooKeeper's (2s)
  *   <li>{@code --idle}: for how long the cluster at rest is watched, in the first repetition,
@@ -63,7 +63,8 @@ public final class FailoverBenchmark {
     Machine machine = new Machine();
     Outcome outcome = new Outcome();
     try (ServerJvm server = ServerJvm.start(options.folder())) {
-      for (int repetition = 0; repetition <= options.repetitions(); repetition++) {
+      warmUp(server, options);
+      for (int repetition = 1; repetition <= options.repetitions(); repetition++) {
         machine.sample();
         repeat(repetition, options, server, outcome);
       }
@@ -71,6 +72,22 @@ public final class FailoverBenchmark {
     machine.sample();
     machine.describe(args).forEach(System.out::println);
     outcome.tables(options).forEach(System.out::println);
+  }
+
+  /** Latches cause the most requests, so they warm the server up. */
+  private static void warmUp(ServerJvm server, Options options) throws Exception {
+    run(
+        0,
+        new Plan(
+            Contender.LATCH,
+            1000,
+            Step.LEAVE,
+            options.lease(),
+            options.sessionTimeout(),
+            Duration.ZERO,
+            options.companion()),
+        server,
+        options);
   }
 
   private static void repeat(int repetition, Options options, ServerJvm server, Outcome outcome)
@@ -89,9 +106,7 @@ public final class FailoverBenchmark {
                   watched ? options.idle() : Duration.ZERO,
                   options.companion());
           Result result = run(repetition, plan, server, options);
-          if (repetition > 0) {
-            outcome.add(plan, result.figures());
-          }
+          outcome.add(plan, result.figures());
         }
       }
     }

@@ -43,13 +43,15 @@ final class LatchParticipant implements Participant {
   }
 
   @Override
-  public void begin(int phase) throws Exception {
-    if (phase == 0) {
-      client.start();
-      if (!client.blockUntilConnected(CONNECT_SECONDS, TimeUnit.SECONDS)) {
-        throw new IllegalStateException("no connection to " + options.zooKeeper());
-      }
+  public void connect() throws InterruptedException {
+    client.start();
+    if (!client.blockUntilConnected(CONNECT_SECONDS, TimeUnit.SECONDS)) {
+      throw new IllegalStateException("no connection to " + options.zooKeeper());
     }
+  }
+
+  @Override
+  public void begin(int phase) throws Exception {
     List<LeaderLatch> started = new ArrayList<>();
     for (int i = 0; i < latches.size(); i++) {
       if (options.turn(i, options.index()) == phase) {

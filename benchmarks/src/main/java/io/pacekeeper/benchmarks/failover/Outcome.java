@@ -29,11 +29,26 @@ final class Outcome {
   List<String> tables(Options options) {
     List<String> lines = new ArrayList<>();
     for (int resources : options.resources()) {
+      deploys(resources, options, lines);
       crashes(resources, options, lines);
       leaves(resources, options, lines);
       footprints(resources, options, lines);
     }
     return lines;
+  }
+
+  private void deploys(int resources, Options options, List<String> lines) {
+    lines.addAll(
+        List.of(
+            "",
+            title(resources, "added to three JVMs; ms"),
+            "",
+            "| contender | added to all active | n |",
+            "|---|---|---|"));
+    for (Contender contender : options.contenders()) {
+      Row row = new Row(contender, resources, Step.DEPLOY);
+      lines.add(line(contender.title(), text(row, Metric.TOTAL), count(row)));
+    }
   }
 
   private void crashes(int resources, Options options, List<String> lines) {
@@ -47,7 +62,7 @@ final class Outcome {
     for (Contender contender : options.contenders()) {
       for (Step step : contender.steps()) {
         Row row = new Row(contender, resources, step);
-        if (step != Step.LEAVE) {
+        if (step == Step.CRASH || step == Step.CRASH_DC) {
           lines.add(
               line(
                   contender.title(),

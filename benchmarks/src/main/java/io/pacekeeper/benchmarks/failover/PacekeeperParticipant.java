@@ -11,8 +11,11 @@ import io.pacekeeper.examples.evidence.EvidenceLine.Event;
 import io.pacekeeper.micrometer.PacekeeperMetrics;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Timer;
 import java.util.TimerTask;
+import java.util.function.Consumer;
 
 /** A node of Pacekeeper, whose resources write down when they start and stop. */
 final class PacekeeperParticipant implements Participant {
@@ -21,6 +24,7 @@ final class PacekeeperParticipant implements Participant {
 
   private final HaNode node;
   private final boolean first;
+  private final List<Resource> later = new ArrayList<>();
 
   PacekeeperParticipant(ParticipantOptions options, EvidenceFile evidence) {
     ZooKeeperNode.Builder builder =
@@ -31,10 +35,11 @@ final class PacekeeperParticipant implements Participant {
             .lease(options.lease())
             .companion(options.companion())
             .shutdownHook(false);
+    Consumer<Resource> declare = options.joinsFirst() ? later::add : builder::resource;
     for (int i = 0; i < options.resources(); i++) {
       String id = ParticipantOptions.resource(i);
       // Wherever the nodes join first, the shares are even in the end.
-      builder.resource(
+      declare.accept(
           Resource.of(id, () -> new Witness(options.name(), id, evidence))
               .prefers(ParticipantOptions.nameOf(options.owner(i)), PREFERENCE)
               .build());
@@ -62,11 +67,20 @@ final class PacekeeperParticipant implements Participant {
             1000);
   }
 
+  @Override
+  public void connect() {
+    if (!later.isEmpty()) {
+      node.join();
+    }
+  }
+
   /** Whoever comes first is DC, so that it is known which one that is. */
   @Override
   public void begin(int phase) {
-    if (phase == (first ? 0 : 1)) {
+    if (later.isEmpty() && phase == (first ? 0 : 1)) {
       node.join();
+    } else if (phase == 0) {
+      later.forEach(node::add);
     }
   }
 

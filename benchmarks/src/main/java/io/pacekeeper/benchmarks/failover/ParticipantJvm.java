@@ -17,6 +17,9 @@ final class ParticipantJvm {
   /** Says that the JVM is up, with its threads and its heap in bytes before it takes part. */
   static final String UP = "UP";
 
+  /** Has it connect. */
+  static final String CONNECT = "connect";
+
   /** Takes a phase's number. */
   static final String BEGIN = "begin";
 
@@ -44,6 +47,10 @@ final class ParticipantJvm {
       for (String line = input.readLine(); line != null; line = input.readLine()) {
         List<String> words = List.of(line.split(" "));
         switch (words.get(0)) {
+          case CONNECT -> {
+            participant.connect();
+            say(DONE);
+          }
           case BEGIN -> {
             participant.begin(Integer.parseInt(words.get(1)));
             say(DONE);
@@ -69,6 +76,7 @@ final class ParticipantJvm {
     return switch (options.contender()) {
       case PACEKEEPER, METERED -> new PacekeeperParticipant(options, evidence);
       case LATCH -> new LatchParticipant(options, evidence);
+      case HELIX -> new HelixParticipant(options, evidence);
       case FLOOR -> new FloorParticipant(options, evidence);
     };
   }

@@ -19,6 +19,7 @@ import java.util.List;
  * @param companion whether Pacekeeper's nodes have companions
  * @param ballast how many megabytes of heap are in use besides
  * @param evidence where is written down what is active
+ * @param joinsFirst whether Pacekeeper's nodes join without services, and add them later
  */
 record ParticipantOptions(
     Contender contender,
@@ -31,7 +32,8 @@ record ParticipantOptions(
     Duration sessionTimeout,
     Companion companion,
     int ballast,
-    Path evidence) {
+    Path evidence,
+    boolean joinsFirst) {
   /** The name of Pacekeeper's cluster. */
   static final String CLUSTER = "benchmark";
 
@@ -77,7 +79,8 @@ record ParticipantOptions(
         Long.toString(sessionTimeout.toMillis()),
         companion.name(),
         Integer.toString(ballast),
-        evidence.toString());
+        evidence.toString(),
+        Boolean.toString(joinsFirst));
   }
 
   static ParticipantOptions parse(String... args) {
@@ -92,6 +95,7 @@ record ParticipantOptions(
         Duration.ofMillis(Long.parseLong(args[7])),
         Companion.valueOf(args[8]),
         Integer.parseInt(args[9]),
-        Path.of(args[10]));
+        Path.of(args[10]),
+        Boolean.parseBoolean(args[11]));
   }
 }

@@ -30,12 +30,24 @@ final class Participants implements AutoCloseable {
 
   /** Starts them all, and has them take part. */
   void start() throws IOException, InterruptedException {
+    connect();
+    begin();
+  }
+
+  /** Starts them all, without services. */
+  void connect() throws IOException, InterruptedException {
     for (int i = 0; i < COUNT; i++) {
       jvms.add(launch(i));
     }
     for (ChildJvm jvm : jvms) {
       baselines.add(jvm.hear(ParticipantJvm.UP));
+      jvm.say(ParticipantJvm.CONNECT);
+      jvm.hear(ParticipantJvm.DONE);
     }
+  }
+
+  /** Deploys the services. */
+  void begin() throws InterruptedException {
     for (int phase = 0; phase < Participant.PHASES; phase++) {
       for (ChildJvm jvm : jvms) {
         jvm.say(ParticipantJvm.BEGIN + " " + phase);

@@ -1,6 +1,8 @@
 package io.pacekeeper.benchmarks.failover;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
@@ -8,6 +10,13 @@ import java.util.concurrent.TimeUnit;
 final class Patience {
   private static final Duration LONGEST = Duration.ofSeconds(90);
   private static final long LOOK_EVERY_MILLIS = 20;
+
+  private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(20);
+
+  /** JVMs are idle if they use so much processor time in so many looks, which take 2.5 seconds. */
+  private static final long IDLE_MILLIS = 700;
+
+  private static final int IDLE_LOOKS = 5;
 
   private Patience() {}
 
@@ -24,5 +33,29 @@ final class Patience {
       }
       TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
     }
+  }
+
+  /** Leaves the processors to what is measured. Reading the evidence would compete with it. */
+  static void keepStill() throws InterruptedException {
+    TimeUnit.MILLISECONDS.sleep(500);
+  }
+
+  /** Waits until the JVMs have warmed up and compiled their code, which takes both processors. */
+  static void awaitIdleJvms() throws Exception {
+    Deque<Long> used = new ArrayDeque<>();
+    long end = System.nanoTime() + LONGEST_WARM_UP.toNanos();
+    await(
+        "idle JVMs",
+        () -> {
+          keepStill();
+          used.add(
+              ProcessHandle.current()
+                  .descendants()
+                  .flatMap(jvm -> jvm.info().totalCpuDuration().stream())
+                  .mapToLong(Duration::toMillis)
+                  .sum());
+          return System.nanoTime() - end >= 0
+              || (used.size() > IDLE_LOOKS && used.getLast() - used.removeFirst() < IDLE_MILLIS);
+        });
   }
 }

@@ -5,6 +5,7 @@ import io.pacekeeper.benchmarks.failover.Contender.Step;
 import io.pacekeeper.benchmarks.failover.ServerNote.Kind;
 import io.pacekeeper.examples.evidence.EvidenceCheck;
 import io.pacekeeper.examples.evidence.EvidenceFile;
+import io.pacekeeper.examples.evidence.EvidenceLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,6 +72,9 @@ final class Trial implements AutoCloseable {
   /** Runs it, and returns what came out. */
   Result run() throws Exception {
     server.forget();
+    if (plan.step() == Step.DEPLOY) {
+      return deploy();
+    }
     Map<String, String> empty = server.figures();
     start();
     awaitRest();
@@ -80,6 +84,7 @@ final class Trial implements AutoCloseable {
       measureParticipants();
     }
     measureStore(empty);
+    Patience.awaitIdleJvms();
     awaitRest();
     long begun = System.nanoTime();
     if (plan.step() == Step.LEAVE) {
@@ -95,11 +100,30 @@ final class Trial implements AutoCloseable {
             .toList();
     figures.put(Metric.ZXIDS, (double) transactions.size());
     figures.put(Metric.CLOSINGS, (double) count(Kind.CLOSING, begun).size());
+    return new Result(figures, describe(transactions, begun));
+  }
+
+  /** Measures until every service is active where it stays. */
+  private Result deploy() throws Exception {
+    Files.writeString(evidence, "");
+    jvms.connect();
+    Patience.awaitIdleJvms();
+    long begun = System.nanoTime();
+    jvms.begin();
+    Patience.keepStill();
+    awaitRest();
+    checkEvidence();
+    long last =
+        EvidenceFile.read(evidence).stream().mapToLong(EvidenceLine::nanos).max().orElseThrow();
     return new Result(
-        figures,
-        transactions.stream()
-            .map(note -> Summary.text(millis(note.nanos() - begun)) + " ms " + note.detail())
-            .toList());
+        Map.of(Metric.TOTAL, millis(last - begun)),
+        describe(count(Kind.TRANSACTION, begun), begun));
+  }
+
+  private static List<String> describe(List<ServerNote> transactions, long begun) {
+    return transactions.stream()
+        .map(note -> Summary.text(millis(note.nanos() - begun)) + " ms " + note.detail())
+        .toList();
   }
 
   private void start() throws Exception {
@@ -123,7 +147,8 @@ final class Trial implements AutoCloseable {
         plan.sessionTimeout(),
         plan.companion(),
         0,
-        evidence);
+        evidence,
+        plan.step() == Step.DEPLOY);
   }
 
   private void awaitRest() throws Exception {
@@ -243,6 +268,7 @@ final class Trial implements AutoCloseable {
     if (held.isEmpty()) {
       throw new IllegalStateException(victim + " runs nothing");
     }
+    Patience.keepStill();
     Patience.await(
         "everything to be active elsewhere",
         () -> activity().startedElsewhere(victim, since).keySet().containsAll(held));

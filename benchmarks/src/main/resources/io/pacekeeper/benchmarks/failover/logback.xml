@@ -6,6 +6,7 @@
     </encoder>
   </appender>
   <logger name="io.pacekeeper" level="${pacekeeper.log:-WARN}"/>
+  <logger name="org.apache.helix" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="STDERR"/>
   </root>
