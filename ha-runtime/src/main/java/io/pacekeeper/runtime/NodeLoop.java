@@ -108,8 +108,8 @@ public final class NodeLoop {
   }
 
   /**
-   * Takes the next input, or several of those that come in hundreds. The controller then considers
-   * the consequences only once.
+   * Takes the next input, or several of those that pile up in a busy cluster. The controller then
+   * considers the consequences only once.
    */
   private List<Input> next() {
     List<Input> inputs = new ArrayList<>();
@@ -126,6 +126,8 @@ public final class NodeLoop {
 
   private static boolean isFrequent(Input input) {
     return input instanceof Input.OperationReturned
+        || input instanceof Input.ThreadsAnswered
+        || input instanceof Input.Committed
         || input instanceof Input.Changed
         || input instanceof Input.Removed
         || input instanceof Input.ResourceAdded;

@@ -65,7 +65,8 @@ class WebFailoverTest {
 
         String hung = failOver(lab, "Pacekeeper, hung agent", 20, host -> lab.on(host, HANG));
         assertThat(lab.on(hung, "ps -eo args")).doesNotContain("sleep 600");
-        assertThat(lab.pk("status")).contains("timed out");
+        assertThat(lab.pk("status")).containsPattern("monitor.*timed out");
+        lab.eventually(() -> assertThat(lab.pk("resource locate nginx")).contains("running on"));
         lab.on(hung, MEND);
         lab.pk("resource cleanup");
 

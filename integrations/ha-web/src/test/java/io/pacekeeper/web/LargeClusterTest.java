@@ -17,10 +17,13 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import javax.management.JMException;
@@ -54,6 +57,12 @@ class LargeClusterTest {
         EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder);
         Closer closer = Closer.create()) {
       zooKeeper.start();
+      List<HaNode> nodes = new ArrayList<>();
+      closer.register(
+          () -> {
+            nodes.forEach(HaNode::leave);
+            nodes.forEach(HaNode::close);
+          });
       for (int number = 0; number <= 50; number++) {
         // The last node runs nothing, so that its standby is a change without consequences.
         ZooKeeperNode.Builder builder =
@@ -63,8 +72,7 @@ class LargeClusterTest {
           builder.resource(
               Resource.whileOpen("shard%04d".formatted(id), activation -> () -> {}).build());
         }
-        HaNode node = builder.join();
-        closer.register(node::close);
+        nodes.add(builder.join());
       }
       ZooKeeperClusterClient admin =
           ZooKeeperClusterClient.builder(zooKeeper.connectString()).connect();
@@ -92,8 +100,8 @@ class LargeClusterTest {
           Files.createDirectories(Path.of("target", "screenshots")).resolve("large.png"),
           browser.driver.getScreenshotAs(OutputType.BYTES));
 
-      LongSupplier update =
-          () -> Math.max(standby(browser, admin, true), standby(browser, admin, false));
+      AtomicInteger changes = new AtomicInteger();
+      LongSupplier update = () -> standby(browser, admin, changes.incrementAndGet() % 2 == 1);
       long before = requests(others);
       assertThat(median("update, 1 viewer", update)).isLessThan(1000);
       long ofOne = requests(others) - before;

@@ -34,6 +34,9 @@ public final class DecisionPreparation {
   private static final long QUIET_NANOS = Duration.ofSeconds(2).toNanos();
   private static final int MOST_INPUTS = 12;
 
+  /** Beyond this, a preparation beside a real decision would need too much time and heap. */
+  private static final int MOST_RESOURCES = 10_000;
+
   private final NodeContext self;
   private final LeaseObservations observations;
   private final @Nullable Target target;
@@ -75,6 +78,10 @@ public final class DecisionPreparation {
     NodeTracker tracker = new NodeTracker(self, observations);
     SortedMap<String, NodeTracker.Entry> nodes =
         tracker.entries(self.effective().definitions().keySet(), now);
+    if (self.effective().definitions().size() > MOST_RESOURCES
+        || !nodes.values().stream().allMatch(NodeTracker.Entry::consumed)) {
+      return List.of();
+    }
     List<Map<String, NodeFacts>> changes = new ArrayList<>();
     List<Map<String, NodeFacts>> leaves = new ArrayList<>();
     nodes.entrySet().stream()
