@@ -45,13 +45,21 @@ public final class NothingStartsWhileUnclean implements Invariant {
 
   @Override
   public void check(Happening happening, World world) {
-    if (happening instanceof Happening.Written written && written.process() != null) {
+    if (happening instanceof Happening.Written written) {
       for (Happening.Change change : written.changes()) {
-        learn(change.key().kind(), change.key().node(), change.after());
+        if (written.process() != null || isConfirmation(change.after())) {
+          learn(change.key().kind(), change.key().node(), change.after());
+        }
       }
     } else if (happening instanceof Happening.OperationBegan began && began.grantsExclusively()) {
       requireClean(began, world);
     }
+  }
+
+  /** Of what administrators write, only this counts: that they have switched a host off. */
+  private static boolean isConfirmation(@Nullable Stored after) {
+    LeaseDocument lease = after == null ? null : after.as(LeaseDocument.class);
+    return lease != null && lease.host() == LeaseDocument.Host.OFF;
   }
 
   private void learn(Kind kind, String node, @Nullable Stored after) {

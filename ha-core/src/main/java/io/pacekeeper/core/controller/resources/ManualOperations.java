@@ -57,6 +57,7 @@ final class ManualOperations {
     List<String> again = new ArrayList<>();
     List<String> released = new ArrayList<>();
     List<String> hanging = new ArrayList<>();
+    List<String> unlocked = new ArrayList<>();
     for (Service service : selected(resource)) {
       boolean blocked = service.phase == Phase.BLOCKED;
       if (blocked && service.run != null) {
@@ -76,6 +77,11 @@ final class ManualOperations {
       if (!service.isPossiblyActive()) {
         service.probed = null;
       }
+      if (service.lockedSince != null) {
+        service.lockedSince = null;
+        unlocked.add(service.id);
+        services.changed();
+      }
       if (services.forgetRelease(service)) {
         released.add(service.id);
       }
@@ -94,6 +100,9 @@ final class ManualOperations {
     }
     if (!again.isEmpty()) {
       text.append("; the cluster may try again to stop ").append(list(again));
+    }
+    if (!unlocked.isEmpty()) {
+      text.append("; ended the shutdown lock of ").append(list(unlocked));
     }
     if (!hanging.isEmpty()) {
       text.append("; an operation has not returned yet of ")

@@ -11,9 +11,12 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.NodeRequest;
 import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.RequestsDocument;
 import io.pacekeeper.core.document.TransitionOptions;
 import java.time.Duration;
+import java.util.List;
 import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
 
@@ -138,5 +141,22 @@ class ShutdownLockTest {
     Node back = cluster.join("n2", a);
     pass(60_000);
     assertThat(cluster.home("a")).isEqualTo(back);
+  }
+
+  @Test
+  void aCleanupEndsTheLockOfANodeThatIsBackAndCannotRunTheResource() {
+    leave(besideTheDc(true, Duration.ZERO));
+    cluster.write(
+        DocumentKey.node("n2"), new NodeDocument(true, false, ImmutableSortedMap.of(), null));
+    cluster.join("n2", a);
+    pass(2000);
+    isNowhere();
+
+    NodeRequest cleanup =
+        new NodeRequest("r1", NodeRequest.Kind.CLEANUP, "a", "", "ann", cluster.now().wall());
+    cluster.write(DocumentKey.requests("n2"), new RequestsDocument(List.of(cleanup)));
+    pass(1000);
+
+    assertThat(cluster.home("a").name).isEqualTo("n3");
   }
 }
