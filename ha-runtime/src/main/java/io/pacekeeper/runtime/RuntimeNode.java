@@ -26,8 +26,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
@@ -51,7 +53,7 @@ final class RuntimeNode implements HaNode {
   private volatile List<ActiveInstance> located = List.of();
 
   /** The resources of this node, for those who must not wait for the lock. */
-  private volatile List<Resource> added;
+  private final Queue<Resource> added = new ConcurrentLinkedQueue<>();
 
   /** What the node knows, or null if it is not started. */
   private volatile @Nullable LocalView view;
@@ -86,7 +88,7 @@ final class RuntimeNode implements HaNode {
     this.active = new ActiveResources(this::tellOfActive);
     this.events = new EventDispatcher(settings.log(), active::tell);
     resources.forEach(resource -> this.resources.put(resource.id(), resource));
-    this.added = List.copyOf(this.resources.values());
+    added.addAll(this.resources.values());
     listeners.forEach(events::add);
     if (alerts != null) {
       events.add(alerts);
@@ -118,7 +120,7 @@ final class RuntimeNode implements HaNode {
         throw new IllegalArgumentException(
             name() + " already has a resource " + added.id() + ": give one of them another id");
       }
-      this.added = List.copyOf(resources.values());
+      this.added.add(added);
       if (run != null) {
         run.add(added);
       }
@@ -135,7 +137,7 @@ final class RuntimeNode implements HaNode {
       if (resources.remove(resource) != null && run != null) {
         run.remove(resource);
       }
-      added = List.copyOf(resources.values());
+      added.removeIf(one -> one.id().equals(resource));
     } finally {
       lock.unlock();
     }

@@ -17,6 +17,7 @@ import io.pacekeeper.core.scheduler.Transition.ResourceAction;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,6 +39,9 @@ record IdleResources(
 
   static IdleResources of(Cib cib, Instant now) {
     Set<String> inactive = inactive(cib);
+    if (inactive.isEmpty()) {
+      return new IdleResources(Set.of(), Set.of(), Map.of());
+    }
     Set<String> withoutCode = new TreeSet<>();
     // Another node may have the code, and then its absence is a failure.
     if (cib.nodes().values().stream().allMatch(IdleResources::isOnline)) {
@@ -87,7 +91,7 @@ record IdleResources(
 
   /** Returns the resources that the cluster should keep active and that are active nowhere. */
   private static Set<String> inactive(Cib cib) {
-    Set<String> inactive = new TreeSet<>();
+    Set<String> inactive = new HashSet<>();
     if (cib.options().stopAllResources() || cib.options().maintenanceMode()) {
       return inactive;
     }
@@ -149,8 +153,8 @@ record IdleResources(
     List<String> warnings = new ArrayList<>();
     Set<String> left = new TreeSet<>(withoutCode);
     for (Map.Entry<String, Application> application : config.applications().entrySet()) {
-      Set<String> ids = new TreeSet<>(application.getValue().resources().keySet());
-      ids.retainAll(left);
+      Set<String> ids = new TreeSet<>(left);
+      ids.retainAll(application.getValue().resources().keySet());
       left.removeAll(ids);
       if (!ids.isEmpty() && application.getKey().equals(ConfigDocument.ADMINISTRATOR)) {
         warnings.add(

@@ -40,6 +40,7 @@ import io.pacekeeper.core.scheduler.Scheduler;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -59,7 +60,8 @@ record StatusAssembly(
     Instant now,
     DirectivesDocument directives,
     ActivationReasons reasons,
-    IdleResources idle) {
+    IdleResources idle,
+    Map<String, ResourceDefinition> byId) {
   private static final Comparator<Activity> CONFIRMED_FIRST =
       Comparator.comparing(activity -> !activity.confirmed());
 
@@ -79,7 +81,8 @@ record StatusAssembly(
         now,
         orEmpty(documents.get(DocumentKey.DIRECTIVES, DirectivesDocument.class)),
         ActivationReasons.of(documents.get(DocumentKey.HISTORY, HistoryDocument.class)),
-        IdleResources.of(cib, now));
+        IdleResources.of(cib, now),
+        new HashMap<>(effective.definitions()));
   }
 
   private static DirectivesDocument orEmpty(@Nullable DirectivesDocument read) {
@@ -158,21 +161,23 @@ record StatusAssembly(
 
   private List<ResourceStatus> resources() {
     boolean readable = documents.get(DocumentKey.CONFIG, ConfigDocument.class) != null;
-    Map<String, @Nullable String> applications = new TreeMap<>();
+    Map<String, @Nullable String> applications = new HashMap<>();
     config
         .applications()
         .forEach(
             (name, application) ->
                 application.resources().keySet().forEach(id -> applications.putIfAbsent(id, name)));
     NavigableSet<String> ids = new TreeSet<>(effective.definitions().keySet());
-    Map<String, List<Activity>> active = new TreeMap<>();
+    Map<String, List<Activity>> active = new HashMap<>();
     Map<String, SortedMap<String, Integer>> failcounts = new TreeMap<>();
     for (NodeState node : cib.nodes().values()) {
       node.resources()
           .forEach(
               (id, state) -> {
                 if (state.phase().isPossiblyActive()) {
-                  ids.add(id);
+                  if (!byId.containsKey(id)) {
+                    ids.add(id);
+                  }
                   active.computeIfAbsent(id, r -> new ArrayList<>()).add(activity(node, id, state));
                 }
                 ResourceDefinition definition = definition(id);
@@ -219,7 +224,7 @@ record StatusAssembly(
   }
 
   private @Nullable ResourceDefinition definition(String name) {
-    return effective.definitions().get(InstanceName.resource(name));
+    return byId.get(InstanceName.resource(name));
   }
 
   private Role role(String name, ResourceState state) {

@@ -42,7 +42,8 @@ export function fill(parent, ...children) {
 
 const clock = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium', hourCycle: 'h23' });
 const calendar = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short', hourCycle: 'h23' });
-export const time = at => (new Date(at).toDateString() === new Date().toDateString() ? clock : calendar).format(at);
+const midnight = at => new Date(at).setHours(0, 0, 0, 0);
+export const time = at => (midnight(at) === midnight(Date.now()) ? clock : calendar).format(at);
 
 export const ending = ({ until }) => until ? text('until', time(until)) : text('noEnd');
 export const claims = (all = []) => all.map(claim =>

@@ -33,10 +33,23 @@ function cell(row, node) {
   return content.length ? el('td', el('b.place', node.name), content) : document.createElement('td');
 }
 
+/** With many nodes, empty cells in a row become one, which makes the page much quicker. */
+function cells(row, nodes) {
+  if (nodes.length <= MOST_WIDE_COLUMNS) return nodes.map(node => cell(row, node));
+  const used = new Set([row.active, row.failures, row.pins].flatMap(all => all ?? []).map(one => one.node));
+  const spans = [];
+  nodes.forEach((node, index) => {
+    if (index && !used.has(node.name) && !used.has(nodes[index - 1].name)) spans.at(-1).colSpan++;
+    else spans.push({ node, colSpan: 1 });
+  });
+  return spans.map(({ node, colSpan }) => having(cell(row, node), { colSpan }));
+}
+
 function line(row, nodes) {
   const name = el('th', button('button.link', row.id, () => showResource(row.id)), row.kind && el('small', text(row.kind)),
+    row.active?.length === 1 && el('span.home', row.active[0].node),
     isDown(row) && badge('DOWN'), row.rests && badge(row.rests), row.idleBecause && el('small', row.idleBecause), claims(row.claims));
-  return having(el('tr', having(name, { scope: 'row' }), nodes.map(node => cell(row, node))), { id: `resource-${row.id}` });
+  return having(el('tr', having(name, { scope: 'row' }), cells(row, nodes)), { id: `resource-${row.id}` });
 }
 
 function body({ name, rows }, nodes) {

@@ -6,10 +6,18 @@ import static org.awaitility.Awaitility.await;
 import com.google.common.collect.Sets;
 import com.google.common.io.Closer;
 import io.pacekeeper.api.ClusterStatus;
-import io.pacekeeper.api.HaNode;
-import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.fencing.FencingDefinition;
+import io.pacekeeper.core.controller.ControllerOptions;
+import io.pacekeeper.core.controller.NodeOptions;
+import io.pacekeeper.core.controller.engine.Controller;
+import io.pacekeeper.core.controller.engine.MemoryCluster;
+import io.pacekeeper.core.document.Document;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
-import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,7 +25,6 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import javax.management.JMException;
 import javax.management.ObjectName;
@@ -57,29 +65,13 @@ class LargeClusterTest {
         EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder);
         Closer closer = Closer.create()) {
       zooKeeper.start();
-      List<HaNode> nodes = new ArrayList<>();
-      closer.register(
-          () -> {
-            nodes.forEach(HaNode::leave);
-            nodes.forEach(HaNode::close);
-          });
-      for (int number = 0; number <= 50; number++) {
-        // The last node runs nothing, so that its standby is a change without consequences.
-        ZooKeeperNode.Builder builder =
-            Shop.builder(zooKeeper, "large", "node%02d".formatted(number))
-                .lease(Duration.ofMinutes(1));
-        for (int id = number; number < 50 && id < 5000; id += 50) {
-          builder.resource(
-              Resource.whileOpen("shard%04d".formatted(id), activation -> () -> {}).build());
-        }
-        nodes.add(builder.join());
-      }
       ZooKeeperClusterClient admin =
-          ZooKeeperClusterClient.builder(zooKeeper.connectString()).connect();
+          ZooKeeperClusterClient.builder(zooKeeper.connectString())
+              .cluster("large")
+              .creating()
+              .connect();
       closer.register(admin::close);
-      await()
-          .atMost(Duration.ofMinutes(2))
-          .until(() -> admin.status().health() == ClusterStatus.Health.HEALTHY);
+      store(admin);
       Set<ObjectName> others = connections();
       PageServer server =
           PageServer.start(ClusterPage.builder(zooKeeper.connectString()).build(), 0);
@@ -119,9 +111,49 @@ class LargeClusterTest {
     }
   }
 
+  /**
+   * Stores the documents of a cluster that has run in memory, so that no node competes with the
+   * page.
+   */
+  private static void store(ZooKeeperClusterClient admin) {
+    List<ResourceDefinition> resources =
+        IntStream.range(0, 5000)
+            .mapToObj("shard%04d"::formatted)
+            .map(ResourceDefinition::ofDefaults)
+            .toList();
+    MemoryCluster cluster = new MemoryCluster((node, step) -> step.get());
+    for (int number = 0; number < 50; number++) {
+      String node = "node%02d".formatted(number);
+      cluster.add(
+          node,
+          new Controller(
+              new ControllerOptions(
+                  node,
+                  node,
+                  1,
+                  "0",
+                  () -> node,
+                  resources,
+                  FencingDefinition.NONE,
+                  NodeOptions.DEFAULTS),
+              Scheduler::schedule,
+              0));
+    }
+    cluster.pass(Duration.ofSeconds(5), () -> true);
+    for (Stored stored : cluster.documents()) {
+      Document document =
+          stored.document() instanceof LeaseDocument lease
+              ? new LeaseDocument(
+                  lease.state(), lease.incarnation(), Duration.ofHours(1), lease.margin())
+              : stored.document();
+      admin.commit(new Transaction(List.of(new Transaction.Create(stored.key(), document))));
+    }
+    assertThat(admin.status().health()).isEqualTo(ClusterStatus.Health.HEALTHY);
+  }
+
   private static long standby(Browser browser, ZooKeeperClusterClient admin, boolean standby) {
     browser.number("painted.length = 0");
-    admin.setStandby("node50", standby, Shop.NOTE);
+    admin.setStandby("node49", standby, Shop.NOTE);
     long stored = System.currentTimeMillis();
     return paintedAt(browser, standby) - stored;
   }

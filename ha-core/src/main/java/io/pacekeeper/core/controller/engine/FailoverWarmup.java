@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.engine;
 
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.Effect;
@@ -61,16 +62,18 @@ public final class FailoverWarmup {
 
   private ControllerOptions optionsOf(String name) {
     NodeOptions settings = options.settings();
+    List<ResourceDefinition> own =
+        options.resources().stream()
+            .filter(one -> one.agent() == null)
+            .limit(MOST_RESOURCES)
+            .toList();
     return new ControllerOptions(
         name,
         options.host(),
         options.pid(),
         options.version(),
         options.incarnations(),
-        options.resources().stream()
-            .filter(one -> one.agent() == null)
-            .limit(MOST_RESOURCES)
-            .toList(),
+        own.isEmpty() ? List.of(ResourceDefinition.ofDefaults("sample")) : own,
         FencingDefinition.NONE,
         settings
             .withJoining(JoinOptions.DEFAULTS)

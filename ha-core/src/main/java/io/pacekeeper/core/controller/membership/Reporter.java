@@ -46,6 +46,7 @@ public final class Reporter {
   private final NodeContext self;
   private final Services services;
   private final Joining joining;
+  private final DeclarationBurst burst = new DeclarationBurst();
   private boolean reporting;
   private boolean showing;
   private boolean declaring;
@@ -87,6 +88,7 @@ public final class Reporter {
 
   public void advance(Moment now) {
     noticeChanges(now);
+    burst.advance(self.declarations(), now);
     if (!self.takesPart() || !self.isConnected() || !self.hasRead() || self.isReleasing()) {
       return;
     }
@@ -198,7 +200,7 @@ public final class Reporter {
         && hasAttributes(shown, now)
         && hasPublished(shown, now)
         && stored.owner() == self.session()
-        && names(stored, shown)) {
+        && (burst.goesOn() || names(stored, shown))) {
       shownIn = self.session();
       return;
     }
@@ -284,7 +286,7 @@ public final class Reporter {
   }
 
   private void declare(Moment now) {
-    if (declaring || self.phase() != NodeContext.Phase.JOINED) {
+    if (declaring || burst.goesOn() || self.phase() != NodeContext.Phase.JOINED) {
       return;
     }
     Stored stored = self.documents.get(DocumentKey.CONFIG);
@@ -368,6 +370,8 @@ public final class Reporter {
             && self.hasRead()
             && !self.isReleasing();
     long wake = waits ? dirtySince + wait : Long.MAX_VALUE;
-    return self.takesPart() ? WakeTimes.earlier(wake, showAtNanos) : wake;
+    return self.takesPart()
+        ? WakeTimes.earlier(wake, WakeTimes.earlier(showAtNanos, burst.wakeAtNanos()))
+        : wake;
   }
 }
