@@ -80,7 +80,7 @@ class ClusterSetupTest extends ClusterFixture {
             + " with a letter or a digit, but it is 'node 1'");
     assertThat(pk("cluster", "setup", "shop").status()).isEqualTo(ExitStatus.NOT_UNDERSTOOD);
     assertThat(pk("cluster").err())
-        .startsWith("pk: missing command, one of: setup, import, start,  ");
+        .startsWith("pk: missing command, one of: setup, import, start, ");
     Run none = pk("cluster", "start", "--all");
     assertThat(none.status()).isEqualTo(ExitStatus.FAILED);
     assertThat(none.err()).startsWith("pk: unknown cluster shop ").hasLineCount(1);
