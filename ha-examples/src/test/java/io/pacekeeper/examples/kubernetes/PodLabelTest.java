@@ -1,11 +1,14 @@
 package io.pacekeeper.examples.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.examples.Ledger;
 import io.pacekeeper.testkit.junit.HaCluster;
 import io.pacekeeper.testkit.junit.TestCluster;
+import java.net.http.HttpTimeoutException;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +40,12 @@ class PodLabelTest {
 
   private PodLabel label(TestCluster cluster, String node) throws Exception {
     PodLabel label = new PodLabel(cluster.node(node), "ledger", kubernetes.address(), account);
-    label.update();
+    // Like the thread of the label, this tries again: a first TLS handshake can be slow.
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .pollInSameThread()
+        .ignoreExceptionsInstanceOf(HttpTimeoutException.class)
+        .untilAsserted(label::update);
     return label;
   }
 
