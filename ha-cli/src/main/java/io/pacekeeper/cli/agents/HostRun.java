@@ -89,10 +89,14 @@ public final class HostRun implements Callable<Integer> {
   }
 
   private ZooKeeperNode.Builder builder(ConnectionSettings connection) {
+    String name = node == null ? LocalHost.name() : node;
+    if (name == null) {
+      throw new HaException("the name of this host is unknown: give one with --node");
+    }
     Path place = new AgentSettings(true, folder).root();
     return connection
         .node()
-        .node(node == null ? LocalHost.name() : node)
+        .node(name)
         .application("pk-host", 1)
         .hostAgents(true)
         .agentFolder(place)

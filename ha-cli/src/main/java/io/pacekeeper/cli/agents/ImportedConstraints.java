@@ -129,6 +129,7 @@ final class ImportedConstraints {
     List<Rule.Expression> expressions = new ArrayList<>();
     for (var each : rule.expressions()) {
       if (!(each instanceof AttributeExpression one)
+          || one.operation() == null
           || "version".equals(one.type())
           || !Objects.requireNonNullElse(one.valueSource(), "literal").equals("literal")
           || !one.attribute().matches("#uname|#health.*|[^#%]+")) {

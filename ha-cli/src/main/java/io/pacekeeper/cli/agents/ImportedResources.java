@@ -121,7 +121,8 @@ record ImportedResources(PacemakerCluster cib, ConfigEdit edit) {
   private SortedMap<String, String> parameters(WorkingPrimitive primitive) {
     SortedMap<String, String> all = new TreeMap<>();
     for (WorkingResource level = primitive; level != null; level = level.parent()) {
-      cib.values(level.definition().parameters(), cib.context()).forEach(all::putIfAbsent);
+      cib.values(level.definition().parameters(), cib.context())
+          .forEach((name, value) -> all.putIfAbsent(name, value));
       cib.noteRules(level.definition().meta());
     }
     for (String name : List.copyOf(all.keySet())) {
