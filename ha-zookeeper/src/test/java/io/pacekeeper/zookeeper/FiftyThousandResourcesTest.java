@@ -54,7 +54,7 @@ class FiftyThousandResourcesTest {
             .cluster("large")
             .node(node)
             .lease(Duration.ofMinutes(1))
-            .drainTimeout(Duration.ofSeconds(5))
+            .drainTimeout(Duration.ofMinutes(5))
             .companion(Companion.OFF)
             .shutdownHook(false)
             .listener(
