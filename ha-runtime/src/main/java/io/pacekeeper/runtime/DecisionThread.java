@@ -2,11 +2,10 @@ package io.pacekeeper.runtime;
 
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.core.cib.Cib;
-import io.pacekeeper.core.controller.dc.DecisionPreparation;
+import io.pacekeeper.core.controller.dc.BackgroundScheduler;
 import io.pacekeeper.core.scheduler.Transition;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * long to decide about would end one DC after the other.
  */
 final class DecisionThread
-    implements BiFunction<Cib, Instant, Transition>, DecisionPreparation.Target, AutoCloseable {
+    implements BiFunction<Cib, Instant, Transition>, BackgroundScheduler, AutoCloseable {
   private static final Duration KEEP_IDLE = Duration.ofSeconds(10);
 
   private final KnownDecisions decisions;
@@ -122,18 +121,19 @@ final class DecisionThread
   }
 
   @Override
-  public void prepare(List<Cib> inputs, Instant now) {
-    decisions.prepare(inputs, now);
+  public @Nullable Transition poll(Cib cib, Instant now) {
+    return decisions.poll(cib, now);
   }
 
-  /** Preparations have a thread of their own, so that no real decision waits for one. */
+  /** Plans have a thread of their own, so that no real decision waits for one. */
   private static void inBackground(String cluster, Runnable task) {
-    Thread created = new Thread(task, "ha-" + cluster + "-preparation");
+    Thread created = new Thread(task, "ha-" + cluster + "-planning");
     created.setDaemon(true);
     try {
       created.start();
     } catch (OutOfMemoryError e) {
-      // Without a thread, each decision is made when it is needed.
+      // The node can do without a plan.
+      throw new IllegalStateException("there is no thread for a plan", e);
     }
   }
 
@@ -148,7 +148,7 @@ final class DecisionThread
 
   @Override
   public void close() {
-    decisions.prepare(List.of(), Instant.EPOCH);
+
     thread.shutdown();
   }
 }

@@ -2,32 +2,25 @@ package io.pacekeeper.runtime;
 
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.scheduler.Transition;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The last decision, and those that were prepared. The scheduler decides the same for the same, so
- * they need not be made again.
+ * The last decision, and the one that is made for a succession plan. The scheduler decides the same
+ * for the same, so they need not be made again.
  */
 final class KnownDecisions {
-  private static final Logger LOG = LoggerFactory.getLogger(KnownDecisions.class);
-
-  /** No further decision is prepared after this time. */
-  private static final Duration LONGEST = Duration.ofSeconds(1);
 
   private final BiFunction<Cib, Instant, Transition> scheduler;
   private final Executor background;
   private volatile @Nullable Known last;
 
-  /** Another list tells a preparation under way that it is outdated. */
-  private volatile List<Known> prepared = List.of();
+  /** Only the controller's thread uses it. */
+  private @Nullable FutureTask<Known> planned;
 
   private record Known(Cib cib, Instant at, Transition transition) {
     boolean holds(Cib input, Instant now) {
@@ -44,17 +37,7 @@ final class KnownDecisions {
   /** Returns the decision for this input, or null if it has to be made. */
   @Nullable Transition find(Cib cib, Instant now) {
     Known newest = last;
-    Known known = newest != null && newest.holds(cib, now) ? newest : find(prepared, cib, now);
-    return known == null ? null : known.transition();
-  }
-
-  private static @Nullable Known find(List<Known> among, Cib cib, Instant now) {
-    for (Known known : among) {
-      if (known.holds(cib, now)) {
-        return known;
-      }
-    }
-    return null;
+    return newest != null && newest.holds(cib, now) ? newest.transition() : null;
   }
 
   /** Decides, and remembers the result. */
@@ -64,27 +47,31 @@ final class KnownDecisions {
     return transition;
   }
 
-  @SuppressWarnings("ReferenceEquality")
-  void prepare(List<Cib> inputs, Instant now) {
-    List<Known> before = prepared;
-    List<Known> next = new CopyOnWriteArrayList<>();
-    prepared = next;
-    long end = System.nanoTime() + LONGEST.toNanos();
-    if (!inputs.isEmpty()) {
-      background.execute(
-          () -> {
-            try {
-              for (Cib cib : inputs) {
-                if (prepared != next || System.nanoTime() - end >= 0) {
-                  return;
-                }
-                Known known = find(before, cib, now);
-                next.add(known == null ? new Known(cib, now, scheduler.apply(cib, now)) : known);
-              }
-            } catch (RuntimeException | StackOverflowError e) {
-              LOG.debug("a decision could not be prepared, and is made when it is needed", e);
-            }
-          });
+  /**
+   * Returns the decision if it has been made in the background. Otherwise has it made, as soon as
+   * no other is under way there.
+   */
+  @Nullable Transition poll(Cib cib, Instant now) {
+    FutureTask<Known> task = planned;
+    if (task != null && !task.isDone()) {
+      return null;
+    }
+    planned = null;
+    Known made = task == null ? null : result(task);
+    if (made != null && made.at().equals(now) && made.cib().equals(cib)) {
+      return made.transition();
+    }
+    FutureTask<Known> next = new FutureTask<>(() -> new Known(cib, now, scheduler.apply(cib, now)));
+    background.execute(next);
+    planned = next;
+    return null;
+  }
+
+  private static Known result(FutureTask<Known> done) {
+    try {
+      return done.get();
+    } catch (ExecutionException | InterruptedException e) {
+      throw new IllegalStateException("the decision for a plan has failed", e);
     }
   }
 }

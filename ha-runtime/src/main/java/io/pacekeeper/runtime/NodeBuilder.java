@@ -237,6 +237,14 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
     return self();
   }
 
+  /**
+   * Sets for how many nodes the DC decides a failover in advance, the fullest first. Default 32.
+   */
+  public B successionPlans(int count) {
+    options = options.withSuccessionPlans(count);
+    return self();
+  }
+
   /** Sets whether a shutdown hook closes the node when the JVM shuts down. Default true. */
   public B shutdownHook(boolean wanted) {
     shutdownHook = wanted;

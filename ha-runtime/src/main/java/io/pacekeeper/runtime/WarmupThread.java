@@ -2,6 +2,8 @@ package io.pacekeeper.runtime;
 
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.engine.FailoverWarmup;
+import io.pacekeeper.runtime.log.LogContext;
+import io.pacekeeper.runtime.operation.OperationWarmup;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,12 +21,14 @@ final class WarmupThread {
 
   private final ControllerOptions options;
   private final ClusterLayer layer;
+  private final LogContext log;
   private final Thread thread;
   private volatile boolean closed;
 
   WarmupThread(String cluster, ControllerOptions options, ClusterLayer layer) {
     this.options = options;
     this.layer = layer;
+    this.log = new LogContext(cluster, options.node());
     this.thread = new Thread(this::run, "ha-" + cluster + "-warmup");
     thread.setDaemon(true);
   }
@@ -45,6 +49,7 @@ final class WarmupThread {
   private void run() {
     long end = System.nanoTime() + LONGEST.toNanos();
     try {
+      OperationWarmup.play(log);
       for (int i = 0; i < TIMES; i++) {
         FailoverWarmup.play(options, layer::rehearse, () -> !closed && System.nanoTime() - end < 0);
       }

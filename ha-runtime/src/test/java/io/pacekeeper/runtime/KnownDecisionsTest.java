@@ -29,9 +29,8 @@ class KnownDecisionsTest {
           background::add);
 
   @Test
-  void aPreparedDecisionHoldsOnlyForItsInputAndItsTime() {
-    decisions.prepare(List.of(CIB), NOW);
-    background.forEach(Runnable::run);
+  void aDecisionHoldsOnlyForItsInputAndItsTime() {
+    decisions.decide(CIB, NOW);
 
     assertThat(decisions.find(CIB, NOW.plusSeconds(59))).isSameAs(FOR_A_MINUTE);
     assertThat(decisions.find(OTHER, NOW)).isNull();
@@ -40,13 +39,16 @@ class KnownDecisionsTest {
   }
 
   @Test
-  void nothingIsPreparedThatIsOutdatedOrKnown() {
-    decisions.prepare(List.of(OTHER), NOW);
-    decisions.prepare(List.of(CIB), NOW);
-    background.forEach(Runnable::run);
-    decisions.prepare(List.of(CIB), NOW);
-    background.get(2).run();
+  void plansAreDecidedInTheBackgroundOneAtATime() {
+    assertThat(decisions.poll(OTHER, NOW)).isNull();
+    assertThat(decisions.poll(CIB, NOW)).isNull();
+    assertThat(decided).isEmpty();
+    assertThat(background).hasSize(1);
 
-    assertThat(decided).containsExactly(CIB);
+    background.get(0).run();
+    assertThat(decisions.poll(CIB, NOW)).as("that was for another input").isNull();
+    background.get(1).run();
+
+    assertThat(decisions.poll(CIB, NOW)).isSameAs(FOR_A_MINUTE);
   }
 }

@@ -1,5 +1,6 @@
 package io.pacekeeper.testkit;
 
+import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.ColocationConstraint;
 import io.pacekeeper.api.GroupMembership;
@@ -52,6 +53,7 @@ import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.Participation;
 import io.pacekeeper.core.document.PlacementOptions;
 import io.pacekeeper.core.document.PlacementStrategy;
+import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.RequestsDocument;
@@ -97,6 +99,7 @@ public final class SampleDocuments {
             List.of(new ChangeNote("bob", "pk", WHEN), NOTE),
             amounts("memory", 4096)));
     samples.put(DocumentKey.member("node1"), member());
+    samples.put(DocumentKey.plan("node1"), plan());
     samples.put(DocumentKey.lease("node1"), lease());
     samples.put(DocumentKey.orders("node1"), orders());
     samples.put(DocumentKey.report("node1"), report());
@@ -422,5 +425,17 @@ public final class SampleDocuments {
     SortedMap<String, String> map = new TreeMap<>();
     map.put(key, value);
     return map;
+  }
+
+  private static PlanDocument plan() {
+    return new PlanDocument(
+        "i1",
+        new TermDocument(3, "node2", "i2"),
+        new OrderNumber(3, 18),
+        ImmutableSortedMap.of(
+            DocumentKey.TERM, 2, DocumentKey.elected("node2"), 17, DocumentKey.orders("node2"), 0),
+        ImmutableSortedMap.of("node2", orders()),
+        WHEN,
+        true);
   }
 }

@@ -1,6 +1,7 @@
 package io.pacekeeper.testkit;
 
 import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.testkit.chaos.Chaos;
 import io.pacekeeper.testkit.invariant.Invariant;
 import io.pacekeeper.testkit.simulation.SeededRandom;
@@ -36,6 +37,7 @@ public final class Simulation {
   private boolean anything;
   private boolean allFeatures;
   private boolean external;
+  private boolean race;
   private final List<Consumer<? super String>> listeners = new ArrayList<>();
   private final List<Invariant> invariants = new ArrayList<>();
 
@@ -68,6 +70,15 @@ public final class Simulation {
     return this;
   }
 
+  /**
+   * Makes the history short: a node that has a succession plan dies or leaves, and a few faults
+   * strike at the same time.
+   */
+  public Simulation raceWithPlan() {
+    race = true;
+    return this;
+  }
+
   /** Adds a listener that gets each line of the history. */
   public Simulation listen(Consumer<? super String> listener) {
     listeners.add(listener);
@@ -88,14 +99,19 @@ public final class Simulation {
    */
   public long run() {
     SeededRandom random = new SeededRandom(seed);
-    SimulationOptions options = SimulationOptions.draw(random);
+    SimulationOptions options =
+        race ? SimulationOptions.small(random) : SimulationOptions.draw(random);
     options = anything ? options.declaringAnything(random.fork()) : options;
     options = allFeatures ? options.withAllFeatures(random.fork()) : options;
     SimulatedCluster cluster = new SimulatedCluster(options, random);
     listeners.forEach(cluster.history()::listen);
     invariants.forEach(cluster.history()::keep);
     try {
-      run(cluster, random);
+      if (race) {
+        race(cluster, random);
+      } else {
+        run(cluster, random);
+      }
     } catch (RuntimeException | Error e) {
       throw new AssertionError(describe(cluster, e), e);
     }
@@ -126,6 +142,23 @@ public final class Simulation {
     servedAfterNanos = cluster.queue().nanos() - healed;
     await(cluster, RESTS_WITHIN, REST);
     excused = cluster.excused();
+  }
+
+  private static void race(SimulatedCluster cluster, SeededRandom random) {
+    cluster.skipWarmup();
+    cluster.configure();
+    cluster.startAll();
+    cluster.runUntil(
+        Duration.ofSeconds(10),
+        () ->
+            cluster.store().log().documents().keySet().stream()
+                .anyMatch(key -> key.kind() == DocumentKey.Kind.PLAN));
+    cluster.runFor(Duration.ofMillis(random.between(0, 500)));
+    Chaos chaos = new Chaos(cluster);
+    chaos.race();
+    cluster.runFor(Duration.ofMillis(random.chance(0.1) ? 4_000 : 300));
+    chaos.end();
+    await(cluster, SERVES_WITHIN, Duration.ZERO);
   }
 
   private static void await(SimulatedCluster cluster, Duration atMost, Duration rest) {
@@ -162,6 +195,9 @@ public final class Simulation {
   }
 
   private String test() {
+    if (race) {
+      return "PlanRacesTest";
+    }
     if (external) {
       return "ExternalAgentsTest";
     }

@@ -25,6 +25,7 @@ import java.util.Locale;
  *       (1,100,1000)
  *   <li>{@code --repetitions}: how many are counted (5)
  *   <li>{@code --contenders}: out of pacekeeper, metered, latch, helix and floor (all but metered)
+ *   <li>{@code --steps}: out of deploy, crash, crash_dc and leave (all)
  *   <li>{@code --lease}: Pacekeeper's lease (2s)
  *   <li>{@code --session-timeout}: ZooKeeper's (2s)
  *   <li>{@code --idle}: for how long the cluster at rest is watched, in the first repetition,
@@ -94,7 +95,7 @@ public final class FailoverBenchmark {
       throws Exception {
     for (int resources : options.resources()) {
       for (Contender contender : options.contenders()) {
-        for (Step step : contender.steps()) {
+        for (Step step : contender.steps().stream().filter(options.steps()::contains).toList()) {
           boolean watched = repetition == 1 && step == Step.CRASH;
           Plan plan =
               new Plan(

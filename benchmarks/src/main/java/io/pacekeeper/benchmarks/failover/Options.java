@@ -18,6 +18,7 @@ record Options(
     List<Integer> resources,
     int repetitions,
     List<Contender> contenders,
+    List<Contender.Step> steps,
     Duration lease,
     Duration sessionTimeout,
     Duration idle,
@@ -34,6 +35,7 @@ record Options(
           Map.entry("--resources", "1,100,1000"),
           Map.entry("--repetitions", "5"),
           Map.entry("--contenders", "pacekeeper,latch,helix,floor"),
+          Map.entry("--steps", "deploy,crash,crash_dc,leave"),
           Map.entry("--lease", "2s"),
           Map.entry("--session-timeout", "2s"),
           Map.entry("--idle", "35s"),
@@ -66,6 +68,7 @@ record Options(
         List.of(value(values, "--resources").split(",")).stream().map(Options::number).toList(),
         number(value(values, "--repetitions")),
         List.of(value(values, "--contenders").split(",")).stream().map(Contender::parse).toList(),
+        List.of(value(values, "--steps").split(",")).stream().map(Options::step).toList(),
         Durations.parse(value(values, "--lease")),
         Durations.parse(value(values, "--session-timeout")),
         Durations.parse(value(values, "--idle")),
@@ -96,6 +99,16 @@ record Options(
           "not a number from %d to 999999: '%s'".formatted(least, text));
     }
     return Integer.parseInt(text);
+  }
+
+  private static Contender.Step step(String word) {
+    for (Contender.Step step : Contender.Step.values()) {
+      if (step.name().equalsIgnoreCase(word)) {
+        return step;
+      }
+    }
+    throw new IllegalArgumentException(
+        "the steps are deploy, crash, crash_dc and leave, but one is called '" + word + "'");
   }
 
   private static boolean killsHosts(String word) {

@@ -28,7 +28,14 @@ final class NodeRemoval {
 
   /** What is deleted of a node. */
   static final List<Kind> TRACES =
-      List.of(Kind.NODE, Kind.ORDERS, Kind.REPORT, Kind.FENCING, Kind.REQUESTS, Kind.ANSWERS);
+      List.of(
+          Kind.NODE,
+          Kind.ORDERS,
+          Kind.REPORT,
+          Kind.FENCING,
+          Kind.REQUESTS,
+          Kind.ANSWERS,
+          Kind.PLAN);
 
   private final ZooKeeperClusterClient client;
   private final String node;

@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * @param joining which clusters the node can join
  * @param attributes the node attributes that the application declares
  * @param capacity how much of each utilization attribute the node has
+ * @param successionPlans for how many nodes this one keeps a plan while it is the DC
  */
 public record NodeOptions(
     LeaseOptions lease,
@@ -26,7 +27,11 @@ public record NodeOptions(
     int operationThreads,
     JoinOptions joining,
     SortedMap<String, String> attributes,
-    SortedMap<String, Integer> capacity) {
+    SortedMap<String, Integer> capacity,
+    int successionPlans) {
+
+  private static final int DEFAULT_PLANS = 32;
+
   /** The default of every setting: 32 operation threads, no attributes and no capacity. */
   public static final NodeOptions DEFAULTS =
       new NodeOptions(
@@ -43,6 +48,10 @@ public record NodeOptions(
       throw new IllegalArgumentException(
           "operationThreads must be 1 or more, but it is " + operationThreads);
     }
+    if (successionPlans < 0) {
+      throw new IllegalArgumentException(
+          "successionPlans must be 0 or more, but it is " + successionPlans);
+    }
     attributes.forEach(NodeHealth::requirePossible);
     try {
       capacity.forEach(ResourceNeeds::requireAmount);
@@ -53,47 +62,84 @@ public record NodeOptions(
     capacity = ImmutableSortedMap.copyOfSorted(capacity);
   }
 
+  /** Creates options with the default number of succession plans. */
+  public NodeOptions(
+      LeaseOptions lease,
+      ApplicationVersion application,
+      TimingOptions timing,
+      int operationThreads,
+      JoinOptions joining,
+      SortedMap<String, String> attributes,
+      SortedMap<String, Integer> capacity) {
+    this(
+        lease, application, timing, operationThreads, joining, attributes, capacity, DEFAULT_PLANS);
+  }
+
+  /** Returns these options with another number of succession plans. */
+  public NodeOptions withSuccessionPlans(int count) {
+    return new NodeOptions(
+        lease, application, timing, operationThreads, joining, attributes, capacity, count);
+  }
+
   /** Returns these options with another lease. */
   public NodeOptions withLease(LeaseOptions other) {
     return new NodeOptions(
-        other, application, timing, operationThreads, joining, attributes, capacity);
+        other,
+        application,
+        timing,
+        operationThreads,
+        joining,
+        attributes,
+        capacity,
+        successionPlans);
   }
 
   /** Returns these options with another application. */
   public NodeOptions withApplication(String name, long version) {
     ApplicationVersion other = new ApplicationVersion(name, version, application.properties());
-    return new NodeOptions(lease, other, timing, operationThreads, joining, attributes, capacity);
+    return new NodeOptions(
+        lease, other, timing, operationThreads, joining, attributes, capacity, successionPlans);
   }
 
   /** Returns these options with another timing. */
   public NodeOptions withTiming(TimingOptions other) {
     return new NodeOptions(
-        lease, application, other, operationThreads, joining, attributes, capacity);
+        lease,
+        application,
+        other,
+        operationThreads,
+        joining,
+        attributes,
+        capacity,
+        successionPlans);
   }
 
   /** Returns these options with another number of operation threads. */
   public NodeOptions withOperationThreads(int count) {
-    return new NodeOptions(lease, application, timing, count, joining, attributes, capacity);
+    return new NodeOptions(
+        lease, application, timing, count, joining, attributes, capacity, successionPlans);
   }
 
   /** Returns these options with other clusters that the node can join. */
   public NodeOptions withJoining(JoinOptions other) {
     return new NodeOptions(
-        lease, application, timing, operationThreads, other, attributes, capacity);
+        lease, application, timing, operationThreads, other, attributes, capacity, successionPlans);
   }
 
   /** Returns these options with one more attribute, or another value of one. */
   public NodeOptions withAttribute(String name, String value) {
     TreeMap<String, String> more = new TreeMap<>(attributes);
     more.put(name, value);
-    return new NodeOptions(lease, application, timing, operationThreads, joining, more, capacity);
+    return new NodeOptions(
+        lease, application, timing, operationThreads, joining, more, capacity, successionPlans);
   }
 
   /** Returns these options with the capacity for one more utilization attribute, or another one. */
   public NodeOptions withCapacity(String name, int amount) {
     TreeMap<String, Integer> more = new TreeMap<>(capacity);
     more.put(name, amount);
-    return new NodeOptions(lease, application, timing, operationThreads, joining, attributes, more);
+    return new NodeOptions(
+        lease, application, timing, operationThreads, joining, attributes, more, successionPlans);
   }
 
   /** Returns these options with one more declared cluster property, or another value of one. */
@@ -102,6 +148,7 @@ public record NodeOptions(
     more.put(name, DeclaredProperties.checked(name, value));
     ApplicationVersion other =
         new ApplicationVersion(application.name(), application.version(), more);
-    return new NodeOptions(lease, other, timing, operationThreads, joining, attributes, capacity);
+    return new NodeOptions(
+        lease, other, timing, operationThreads, joining, attributes, capacity, successionPlans);
   }
 }

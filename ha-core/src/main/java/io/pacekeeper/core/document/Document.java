@@ -1,6 +1,6 @@
 package io.pacekeeper.core.document;
 
-/** The content of one document of the cluster's store. Each has exactly one writer. */
+/** The content of one document of the cluster's store. */
 public sealed interface Document
     permits ConfigDocument,
         NodeDocument,
@@ -16,4 +16,5 @@ public sealed interface Document
         HistoryDocument,
         HostDocument,
         RequestsDocument,
-        AnswersDocument {}
+        AnswersDocument,
+        PlanDocument {}

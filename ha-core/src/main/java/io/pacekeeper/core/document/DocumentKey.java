@@ -1,6 +1,5 @@
 package io.pacekeeper.core.document;
 
-import java.util.Comparator;
 
 /**
  * The name of a document: its kind and, if there is one for each node, the node.
@@ -41,7 +40,9 @@ public record DocumentKey(Kind kind, String node) implements Comparable<Document
     /** Requests of administrators to a node. */
     REQUESTS,
     /** The answers of a node. */
-    ANSWERS;
+    ANSWERS,
+    /** What the DC orders if a node is lost. */
+    PLAN;
 
     /** Returns whether there is one such document in the cluster, not one for each node. */
     public boolean isSingle() {
@@ -57,9 +58,6 @@ public record DocumentKey(Kind kind, String node) implements Comparable<Document
       return this == MEMBER || this == HOST;
     }
   }
-
-  private static final Comparator<DocumentKey> ORDER =
-      Comparator.comparing(DocumentKey::kind).thenComparing(DocumentKey::node);
 
   /** The cluster's configuration. */
   public static final DocumentKey CONFIG = new DocumentKey(Kind.CONFIG, "");
@@ -116,9 +114,13 @@ public record DocumentKey(Kind kind, String node) implements Comparable<Document
     return new DocumentKey(Kind.ANSWERS, node);
   }
 
+  public static DocumentKey plan(String node) {
+    return new DocumentKey(Kind.PLAN, node);
+  }
+
   @Override
   public int compareTo(DocumentKey other) {
-    return ORDER.compare(this, other);
+    return kind == other.kind ? node.compareTo(other.node) : kind.compareTo(other.kind);
   }
 
   /** Returns the path below the cluster's root, as it is in ZooKeeper: {@code leases/node1}. */
@@ -139,6 +141,7 @@ public record DocumentKey(Kind kind, String node) implements Comparable<Document
       case HOST -> "hosts/" + node;
       case REQUESTS -> "requests/" + node;
       case ANSWERS -> "answers/" + node;
+      case PLAN -> "plans/" + node;
     };
   }
 

@@ -8,6 +8,7 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.LeaseDocument.Host;
 import io.pacekeeper.core.document.LeaseDocument.State;
 import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import java.time.Instant;
@@ -78,6 +79,33 @@ public final class DeathCertificate {
     if (member != null && shown != null && shown.incarnation().equals(incarnation)) {
       steps.add(new Transaction.Delete(member.key(), member.version()));
     }
+    return new Transaction(steps);
+  }
+
+  /**
+   * Returns whether a succession plan may be tried together with this transaction, which {@link
+   * #write} returned.
+   */
+  public boolean allows(PlanDocument plan, Transaction evidence, Instant now) {
+    return plan.isFor(incarnation, now)
+        && evidence.steps().stream()
+            .anyMatch(
+                step ->
+                    step instanceof Transaction.Set set && set.document() instanceof LeaseDocument);
+  }
+
+  /**
+   * Returns the transaction together with the use of a plan, if that may be tried. If it fails, the
+   * evidence must be written alone.
+   */
+  public Transaction withPlan(@Nullable Stored stored, Transaction evidence, Instant now) {
+    if (stored == null
+        || !(stored.document() instanceof PlanDocument plan)
+        || !allows(plan, evidence, now)) {
+      return evidence;
+    }
+    List<Transaction.Step> steps = new ArrayList<>(plan.steps(stored));
+    steps.addAll(evidence.steps());
     return new Transaction(steps);
   }
 

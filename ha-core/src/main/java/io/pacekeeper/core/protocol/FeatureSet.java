@@ -21,13 +21,15 @@ package io.pacekeeper.core.protocol;
  *
  * <p>6: external agents, and resources and fencing devices that administrators make; compressed
  * documents.
+ *
+ * <p>7: succession plans.
  */
 public final class FeatureSet {
   /** The oldest feature set that this version supports. */
   public static final int OLDEST = 1;
 
   /** The newest feature set that this version supports. */
-  public static final int NEWEST = 6;
+  public static final int NEWEST = 7;
 
   /** The first feature set with clones and promotions. */
   public static final int CLONES = 3;
@@ -49,6 +51,9 @@ public final class FeatureSet {
 
   /** The first feature set whose large documents are compressed. */
   public static final int COMPRESSION = 6;
+
+  /** The first feature set with succession plans. */
+  public static final int PLANS = 7;
 
   private FeatureSet() {}
 }

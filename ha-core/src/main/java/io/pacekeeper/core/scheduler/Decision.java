@@ -13,6 +13,7 @@ import io.pacekeeper.core.policy.unpack.Unpacking;
 import io.pacekeeper.core.policy.working.Action;
 import io.pacekeeper.core.policy.working.ActionEdge;
 import io.pacekeeper.core.policy.working.OrderingFlags;
+import io.pacekeeper.core.policy.working.Reasons;
 import io.pacekeeper.core.policy.working.Role;
 import io.pacekeeper.core.policy.working.Task;
 import io.pacekeeper.core.policy.working.WorkingNode;
@@ -83,20 +84,26 @@ final class Decision {
 
   private final String scores;
 
-  private Decision(Roster roster, PolicyDecision decided) {
+  private Decision(Roster roster, PolicyDecision decided, IndependentResources independent) {
     this.roster = roster;
     this.working = decided.working();
     this.scores = decided.scores();
     this.tops = new WorkingResource[roster.resources.size()];
     this.nodes = new int[roster.nodes.size()];
     for (int r = 0; r < roster.resources.size(); r++) {
-      numbers.put(roster.engineId(r), r);
+      if (!independent.contains(r)) {
+        numbers.put(roster.engineId(r), r);
+      }
       assigned.add(new ArrayList<>(1));
     }
     for (WorkingNode node : decided.working().nodes()) {
       nodes[roster.node(node.name())] = node.index();
     }
-    decided.working().resources().forEach(this::read);
+    for (WorkingResource resource : working.resources()) {
+      independent.before(resource).forEach(r -> read(r, independent));
+      read(resource);
+    }
+    independent.last().forEach(r -> read(r, independent));
     decided.graph().actions().forEach(this::read);
     for (Map.Entry<Action, Step> entry : stepOf.entrySet()) {
       entry.getValue().after().addAll(before(entry.getKey()));
@@ -106,9 +113,17 @@ final class Decision {
   /** Returns the decision of the engine. */
   static Decision of(
       Roster roster, NodeStatus nodes, History history, Instant now, boolean listScores) {
-    PolicyInput input = EngineInput.of(roster, history, null);
-    Unpacked unpacked = Unpacking.unpack(input, KnownNodes.of(roster, nodes, history), time(now));
-    return of(roster, unpacked, listScores);
+    IndependentResources independent =
+        listScores
+            ? IndependentResources.none(roster, nodes, history)
+            : IndependentResources.of(roster, nodes, history);
+    return of(
+        roster, unpack(roster, nodes, history, independent, null, now), independent, listScores);
+  }
+
+  /** Returns a decision that can tell the {@linkplain #score scores} of every resource. */
+  static Decision withScores(Roster roster, NodeStatus nodes, History history, Instant now) {
+    return explained(roster, nodes, history, now, null, null);
   }
 
   /**
@@ -123,21 +138,46 @@ final class Decision {
       NodeStatus nodes,
       History history,
       Instant now,
-      io.pacekeeper.core.policy.working.Reasons reasons,
-      Map<String, LocationConstraint> origins) {
-    PolicyInput input = EngineInput.of(roster, history, origins);
-    Unpacked unpacked = Unpacking.unpack(input, KnownNodes.of(roster, nodes, history), time(now));
+      @Nullable Reasons reasons,
+      @Nullable Map<String, LocationConstraint> origins) {
+    IndependentResources none = IndependentResources.none(roster, nodes, history);
+    Unpacked unpacked = unpack(roster, nodes, history, none, origins, now);
     unpacked.working().setReasons(reasons);
-    return of(roster, unpacked, false);
+    return of(roster, unpacked, none, false);
   }
 
-  private static Decision of(Roster roster, Unpacked unpacked, boolean listScores) {
+  private static Unpacked unpack(
+      Roster roster,
+      NodeStatus nodes,
+      History history,
+      IndependentResources independent,
+      @Nullable Map<String, LocationConstraint> origins,
+      Instant now) {
+    PolicyInput input = EngineInput.of(roster, history, independent, origins);
+    return Unpacking.unpack(input, KnownNodes.of(roster, nodes, history, independent), time(now));
+  }
+
+  private static Decision of(
+      Roster roster, Unpacked unpacked, IndependentResources independent, boolean listScores) {
+    independent.takeTurnsIn(unpacked.working());
     unpacked.working().avoidMistakes();
-    return new Decision(roster, PolicyEngine.decideWhatIsKnown(unpacked, listScores));
+    return new Decision(roster, PolicyEngine.decideWhatIsKnown(unpacked, listScores), independent);
   }
 
   private static RuleTime time(Instant now) {
     return new RuleTime(now.getEpochSecond(), ZoneOffset.UTC);
+  }
+
+  private void read(int r, IndependentResources independent) {
+    order.add(r);
+    int node = independent.node(r);
+    if (node != NOWHERE) {
+      String id = roster.resources.get(r).id();
+      assigned.get(r).add(new Assigned(id, node, false));
+      if (independent.isInactive(r)) {
+        steps.add(new Step(Operation.START, r, id, node, new HashSet<>(0), null, false));
+      }
+    }
   }
 
   private void read(WorkingResource resource) {
@@ -267,7 +307,9 @@ final class Decision {
     return places.isEmpty() ? NOWHERE : places.get(0).node();
   }
 
-  /** Returns the score of a node for a resource or its first instance. */
+  /**
+   * Returns the score of a node for a resource or its first instance, if the engine has placed it.
+   */
   int score(int resource, int node) {
     WorkingResource top = tops[resource];
     return top == null ? -Score.INFINITY : top.allowed().score(nodes[node]);

@@ -9,7 +9,6 @@ import io.pacekeeper.api.OrderConstraint;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
-import io.pacekeeper.api.Rule;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.TicketConstraint;
@@ -65,15 +64,19 @@ final class EngineInput {
   private final Roster roster;
   private final History history;
   private final List<ConstraintDefinition> constraints = new ArrayList<>();
-  private final Map<Rule, BitSet> matches = new HashMap<>();
+  private final IndependentResources independent;
   private final Map<BitSet, List<String>> nodeNames = new HashMap<>();
   private final @Nullable Map<String, LocationConstraint> origins;
 
   private EngineInput(
-      Roster roster, History history, @Nullable Map<String, LocationConstraint> origins) {
+      Roster roster,
+      History history,
+      IndependentResources independent,
+      @Nullable Map<String, LocationConstraint> origins) {
     this.roster = roster;
     this.history = history;
     this.origins = origins;
+    this.independent = independent;
   }
 
   /**
@@ -83,8 +86,11 @@ final class EngineInput {
    *     id; null if it is not needed
    */
   static PolicyInput of(
-      Roster roster, History history, @Nullable Map<String, LocationConstraint> origins) {
-    EngineInput input = new EngineInput(roster, history, origins);
+      Roster roster,
+      History history,
+      IndependentResources independent,
+      @Nullable Map<String, LocationConstraint> origins) {
+    EngineInput input = new EngineInput(roster, history, independent, origins);
     List<io.pacekeeper.core.policy.model.ResourceDefinition> resources = input.resources();
     input.addConstraints();
     return new PolicyInput(
@@ -158,7 +164,7 @@ final class EngineInput {
     }
     for (int r = 0; r < roster.resources.size(); r++) {
       ClonePolicy cloning = roster.resources.get(r).cloning();
-      if (roster.groupOf(r) == null) {
+      if (roster.groupOf(r) == null && !independent.contains(r)) {
         PrimitiveDefinition primitive = primitive(r);
         byName.put(
             primitive.id(), cloning == null ? primitive : clone(cloning, meta(r), primitive));
@@ -271,10 +277,13 @@ final class EngineInput {
 
   private void addConstraints() {
     for (int r = 0; r < roster.resources.size(); r++) {
+      if (independent.contains(r)) {
+        continue;
+      }
       ResourceDefinition definition = roster.resources.get(r);
       for (LocationConstraint location : definition.locations()) {
         int before = constraints.size();
-        addLocation(r, location);
+        addLocation("location", r, roster.matching(location), location.score(), location.role());
         for (int i = before; origins != null && i < constraints.size(); i++) {
           origins.put(constraints.get(i).id(), location);
         }
@@ -304,16 +313,6 @@ final class EngineInput {
 
   private String nextId(String kind) {
     return kind + "-" + constraints.size();
-  }
-
-  private void addLocation(int r, LocationConstraint location) {
-    String node = location.node();
-    BitSet nodes =
-        node == null ? matches.computeIfAbsent(location.rule(), roster::matching) : new BitSet();
-    if (node != null && roster.node(node) >= 0) {
-      nodes.set(roster.node(node));
-    }
-    addLocation("location", r, nodes, location.score(), location.role());
   }
 
   private void addLocation(String kind, int r, BitSet nodes, int score, Role role) {

@@ -42,10 +42,13 @@ final class KnownNodes {
     roster.nodes.forEach(node -> facts.add(new Facts()));
   }
 
-  static List<KnownNode> of(Roster roster, NodeStatus status, History history) {
+  static List<KnownNode> of(
+      Roster roster, NodeStatus status, History history, IndependentResources independent) {
     KnownNodes nodes = new KnownNodes(roster, status);
     for (int r = 0; r < roster.resources.size(); r++) {
-      nodes.add(r, history.of(r));
+      if (!independent.contains(r)) {
+        nodes.add(r, history.of(r));
+      }
     }
     List<KnownNode> known = new ArrayList<>();
     for (int n = 0; n < roster.nodes.size(); n++) {

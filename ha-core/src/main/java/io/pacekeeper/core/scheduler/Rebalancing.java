@@ -193,7 +193,9 @@ public final class Rebalancing {
     Cib changed =
         cib.withResources(loose)
             .withOptions(ClusterProperty.of("placement-strategy").unset(cib.options()));
-    return Deliberation.of(Roster.of(changed), now, Set.of(), false).decision();
+    Roster all = Roster.of(changed);
+    History history = History.of(all, now);
+    return Decision.withScores(all, NodeStatus.of(all, history), history, now);
   }
 
   /**

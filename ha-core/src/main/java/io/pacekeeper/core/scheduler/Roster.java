@@ -2,6 +2,7 @@ package io.pacekeeper.core.scheduler;
 
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.GroupMembership;
+import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.MultipleActive;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Rule;
@@ -59,6 +60,7 @@ final class Roster {
   /** The living nodes that lack the code of any resource. */
   private final int[] lacking;
 
+  private final Map<Rule, BitSet> matches = new HashMap<>();
   private final Map<String, Integer> nodeNumbers = new HashMap<>();
   private final Map<String, Integer> resourceNumbers;
   private final Map<String, Integer> orphans = new HashMap<>();
@@ -172,6 +174,17 @@ final class Roster {
   boolean isUp(int node) {
     Membership membership = nodes.get(node).membership();
     return membership == Membership.ONLINE || membership == Membership.PENDING;
+  }
+
+  /** Returns the nodes that a constraint is for. The set must not be changed. */
+  BitSet matching(LocationConstraint location) {
+    String name = location.node();
+    BitSet matching =
+        name == null ? matches.computeIfAbsent(location.rule(), this::matching) : new BitSet();
+    if (name != null && node(name) >= 0) {
+      matching.set(node(name));
+    }
+    return matching;
   }
 
   /** Returns the nodes whose attributes match a rule. */

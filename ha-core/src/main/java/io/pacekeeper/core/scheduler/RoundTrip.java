@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -167,22 +168,13 @@ final class RoundTrip {
 
   /** Returns the cluster after these steps and everything that is under way. */
   static Cib after(Cib cib, Collection<Step> steps, Roster roster) {
-    SortedMap<String, NodeState> nodes = new TreeMap<>();
-    cib.nodes().forEach((name, node) -> nodes.put(name, settled(node)));
-    steps.stream()
-        .sorted(Comparator.comparing(step -> IN_ORDER.indexOf(step.operation())))
-        .forEach(
-            step ->
-                nodes.computeIfPresent(
-                    roster.nodeName(step.node()),
-                    (name, node) -> after(node, step.name(), step.operation())));
+    Map<String, List<Step>> byNode =
+        steps.stream()
+            .sorted(Comparator.comparing(step -> IN_ORDER.indexOf(step.operation())))
+            .collect(Collectors.groupingBy(step -> roster.nodeName(step.node())));
+    SortedMap<String, NodeState> nodes = new TreeMap<>(cib.nodes());
+    nodes.replaceAll((name, node) -> after(node, byNode.getOrDefault(name, List.of())));
     return cib.withNodes(nodes);
-  }
-
-  private static NodeState settled(NodeState node) {
-    SortedMap<String, ResourceState> states = new TreeMap<>(node.resources());
-    states.replaceAll((name, state) -> settled(state));
-    return node.withResources(states);
   }
 
   private static ResourceState settled(ResourceState state) {
@@ -200,9 +192,14 @@ final class RoundTrip {
     return state.with(phase).with(state.promotion().with(stage));
   }
 
-  private static NodeState after(NodeState node, String resource, Operation operation) {
+  private static NodeState after(NodeState node, List<Step> steps) {
     SortedMap<String, ResourceState> states = new TreeMap<>(node.resources());
-    states.put(resource, node.resource(resource).after(operation));
+    states.replaceAll((name, state) -> settled(state));
+    for (Step step : steps) {
+      states.put(
+          step.name(),
+          states.getOrDefault(step.name(), ResourceState.STOPPED).after(step.operation()));
+    }
     return node.withResources(states);
   }
 

@@ -1,6 +1,7 @@
 package io.pacekeeper.core.scheduler;
 
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.ResourceState.Phase;
@@ -20,7 +21,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -194,26 +194,31 @@ final class TransitionBuilder {
   /** Returns the node of each resource; the nodes of an anonymous clone are joined. */
   private SortedMap<String, String> assignment() {
     // In the order of the roster, which leaves little to sort.
-    Map<String, TreeSet<String>> nodes = new LinkedHashMap<>();
+    Map<String, String> nodes = Maps.newLinkedHashMapWithExpectedSize(roster.resources.size());
     for (int r = 0; r < roster.resources.size(); r++) {
       Hold hold = history.of(r).hold();
       if (hold != null && roster.resources.get(r).cloning() == null) {
         if (hold.node() >= 0) {
-          String name = roster.reportName(r, roster.engineId(r));
-          nodes.computeIfAbsent(name, n -> new TreeSet<>()).add(roster.nodeName(hold.node()));
+          nodes.merge(
+              roster.reportName(r, roster.engineId(r)),
+              roster.nodeName(hold.node()),
+              TransitionBuilder::joined);
         }
         continue;
       }
       for (Assigned place : decision.assigned(r)) {
-        nodes
-            .computeIfAbsent(place.name(), n -> new TreeSet<>())
-            .add(roster.nodeName(place.node()));
+        nodes.merge(place.name(), roster.nodeName(place.node()), TransitionBuilder::joined);
       }
     }
-    ImmutableSortedMap.Builder<String, String> assignment = ImmutableSortedMap.naturalOrder();
-    nodes.forEach(
+    nodes.replaceAll(
         (name, places) ->
-            assignment.put(name, places.size() == 1 ? places.first() : String.join(", ", places)));
-    return assignment.build();
+            places.indexOf(',') < 0
+                ? places
+                : String.join(", ", new TreeSet<>(List.of(places.split(", ")))));
+    return ImmutableSortedMap.copyOf(nodes);
+  }
+
+  private static String joined(String nodes, String node) {
+    return nodes + ", " + node;
   }
 }

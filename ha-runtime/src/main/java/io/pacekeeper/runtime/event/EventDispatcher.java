@@ -169,7 +169,7 @@ public final class EventDispatcher implements Consumer<ClusterEvent>, AutoClosea
   private void tell(ClusterEvent event) {
     if (isBad(event)) {
       LOG.warn("cluster={} {}", cluster, event.describe());
-    } else {
+    } else if (LOG.isInfoEnabled()) {
       LOG.info("cluster={} {}", cluster, event.describe());
     }
     for (ClusterListener listener : listeners) {

@@ -73,6 +73,20 @@ public final class Chaos {
     DECEIVE
   }
 
+  /** The faults that use or void a succession plan. */
+  private static final List<Fault> AGAINST_PLANS =
+      List.of(
+          Fault.KILL,
+          Fault.LEAVE,
+          Fault.STANDBY,
+          Fault.MOVE,
+          Fault.CONFIGURE,
+          Fault.SERVICE,
+          Fault.DELETE,
+          Fault.CORRUPT,
+          Fault.BLIND,
+          Fault.HOLD);
+
   private final SimulatedCluster cluster;
   private final SeededRandom random;
   private final SimulatedStore store;
@@ -114,6 +128,20 @@ public final class Chaos {
     placement.begin();
     store.observe(entry -> entry.changes().forEach(change -> remember(change.after())));
     later();
+  }
+
+  /** Has a node die or leave, and up to three other faults strike at nearly the same time. */
+  public void race() {
+    administrator.begin();
+    store.log().documents().values().forEach(this::remember);
+    store.observe(entry -> entry.changes().forEach(change -> remember(change.after())));
+    long window = random.logBetween(MILLI, 100 * MILLI);
+    faults.clear();
+    faults.add(random.pick(List.of(Fault.KILL, Fault.KILL, Fault.LEAVE)));
+    for (int more = random.below(4); more > 0; more--) {
+      faults.add(random.pick(random.chance(0.7) ? AGAINST_PLANS : List.of(Fault.values())));
+    }
+    faults.forEach(fault -> cluster.queue().after(random.between(0, window), () -> strike(fault)));
   }
 
   /** Takes every fault away, and repairs what only an administrator can. */

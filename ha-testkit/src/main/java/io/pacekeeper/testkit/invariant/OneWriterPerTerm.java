@@ -1,16 +1,20 @@
 package io.pacekeeper.testkit.invariant;
 
+import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Only the current DC gives orders and revokes leases, in transactions that compare the term. Terms
- * only grow, and each belongs to one node.
+ * Only the current DC gives orders and revokes leases, in transactions that compare the term.
+ * Others may copy the orders of its plan when they end the lease that the plan is for. Terms only
+ * grow, and each belongs to one node.
  */
 public final class OneWriterPerTerm implements Invariant {
   private @Nullable TermDocument newest;
@@ -25,11 +29,12 @@ public final class OneWriterPerTerm implements Invariant {
     if (process == null || transaction == null) {
       return;
     }
+    TermDocument before = newest;
     for (Happening.Change change : written.changes()) {
       if (change.key().kind() == Kind.TERM) {
         requireLarger(change.after(), process);
       }
-      if (isTheDcsToWrite(change, world.nodeOf(process))) {
+      if (isTheDcsToWrite(change, world.nodeOf(process)) && !isCopied(change, written, before)) {
         requireDc(change, process, transaction, world);
       }
     }
@@ -42,6 +47,28 @@ public final class OneWriterPerTerm implements Invariant {
     Stored after = change.after();
     LeaseDocument lease = after == null ? null : after.as(LeaseDocument.class);
     return lease != null && !change.key().node().equals(writersNode);
+  }
+
+  private static boolean isCopied(
+      Happening.Change orders, Happening.Written written, @Nullable TermDocument term) {
+    for (Happening.Change change : written.changes()) {
+      if (document(change.before()) instanceof PlanDocument plan
+          && plan.term().equals(term)
+          && document(orders.after()) instanceof OrdersDocument copy
+          && copy.equals(plan.orders().get(orders.key().node()))) {
+        return written.changes().stream()
+            .anyMatch(
+                other ->
+                    document(other.after()) instanceof LeaseDocument lease
+                        && lease.state().isOver()
+                        && lease.incarnation().equals(plan.incarnation()));
+      }
+    }
+    return false;
+  }
+
+  private static @Nullable Document document(@Nullable Stored stored) {
+    return stored == null ? null : stored.document();
   }
 
   private void requireLarger(@Nullable Stored stored, String process) {

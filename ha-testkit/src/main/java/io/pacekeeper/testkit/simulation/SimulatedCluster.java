@@ -2,6 +2,7 @@ package io.pacekeeper.testkit.simulation;
 
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.ControllerOptions;
+import io.pacekeeper.core.controller.dc.DecisionWarmup;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -57,6 +58,7 @@ public final class SimulatedCluster implements World {
   private final ServiceBehaviour behaviour;
   private final DeviceBehaviour deviceBehaviour;
   private final FailingScheduler scheduler;
+  private int warmupDecisions = DecisionWarmup.TIMES;
   private final SimulatedHosts hosts = new SimulatedHosts(this);
   private final FencedDatabase ledger = new FencedDatabase();
   private final AtMostOneActive alone = new AtMostOneActive();
@@ -146,6 +148,15 @@ public final class SimulatedCluster implements World {
   /** Returns what decides on every DC. */
   public FailingScheduler scheduler() {
     return scheduler;
+  }
+
+  /** Has candidates make no decisions to warm up, which would be most of a short history. */
+  public void skipWarmup() {
+    warmupDecisions = 0;
+  }
+
+  int warmupDecisions() {
+    return warmupDecisions;
   }
 
   /** Has a node run an application of its own from its next start on, with these resources. */

@@ -14,6 +14,7 @@ import io.pacekeeper.testkit.time.Timeline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,9 @@ final class SimulatedDeathRecord implements DeathRecord {
   private @Nullable DeathCertificate certificate;
   private long giveUpAtNanos;
   private long request;
+
+  /** What the companion has heard of its node so far, which may be outdated. */
+  private final Map<DocumentKey, Stored> followed = new TreeMap<>();
 
   /** The incarnation whose host is still to be cleaned up, or null. */
   private @Nullable String toCleanUp;
@@ -73,7 +77,7 @@ final class SimulatedDeathRecord implements DeathRecord {
     certificate =
         new DeathCertificate(node, incarnation, toCleanUp == null ? Host.UNKNOWN : Host.STOPPING);
     giveUpAtNanos = giveUpAt;
-    read();
+    tryPlan(certificate);
     return "of incarnation " + incarnation + " the death is being written down";
   }
 
@@ -85,6 +89,42 @@ final class SimulatedDeathRecord implements DeathRecord {
   /** Returns whether a confirmation is on its way. */
   boolean isBusy() {
     return certificate != null;
+  }
+
+  private void tryPlan(DeathCertificate open) {
+    Transaction evidence = evidence(open, followed);
+    Transaction planned =
+        evidence == null
+            ? null
+            : open.withPlan(followed.get(DocumentKey.plan(node)), evidence, clock.now().wall());
+    if (planned == null || planned.equals(evidence)) {
+      read();
+    } else {
+      ask(new Effect.Commit(++request, planned));
+    }
+  }
+
+  private void follow(Input.FromLayer input) {
+    if (input instanceof Input.Connected) {
+      layer.execute(new Effect.Watch(new Effect.Interest(node, false)));
+      layer.execute(
+          new Effect.Refresh(
+              Set.of(
+                  DocumentKey.plan(node),
+                  DocumentKey.lease(node),
+                  DocumentKey.fencing(node),
+                  DocumentKey.member(node))));
+    } else if (input instanceof Input.Changed changed) {
+      followed.put(changed.stored().key(), changed.stored());
+    } else if (input instanceof Input.Removed removed) {
+      followed.remove(removed.key());
+    }
+  }
+
+  private @Nullable Transaction evidence(DeathCertificate open, Map<DocumentKey, Stored> read) {
+    List<DocumentKey> keys = open.keys();
+    return open.write(
+        read.get(keys.get(0)), read.get(keys.get(1)), read.get(keys.get(2)), clock.now().wall());
   }
 
   private void read() {
@@ -110,6 +150,7 @@ final class SimulatedDeathRecord implements DeathRecord {
   private void hear(Input.FromLayer input) {
     DeathCertificate open = certificate;
     if (open == null) {
+      follow(input);
       return;
     }
     if (input instanceof Input.ReadDone done && done.request() == request) {
@@ -127,13 +168,7 @@ final class SimulatedDeathRecord implements DeathRecord {
   private void write(DeathCertificate open, List<Stored> documents) {
     Map<DocumentKey, Stored> read = new TreeMap<>();
     documents.forEach(stored -> read.put(stored.key(), stored));
-    List<DocumentKey> keys = open.keys();
-    Transaction transaction =
-        open.write(
-            read.get(keys.get(0)),
-            read.get(keys.get(1)),
-            read.get(keys.get(2)),
-            clock.now().wall());
+    Transaction transaction = evidence(open, read);
     if (transaction == null) {
       finish("finds nothing left to confirm");
     } else {

@@ -62,7 +62,7 @@ public final class SimulatedProcess {
             cluster::happen);
     this.loop =
         new NodeLoop(
-            new Controller(options, cluster.scheduler()::schedule),
+            new Controller(options, cluster.scheduler()::schedule, cluster.warmupDecisions()),
             new NodeLoop.Handlers(
                 layer,
                 operations,

@@ -130,6 +130,28 @@ public record SimulationOptions(
         placement);
   }
 
+  /** Returns a small cluster with companions and short leases, for many short histories. */
+  public static SimulationOptions small(SeededRandom random) {
+    Duration length = Duration.ofSeconds(3);
+    return new SimulationOptions(
+        3,
+        SimulatedResources.plain(2 + random.below(2)),
+        LeaseOptions.ofLength(length),
+        length,
+        length,
+        3,
+        USUAL.drift,
+        USUAL.resync,
+        Duration.ofMillis(200),
+        Companion.PREFERRED,
+        USUAL.noQuorumPolicy,
+        length,
+        USUAL.fencing,
+        USUAL.fencingOptions,
+        USUAL.transition,
+        USUAL.placement);
+  }
+
   /** Returns the same for resources that may be declared anyhow. */
   public SimulationOptions declaringAnything(SeededRandom random) {
     return with(nodes, SimulatedResources.anything(random, nodeNames()));

@@ -3,6 +3,7 @@ package io.pacekeeper.testkit.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.Transition;
 import io.pacekeeper.core.whatif.ClusterSimulation;
 import java.util.List;
@@ -80,6 +81,9 @@ class ClustersComeToRestTest {
   private static boolean comesToRest(RandomCluster cluster) {
     for (int i = 0; i < MOST_DECISIONS; i++) {
       Transition transition = cluster.decide();
+      assertThat(transition)
+          .as("with every resource placed by the engine")
+          .isEqualTo(Scheduler.inspect(cluster.cib(), RandomCluster.NOW).transition());
       if (transition.actions().isEmpty()) {
         return true;
       }

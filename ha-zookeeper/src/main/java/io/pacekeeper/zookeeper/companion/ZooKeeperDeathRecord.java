@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes deaths to ZooKeeper, in a session of its own that is there before it is needed: what it
- * has to do then is one round of reading and one transaction, by code that has run often.
+ * has to do then is one transaction, after a round of reading if there is no succession plan, by
+ * code that has run often.
  */
 public final class ZooKeeperDeathRecord implements DeathRecord {
   /** Longer than that and a server that is cut off would be found out too late. */
@@ -60,6 +61,7 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
   private final ZooKeeperErrors errors;
   private final LastReadings lastReadings = new LastReadings();
   private final DedicatedSession session;
+  private final PlanFollower plan;
 
   /** Held by who uses the session: first by who warms it up, then by who confirms. */
   private final ReentrantLock inUse = new ReentrantLock();
@@ -77,13 +79,35 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
     this.access = new AccessTracker(options);
     this.errors = new ZooKeeperErrors(options, access);
     this.session = new DedicatedSession(options);
+    this.plan = new PlanFollower(node, paths, access);
   }
 
   @Override
   public void open(Voice voice) {
-    Thread warming = new Thread(() -> warm(voice), "companion-connect");
+    Thread warming =
+        new Thread(
+            () -> {
+              warm(voice);
+              followPlan();
+            },
+            "companion-connect");
     warming.setDaemon(true);
     warming.start();
+  }
+
+  private void followPlan() {
+    while (!closed) {
+      try {
+        ZooKeeper zooKeeper = session.connected();
+        if (zooKeeper == null) {
+          LockSupport.parkNanos(WARM_AGAIN_NANOS);
+        } else {
+          plan.follow(zooKeeper);
+        }
+      } catch (InterruptedException e) {
+        return;
+      }
+    }
   }
 
   private void warm(Voice voice) {
@@ -155,12 +179,39 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
 
   @Override
   public String confirm(String incarnation, LeaseDocument.Host host, long giveUpAtNanos) {
+    boolean first = !closed;
     closed = true; // Whoever still warms up has had its time.
     inUse.lock();
     try {
-      return confirmNow(new DeathCertificate(node, incarnation, host), incarnation, giveUpAtNanos);
+      long begun = System.nanoTime();
+      DeathCertificate certificate = new DeathCertificate(node, incarnation, host);
+      return first && confirmByPlan(certificate)
+          ? "incarnation "
+              + incarnation
+              + " is confirmed dead, and its lease has ended"
+              + after(begun)
+              + "; its succession plan is in use"
+          : confirmNow(certificate, incarnation, giveUpAtNanos);
     } finally {
       inUse.unlock();
+    }
+  }
+
+  /** Tries once. Whatever goes wrong, the death is then confirmed without the plan. */
+  private boolean confirmByPlan(DeathCertificate certificate) {
+    try {
+      ZooKeeper zooKeeper = session.connected();
+      List<Op> operations = plan.operations(certificate);
+      if (zooKeeper == null || operations.isEmpty()) {
+        return false;
+      }
+      multi(zooKeeper, operations);
+      return true;
+    } catch (IOException e) {
+      replaceSession();
+      return false;
+    } catch (KeeperException | RuntimeException e) {
+      return false;
     }
   }
 

@@ -66,6 +66,12 @@ public final class DedicatedSession implements AutoCloseable {
     return null;
   }
 
+  /** Returns the handle if it is connected now, else null. Any thread may call this. */
+  public @Nullable ZooKeeper connected() {
+    Handle current = handle;
+    return current != null && current.connected && !current.over ? current.zooKeeper : null;
+  }
+
   /** Has another session take the place of this one, perhaps at another server. */
   public void replace() throws IOException {
     replace(handle);

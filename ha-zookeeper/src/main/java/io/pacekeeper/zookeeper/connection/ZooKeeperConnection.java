@@ -3,17 +3,17 @@ package io.pacekeeper.zookeeper.connection;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.curator.CuratorZookeeperClient;
 import org.apache.curator.RetryPolicy;
 import org.apache.curator.RetrySleeper;
-import org.apache.curator.framework.CuratorFramework;
-import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.ensemble.fixed.FixedEnsembleProvider;
 import org.apache.curator.utils.ZookeeperFactory;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The connection to ZooKeeper. Curator starts, replaces and closes the handles: there is another
  * one when a session has expired; whether a handle is connected is heard from the handle itself,
- * because Curator tells it late and through a queue that may drop it. Curator's own operations,
- * which retry, are not used.
+ * because Curator tells it late and through a queue that may drop it. Curator's framework, which
+ * retries and has two threads, is not used.
  */
 public final class ZooKeeperConnection implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ZooKeeperConnection.class);
@@ -47,7 +47,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
 
   private final ZooKeeperOptions options;
   private final Listener listener;
-  private final CuratorFramework curator;
+  private final CuratorZookeeperClient curator;
   private final AtomicReference<@Nullable Handle> latest = new AtomicReference<>();
   private volatile boolean closed;
   private volatile String refusal = "";
@@ -55,21 +55,18 @@ public final class ZooKeeperConnection implements AutoCloseable {
   public ZooKeeperConnection(ZooKeeperOptions options, Listener listener) {
     this.options = options;
     this.listener = listener;
+    int timeout = options.sessionTimeoutMillis();
+    // Nobody waits for the connection; Curator warns if its timeout is longer than the session's.
     this.curator =
-        CuratorFrameworkFactory.builder()
-            .connectString(options.connectString())
-            .sessionTimeoutMs(options.sessionTimeoutMillis())
-            // Nobody waits for it; Curator warns if it is longer than the session timeout.
-            .connectionTimeoutMs(options.sessionTimeoutMillis())
-            .retryPolicy(new NoRetry())
-            .zookeeperFactory(new Handles())
-            .zkClientConfig(options.clientConfig())
-            .ensembleTracker(false)
-            .canBeReadOnly(false)
-            .runSafeService(Runnable::run)
-            .threadFactory(ZooKeeperConnection::thread)
-            .waitForShutdownTimeoutMs(CLOSE_TIMEOUT_MILLIS)
-            .build();
+        new CuratorZookeeperClient(
+            new Handles(),
+            new FixedEnsembleProvider(options.connectString()),
+            timeout,
+            timeout,
+            CLOSE_TIMEOUT_MILLIS,
+            null,
+            new NoRetry(),
+            false);
   }
 
   /**
@@ -78,7 +75,11 @@ public final class ZooKeeperConnection implements AutoCloseable {
    * @throws IllegalArgumentException if ZooKeeper's client does not like its settings
    */
   public void start() {
-    curator.start();
+    try {
+      curator.start();
+    } catch (Exception e) {
+      refusal = ConnectionTrial.sentence(e);
+    }
     if (latest.get() == null) {
       curator.close();
       throw new IllegalArgumentException(
@@ -128,7 +129,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
       return;
     }
     try {
-      curator.getZookeeperClient().reset();
+      curator.reset();
     } catch (Exception e) {
       refusal = ConnectionTrial.sentence(e);
     }
@@ -146,18 +147,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
     public ZooKeeper newZooKeeper(
         String connectString, int sessionTimeout, Watcher watcher, boolean canBeReadOnly)
         throws Exception {
-      return newZooKeeper(
-          connectString, sessionTimeout, watcher, canBeReadOnly, options.clientConfig());
-    }
 
-    @Override
-    public ZooKeeper newZooKeeper(
-        String connectString,
-        int sessionTimeout,
-        Watcher watcher,
-        boolean canBeReadOnly,
-        ZKClientConfig config)
-        throws Exception {
       Handle before = latest.get();
       if (before != null && before.connected) {
         before.connected = false;
@@ -168,7 +158,12 @@ public final class ZooKeeperConnection implements AutoCloseable {
       try {
         zooKeeper =
             new ZooKeeper(
-                connectString, sessionTimeout, handle, canBeReadOnly, options.servers(), config);
+                connectString,
+                sessionTimeout,
+                handle,
+                canBeReadOnly,
+                options.servers(),
+                options.clientConfig());
       } catch (IOException | RuntimeException e) {
         refusal = ConnectionTrial.sentence(e);
         throw e;
@@ -189,6 +184,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
     private final Watcher curatorsWatcher;
     private final CompletableFuture<ZooKeeper> zooKeeper = new CompletableFuture<>();
     private volatile boolean connected;
+    private final AtomicInteger connections = new AtomicInteger();
 
     Handle(Watcher curatorsWatcher) {
       this.curatorsWatcher = curatorsWatcher;
@@ -204,10 +200,27 @@ public final class ZooKeeperConnection implements AutoCloseable {
       curatorsWatcher.process(event);
     }
 
+    /**
+     * Takes a new session if this one is not back within its timeout. Servers that have lost their
+     * data would refuse it forever.
+     */
+    private void giveUpLater(ZooKeeper mine) {
+      int lost = connections.get();
+      CompletableFuture.delayedExecutor(
+              mine.getSessionTimeout(), TimeUnit.MILLISECONDS, Runnable::run)
+          .execute(
+              () -> {
+                if (connections.get() == lost && this == latest.get() && !closed) {
+                  mine.getTestable().injectSessionExpiration();
+                }
+              });
+    }
+
     private void changed(ZooKeeper mine, Event.KeeperState state) {
       switch (state) {
         case SyncConnected -> {
           connected = true;
+          connections.incrementAndGet();
           listener.connected(mine);
         }
         case SaslAuthenticated -> {}
@@ -215,6 +228,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
           if (connected) {
             connected = false;
             listener.disconnected();
+            giveUpLater(mine);
           }
           if (state == Event.KeeperState.AuthFailed) {
             // This handle never tries again, and what issues tickets may just have been away.

@@ -23,6 +23,7 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.RequestsDocument;
 import io.pacekeeper.core.document.TermDocument;
@@ -57,7 +58,8 @@ public final class DocumentFormat {
           Map.entry(HistoryDocument.class, Kind.HISTORY),
           Map.entry(HostDocument.class, Kind.HOST),
           Map.entry(RequestsDocument.class, Kind.REQUESTS),
-          Map.entry(AnswersDocument.class, Kind.ANSWERS));
+          Map.entry(AnswersDocument.class, Kind.ANSWERS),
+          Map.entry(PlanDocument.class, Kind.PLAN));
 
   private static final JsonMapper MAPPER =
       JsonMapper.builder()
@@ -91,6 +93,8 @@ public final class DocumentFormat {
       OperationFormats.write(out, report);
     } else if (document instanceof FencingDocument fencing) {
       FencingFormats.write(out, fencing);
+    } else if (document instanceof PlanDocument plan) {
+      PlanFormat.write(out, plan);
     } else {
       writeAdministration(out, document);
     }
@@ -141,6 +145,7 @@ public final class DocumentFormat {
       case HOST -> AdministrationFormats.host(fields);
       case REQUESTS -> AdministrationFormats.requests(fields);
       case ANSWERS -> AdministrationFormats.answers(fields);
+      case PLAN -> PlanFormat.read(fields);
     };
   }
 

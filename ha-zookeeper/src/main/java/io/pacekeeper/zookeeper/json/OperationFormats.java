@@ -260,7 +260,7 @@ public final class OperationFormats {
   }
 
   /** Reads an order number, which is written as {@code term.number}. */
-  private static OrderNumber number(JsonReader fields, String name) {
+  static OrderNumber number(JsonReader fields, String name) {
     return fields.parsed(name, OperationFormats::number, "an order number such as 3.17");
   }
 

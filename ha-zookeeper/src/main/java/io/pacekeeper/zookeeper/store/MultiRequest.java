@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.zookeeper.access.AccessLists;
@@ -48,6 +50,13 @@ public final class MultiRequest {
   private final List<DocumentKey> keys = new ArrayList<>();
   private final List<Written> written = new ArrayList<>();
   private final List<DocumentKey> listing = new ArrayList<>();
+
+  /**
+   * A plan stays in one znode, and so do the orders copied from it: the copier does not know which
+   * parts exist.
+   */
+  private final boolean withPlan;
+
   private boolean creates;
 
   /**
@@ -72,6 +81,8 @@ public final class MultiRequest {
     this.paths = paths;
     this.lastReadings = lastReadings;
     this.access = access.lists();
+    this.withPlan =
+        transaction.steps().stream().anyMatch(step -> step.key().kind() == DocumentKey.Kind.PLAN);
     transaction.steps().forEach(this::add);
     boolean itself =
         transaction.steps().stream().anyMatch(step -> step.key().equals(DocumentKey.ACCESS));
@@ -222,6 +233,9 @@ public final class MultiRequest {
     byte[] whole = DocumentFormat.bytes(json);
     if (key.kind().isEphemeral()) {
       return new StoredForm(whole, Map.of(), codeList, document); // It cannot have children.
+    }
+    if (withPlan && (document instanceof PlanDocument || document instanceof OrdersDocument)) {
+      return new StoredForm(whole, Map.of(), null, document);
     }
     return compresses && whole.length > DocumentChunks.THRESHOLD
         ? StoredForm.inChunks(document, whole, before)

@@ -10,14 +10,12 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.NodeContext;
-import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
-import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.Stored;
@@ -59,15 +57,20 @@ public final class DesignatedController {
   private final RestlessResources restless;
   private final SilentLeaseWarnings silentLeases;
   private final FeatureSetUpgrade featureSets;
+  private final DcWriter writer;
+  private final SuccessionPlanner succession;
+  private final UsedPlans usedPlans;
   private List<String> warned = List.of();
   private List<String> ineffective = List.of();
   private @Nullable ConfigDocument checked;
   private long number;
-  private boolean underWay;
-  private boolean uncertain;
+
+  /** Whether the last decision found nothing to do. */
+  private boolean resting;
+
   private boolean changed = true;
   private long dueAtNanos = Long.MAX_VALUE;
-  private @Nullable String lastProblem;
+
   private @Nullable String plannerWarning;
 
   /**
@@ -92,6 +95,9 @@ public final class DesignatedController {
     this.silentLeases = new SilentLeaseWarnings(self, observations, history);
     this.announcer = new MembershipAnnouncer(self, this::announced);
     this.featureSets = new FeatureSetUpgrade(self);
+    this.writer = new DcWriter(self, term, history, this::changed);
+    this.succession = new SuccessionPlanner(self, term, scheduler);
+    this.usedPlans = new UsedPlans(self, history, succession);
   }
 
   /** A fencing device has answered. */
@@ -122,7 +128,7 @@ public final class DesignatedController {
   }
 
   private boolean mayWrite(Moment now) {
-    return !underWay && self.isFresh() && self.mayAct(now);
+    return !writer.isUnderWay() && self.isFresh() && self.mayAct(now);
   }
 
   /** Returns whether there is something to decide now. */
@@ -132,13 +138,24 @@ public final class DesignatedController {
   }
 
   public void advance(Moment now) {
-    if (isDue(now) && !failures.survives(() -> update(now))) {
-      dueAtNanos = WakeTimes.earlier(dueAtNanos, now.nanos() + RETRY);
+    if (writer.noticeOtherWriter()) {
+      tracker.forgetOrders();
+      number = Math.max(number, succession.reserved());
+    }
+    if (isDue(now)) {
+      resting = false;
+      if (!failures.survives(() -> update(now))) {
+        dueAtNanos = WakeTimes.earlier(dueAtNanos, now.nanos() + RETRY);
+      }
+      if (!resting || writer.isUnderWay()) {
+        succession.pause();
+      }
     }
     if (mayWrite(now)) {
       silentLeases.advance(now);
-      if (history.isDue(now)) {
-        commit(List.of(), () -> {});
+      List<Transaction.Step> plans = succession.advance(now);
+      if (!plans.isEmpty() || history.isDue(now)) {
+        writer.commit(plans, () -> {}, succession::pause);
       }
     }
   }
@@ -149,7 +166,7 @@ public final class DesignatedController {
     announcer.begin();
     repairConfig(now);
     ConfigDocument config = self.config();
-    if (config != null && !underWay) {
+    if (config != null && !writer.isUnderWay()) {
       decide(config, now);
     }
   }
@@ -161,7 +178,7 @@ public final class DesignatedController {
       ChangeNote note =
           new ChangeNote(self.node(), "restored by the DC: the document had vanished", now.wall());
       ConfigDocument restored = config.with(note);
-      commit(List.of(new Transaction.Create(DocumentKey.CONFIG, restored)), () -> {});
+      writer.commit(List.of(new Transaction.Create(DocumentKey.CONFIG, restored)), () -> {});
     }
     List<String> warnings = new ArrayList<>(self.effective().warnings());
     if (config != null) {
@@ -172,9 +189,9 @@ public final class DesignatedController {
         ineffective = IneffectiveSettings.of(config, self.effective().definitions().values());
       }
       warnings.addAll(ineffective);
-      Transaction.Step raised = underWay ? null : featureSets.raise(now);
+      Transaction.Step raised = writer.isUnderWay() ? null : featureSets.raise(now);
       if (raised != null) {
-        commit(List.of(raised), () -> {});
+        writer.commit(List.of(raised), () -> {});
       }
     }
     if (!warnings.equals(warned)) {
@@ -197,6 +214,7 @@ public final class DesignatedController {
     List<ClusterEvent> events = new ArrayList<>();
     nodes.forEach((node, entry) -> announcer.announce(node, entry, now));
     history.look(nodes);
+    usedPlans.announce();
     revoke(nodes, steps, events, now);
     // One after the other: a lease that ends adds to the same document as what a device says.
     FencingCoordinator.Outcome fenced =
@@ -208,7 +226,7 @@ public final class DesignatedController {
     SortedMap<String, OrdersDocument> orders = orders(config, effective, nodes, next, now);
     orders.forEach((node, document) -> steps.add(write(node, document)));
     if (!orders.isEmpty()) {
-      events.add(TransitionNotes.event(next, orders));
+      events.add(TransitionNotes.event(next, orders, ""));
       steps.addAll(StopOnlyClaims.steps(self, nodes, events));
     }
     if (steps.isEmpty()) {
@@ -218,7 +236,7 @@ public final class DesignatedController {
     if (!steps.isEmpty()) {
       number++;
       events.addAll(history.propose(events, next, orders));
-      commit(
+      writer.commit(
           steps,
           () -> {
             orders.forEach(tracker::wrote);
@@ -228,6 +246,8 @@ public final class DesignatedController {
             events.forEach(self.out::publish);
           },
           () -> orders.forEach(tracker::mayHaveWritten));
+    } else if (resting) {
+      succession.rests(nodes, next, now);
     }
   }
 
@@ -301,6 +321,7 @@ public final class DesignatedController {
     plannerWarning = warning;
     addSyncs(orders, nodes, next);
     planWake(nodes, transition.recheckAt(), now);
+    resting = transition.actions().isEmpty();
     String order = orders.isEmpty() ? null : next.toString();
     self.out.add(
         new Effect.Scheduled(new SchedulerRun(self.node(), decided.input(), transition, order)));
@@ -318,7 +339,7 @@ public final class DesignatedController {
       return;
     }
     String why = "it renews its lease, but has not answered order " + orders + " in time";
-    commit(
+    writer.commit(
         List.of(
             new Transaction.Set(
                 stored.key(), stored.version(), lease.with(LeaseDocument.State.ENDING))),
@@ -383,63 +404,6 @@ public final class DesignatedController {
     return Transaction.write(key, self.documents.get(key), document);
   }
 
-  /**
-   * Returns the step that makes sure that this node is still DC. After a write without a clear
-   * answer it also increases the version of the term, so that the write cannot happen any more.
-   */
-  private Transaction.Step fence(Stored stored) {
-    return uncertain
-        ? new Transaction.Set(DocumentKey.TERM, stored.version(), term)
-        : new Transaction.Check(DocumentKey.TERM, stored.version());
-  }
-
-  private void commit(List<Transaction.Step> steps, Runnable committed) {
-    commit(steps, committed, () -> {});
-  }
-
-  private void commit(List<Transaction.Step> steps, Runnable committed, Runnable unanswered) {
-    Stored stored = self.documents.get(DocumentKey.TERM);
-    Stored trace = Election.ownTrace(self, term);
-    HistoryWriter.Addition addition = history.addition(steps.isEmpty());
-    if (stored == null || trace == null) {
-      return;
-    }
-    List<Transaction.Step> fenced = new ArrayList<>();
-    fenced.add(fence(stored));
-    fenced.add(new Transaction.Check(trace.key(), trace.version()));
-    fenced.addAll(steps);
-    Transaction.Step written = addition.step();
-    if (written != null) {
-      fenced.add(written);
-    }
-    underWay = true;
-    self.out.commit(
-        fenced,
-        answer -> {
-          underWay = false;
-          changed |= !steps.isEmpty() || !answer.isCommitted();
-          history.answered(addition, answer.isCommitted());
-          if (answer.isCommitted()) {
-            lastProblem = null;
-            uncertain = false;
-            committed.run();
-            return;
-          }
-          if (answer.result() == Outbox.Answer.Result.UNCERTAIN) {
-            uncertain = true;
-            unanswered.run();
-          }
-          if (answer.result() == Outbox.Answer.Result.REFUSED) {
-            String what = steps.isEmpty() ? "the history" : "what the DC ordered";
-            problem(what + " is refused: " + answer.detail());
-            if (written != null) {
-              return; // Perhaps for its sake: the next goes without it, and at once.
-            }
-          }
-          self.reread();
-        });
-  }
-
   private void planWake(
       SortedMap<String, NodeTracker.Entry> nodes, @Nullable Instant recheckAt, Moment now) {
     nodes.forEach(
@@ -453,11 +417,7 @@ public final class DesignatedController {
     dueAtNanos = WakeTimes.earlier(dueAtNanos, wedgedNodes.wakeAtNanos());
     dueAtNanos = WakeTimes.earlier(dueAtNanos, fencing.wakeAtNanos());
     dueAtNanos = WakeTimes.earlier(dueAtNanos, announcer.wakeAtNanos());
-    Instant next = Claim.earlier(recheckAt, self.effective().nextEnd());
-    for (NodeTracker.Entry entry : nodes.values()) {
-      NodeDocument said = entry.facts().node();
-      next = said == null ? next : Claim.earlier(next, said.nextEnd(now.wall()));
-    }
+    Instant next = Claim.earlier(recheckAt, NodeTracker.nextEnd(self, nodes, now.wall()));
     if (next != null) {
       dueAtNanos = WakeTimes.earlier(dueAtNanos, now.nanosAt(next));
     }
@@ -467,18 +427,11 @@ public final class DesignatedController {
     self.out.publish(new ClusterEvent.Warned(self.node(), warning));
   }
 
-  private void problem(String problem) {
-    if (!problem.equals(lastProblem)) {
-      lastProblem = problem;
-      warn(problem);
-    }
-  }
-
   public long wakeAtNanos(Moment now) {
     if (!mayWrite(now)) {
       return Long.MAX_VALUE;
     }
     long soon = WakeTimes.earlier(history.wakeAtNanos(now), silentLeases.wakeAtNanos());
-    return WakeTimes.earlier(dueAtNanos, soon);
+    return WakeTimes.earlier(dueAtNanos, WakeTimes.earlier(soon, succession.wakeAtNanos()));
   }
 }

@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.dc;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.state.CurrentPlan;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
@@ -52,6 +53,9 @@ public final class Election {
   private boolean underWay;
   private boolean suspicious;
 
+  /** The plan of a DC is tried once, so that it cannot hold up the election. */
+  private boolean planTried;
+
   /** Whether everything has been read again since this node may create a missing term. */
   private boolean tracesRead;
 
@@ -99,6 +103,7 @@ public final class Election {
     highestTerm = Math.max(highestTerm, term.term());
     if (!term.equals(announced)) {
       announced = term;
+      planTried = false;
       suspicious = false;
       tracesRead = false;
       looked = null;
@@ -283,7 +288,12 @@ public final class Election {
   private List<Transaction.Step> succession(Stored stored, String dc, Moment now) {
     LeaseDocument lease = stored.as(LeaseDocument.class);
     if (lease == null || self.isEndEnough(lease)) {
-      return revocation(self, dc, now);
+      CurrentPlan plan =
+          lease == null || planTried ? null : CurrentPlan.of(self, dc, lease.incarnation());
+      planTried = true;
+      List<Transaction.Step> steps = new ArrayList<>(plan == null ? List.of() : plan.steps());
+      steps.addAll(revocation(self, dc, now));
+      return steps;
     }
     return List.of(
         lease.state() == LeaseDocument.State.ENDING

@@ -10,6 +10,7 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.Stored;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +39,11 @@ final class FormerAnnouncements {
   FormerAnnouncements(NodeContext self) {
     this.self = self;
     Stored history = self.documents.get(DocumentKey.HISTORY);
+    Set<Long> copied = UsedPlans.transactions(self.documents);
     lastWrite =
         Stream.concat(Stream.ofNullable(history), self.documents.all(Kind.ORDERS).stream())
             .mapToLong(Stored::modified)
+            .filter(transaction -> !copied.contains(transaction))
             .max()
             .orElse(0);
   }

@@ -12,6 +12,7 @@ import io.pacekeeper.core.document.HistoryDocument.Entry;
 import io.pacekeeper.core.document.HistoryDocument.Kind;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -148,6 +150,18 @@ final class HistoryWriter {
         TransitionNotes.of(number, orders, this::home, reasons, self.wall());
     notes.addAll(transition.notes());
     proposed = notes;
+    return transition.moves();
+  }
+
+  /** Adds the orders of a node's succession plan, and returns the events that tell of the moves. */
+  List<ClusterEvent> planUsed(
+      String node, OrderNumber number, SortedMap<String, OrdersDocument> orders) {
+    // The survivors may have reported the resources already.
+    ReportDocument last = self.documents.get(DocumentKey.report(node), ReportDocument.class);
+    Function<String, @Nullable String> homes =
+        id -> last != null && last.resources().containsKey(id) && home(id) != null ? node : null;
+    TransitionNotes transition = TransitionNotes.of(number, orders, homes, reasons, self.wall());
+    add(transition.notes());
     return transition.moves();
   }
 

@@ -6,6 +6,7 @@ import io.pacekeeper.core.cib.CibAssembly;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.OrderNumber;
@@ -15,6 +16,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.node.EarlierReadings;
 import io.pacekeeper.core.node.NodeReading;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -88,6 +90,11 @@ final class NodeTracker {
     unconfirmedOrders.put(node, written);
   }
 
+  /** Somebody else may have written orders, so those that are missing or unreadable are unknown. */
+  void forgetOrders() {
+    orders.clear();
+  }
+
   /** Returns every node by name, given the resources that the cluster is to run. */
   SortedMap<String, Entry> entries(Set<String> resources, Moment now) {
     SortedMap<String, Entry> result = new TreeMap<>();
@@ -158,5 +165,15 @@ final class NodeTracker {
   static Cib cib(NodeContext self, SortedMap<String, Entry> nodes) {
     return CibAssembly.assemble(
         self.effective(), Maps.transformValues(nodes, Entry::facts), self.wall());
+  }
+
+  /** Returns when the next claim of an administrator ends, or null if none does. */
+  static @Nullable Instant nextEnd(NodeContext self, SortedMap<String, Entry> nodes, Instant now) {
+    Instant next = self.effective().nextEnd();
+    for (Entry entry : nodes.values()) {
+      NodeDocument said = entry.facts().node();
+      next = said == null ? next : Claim.earlier(next, said.nextEnd(now));
+    }
+    return next;
   }
 }

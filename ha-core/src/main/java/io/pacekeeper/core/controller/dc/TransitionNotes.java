@@ -82,7 +82,8 @@ final class TransitionNotes {
   }
 
   /** Returns the event that tells of a transition. */
-  static ClusterEvent event(OrderNumber number, SortedMap<String, OrdersDocument> orders) {
+  static ClusterEvent event(
+      OrderNumber number, SortedMap<String, OrdersDocument> orders, String remark) {
     int actions = 0;
     List<String> words = new ArrayList<>();
     for (Map.Entry<String, OrdersDocument> entry : orders.entrySet()) {
@@ -105,7 +106,7 @@ final class TransitionNotes {
     boolean notifies = orders.values().stream().anyMatch(one -> !one.clones().isEmpty());
     String purpose = notifies ? "notifies instances of clones" : "asks nodes for a report";
     String what = actions == 0 ? purpose : String.join(", ", words) + more;
-    return new ClusterEvent.TransitionOrdered(number.toString(), actions, what);
+    return new ClusterEvent.TransitionOrdered(number.toString(), actions, what + remark);
   }
 
   private void add(

@@ -6,7 +6,6 @@ import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.dc.DecisionPreparation;
 import io.pacekeeper.core.controller.dc.DecisionWarmup;
 import io.pacekeeper.core.controller.dc.DesignatedController;
 import io.pacekeeper.core.controller.dc.Election;
@@ -73,7 +72,6 @@ public final class Controller {
   private final LeaseObservations observations;
   private final Election election;
   private final DecisionWarmup decisionWarmup;
-  private final DecisionPreparation preparation;
   private final DecisionDelay delay = new DecisionDelay();
   private final HealthMonitor healthMonitor;
   private final AgentDevices agentDevices;
@@ -128,7 +126,6 @@ public final class Controller {
     observations = new LeaseObservations(self);
     election = new Election(self, observations);
     decisionWarmup = new DecisionWarmup(self, observations, scheduler, warmupDecisions);
-    preparation = new DecisionPreparation(self, observations, scheduler);
     healthMonitor = new HealthMonitor(self);
     agentDevices = new AgentDevices(self);
   }
@@ -178,7 +175,7 @@ public final class Controller {
       boolean known = documents.remove(removed.key());
       news(removed.key(), known ? News.CONTENT : News.NONE, now);
     } else if (input instanceof Input.Committed committed) {
-      committed(committed, now);
+      committed(committed);
     } else if (input instanceof Input.Conflicted conflicted) {
       out.answered(
           conflicted.request(),
@@ -285,15 +282,12 @@ public final class Controller {
     }
   }
 
-  private void committed(Input.Committed committed, Moment now) {
+  private void committed(Input.Committed committed) {
     for (Stored stored : committed.written()) {
       News news = documents.put(stored);
       directory.read(stored.key());
       knowledge.read(stored.key());
-      if (news == News.CONTENT) {
-        preparation.changed(stored.key(), now);
-      }
-      if (news == News.CONTENT && duties != null) {
+      if (news == News.CONTENT && duties != null && stored.key().kind() != Kind.PLAN) {
         duties.changed();
       }
     }
@@ -315,7 +309,6 @@ public final class Controller {
     if (news != News.CONTENT) {
       return;
     }
-    preparation.changed(key, now);
     directory.read(key);
     knowledge.read(key);
     Stored stored = documents.get(key);
@@ -336,6 +329,7 @@ public final class Controller {
   private boolean isMissed(DocumentKey key) {
     LeaseDocument lease = documents.get(DocumentKey.lease(key.node()), LeaseDocument.class);
     return !key.kind().isEphemeral()
+        && key.kind() != Kind.PLAN
         && self.takesPart()
         && (key.kind() == Kind.LEASE || lease == null || !lease.state().isOver());
   }
@@ -362,7 +356,7 @@ public final class Controller {
       reporter.advance(now);
       election.advance(now);
       settleDuties();
-      boolean queued = services.outstanding() > self.options.settings().operationThreads();
+      boolean queued = services.hasMoreOutstanding(self.options.settings().operationThreads());
       boolean waits =
           delay.delays(duties != null && duties.isDue(now), out.beginsOperations(), queued, now);
       if (duties == null && services.isQuiet()) {
@@ -374,7 +368,6 @@ public final class Controller {
       settleDuties();
       services.advance(now, conditions(now));
     }
-    preparation.advance(now);
     requests.answer(now);
     directory.advance();
     knowledge.advance();
@@ -465,7 +458,6 @@ public final class Controller {
     wake = WakeTimes.earlier(wake, services.wakeAtNanos(conditions(now)));
     wake = WakeTimes.earlier(wake, reporter.wakeAtNanos());
     wake = WakeTimes.earlier(wake, requests.wakeAtNanos());
-    wake = WakeTimes.earlier(wake, preparation.wakeAtNanos());
     if (self.takesPart()) {
       wake = WakeTimes.earlier(wake, healthMonitor.wakeAtNanos());
     }

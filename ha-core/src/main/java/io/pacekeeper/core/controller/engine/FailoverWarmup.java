@@ -1,27 +1,33 @@
 package io.pacekeeper.core.controller.engine;
 
+import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.core.controller.TimingOptions;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.scheduler.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Simulates failovers between two nodes in memory: the other node is DC and dies, this one takes
- * over, and then another one joins and dies. The only purpose is that the JVM has run the code
- * before: the first failover takes many times as long as the next, and services would wait for it.
+ * over by its succession plan, another one joins and dies, and at last this one leaves. The only
+ * purpose is that the JVM has run the code before: the first failover takes many times as long as
+ * the next, and services would wait for it.
  */
 public final class FailoverWarmup {
 
   private static final Duration AFTER_JOINING = Duration.ofMillis(2500);
+  private static final Duration BEFORE_PLANS = Duration.ofMillis(500);
   private static final Duration AFTER_DEATH = Duration.ofMillis(500);
 
   /** More resources would not warm up any more code. */
@@ -30,7 +36,7 @@ public final class FailoverWarmup {
   private final ControllerOptions options;
   private final Consumer<? super Transaction> written;
   private final BooleanSupplier goesOn;
-  private final MemoryCluster cluster = new MemoryCluster(this::step);
+  private final MemoryCluster cluster = new MemoryCluster((node, step) -> step(step));
 
   private FailoverWarmup(
       ControllerOptions options, Consumer<? super Transaction> written, BooleanSupplier goesOn) {
@@ -53,11 +59,14 @@ public final class FailoverWarmup {
 
   private void play() {
     String other = options.node().equals("other") ? "another" : "other";
-    enter(other);
-    enter(options.node());
+    enter(other, BEFORE_PLANS);
+    enter(options.node(), AFTER_JOINING);
     die(other);
-    enter(other);
+    enter(other, BEFORE_PLANS);
     die(other);
+    enter(other, AFTER_JOINING);
+    cluster.tell(options.node(), new Input.LeaveRequested("the warm-up ends"));
+    cluster.pass(AFTER_DEATH, goesOn);
   }
 
   private ControllerOptions optionsOf(String name) {
@@ -73,16 +82,28 @@ public final class FailoverWarmup {
         options.pid(),
         options.version(),
         options.incarnations(),
-        own.isEmpty() ? List.of(ResourceDefinition.ofDefaults("sample")) : own,
+        own.isEmpty() ? samples() : own,
         FencingDefinition.NONE,
         settings
             .withJoining(JoinOptions.DEFAULTS)
             .withTiming(settings.timing().withStartupDelay(TimingOptions.DEFAULTS.startupDelay())));
   }
 
-  private void enter(String name) {
-    cluster.add(name, new Controller(optionsOf(name)));
-    cluster.pass(AFTER_JOINING, goesOn);
+  /** A node without resources is likely to get many later. */
+  private List<ResourceDefinition> samples() {
+    return IntStream.range(0, MOST_RESOURCES)
+        .mapToObj(
+            i ->
+                Resource.whileOpen("sample" + i, activation -> () -> {})
+                    .prefers(options.node(), i % 2)
+                    .build()
+                    .definition())
+        .toList();
+  }
+
+  private void enter(String name, Duration stays) {
+    cluster.add(name, new Controller(optionsOf(name), Scheduler::schedule, 0));
+    cluster.pass(stays, goesOn);
   }
 
   private void die(String name) {
@@ -90,10 +111,10 @@ public final class FailoverWarmup {
     cluster.pass(AFTER_DEATH, goesOn);
   }
 
-  private List<Effect> step(String node, Supplier<List<Effect>> step) {
+  private List<Effect> step(Supplier<List<Effect>> step) {
     List<Effect> effects = step.get();
     for (Effect effect : effects) {
-      if (effect instanceof Effect.Commit commit && node.equals(options.node())) {
+      if (effect instanceof Effect.Commit commit) {
         written.accept(commit.transaction());
       }
     }

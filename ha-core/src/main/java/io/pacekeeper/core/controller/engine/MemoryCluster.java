@@ -85,9 +85,18 @@ public final class MemoryCluster {
           certificate.write(
               stored, store.get(keys.get(1)), store.get(keys.get(2)), WALL.plusNanos(nanos));
       if (transaction != null) {
-        commit(transaction, 0);
+        Transaction planned =
+            certificate.withPlan(store.get(DocumentKey.plan(node)), transaction, now().wall());
+        commit(conflict(planned) == null ? planned : transaction, 0);
       }
     }
+  }
+
+  /** Gives an input to a node. */
+  public void tell(String node, Input input) {
+    actors.stream()
+        .filter(actor -> actor.name.equals(node))
+        .forEach(actor -> actor.inbox.add(input));
   }
 
   public Moment now() {

@@ -18,6 +18,7 @@ import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.HeldLease;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,11 +35,20 @@ import org.jspecify.annotations.Nullable;
  * goes on, and waits until it may join again.
  */
 public final class Leaving {
+  /**
+   * A node with more resources than this looks at them all only now and then, not after each stop.
+   */
+  private static final int MANY = 100;
+
+  private static final long LOOK_EVERY = Duration.ofMillis(200).toNanos();
+
   private final NodeContext self;
   private final Services services;
   private final Reporter reporter;
   private final Joining joining;
+  private final PlannedLeave planned;
   private long drainUntilNanos;
+  private long lookAtNanos = Long.MAX_VALUE;
   private long releaseUntilNanos;
   private boolean underWay;
   private boolean halting;
@@ -55,9 +65,11 @@ public final class Leaving {
     this.services = services;
     this.reporter = reporter;
     this.joining = joining;
+    this.planned = new PlannedLeave(self, services, reporter);
   }
 
   public void advance(Moment now, Services.Conditions given) {
+    planned.advance(now);
     if (self.phase() == NodeContext.Phase.JOINED) {
       Admission admission = Admission.of(self);
       unwantedReason = admission.isGranted() ? null : "it " + admission.waitsFor();
@@ -89,7 +101,9 @@ public final class Leaving {
 
   private void begin(Moment now) {
     self.enter(NodeContext.Phase.LEAVING);
+    planned.begin(now);
     told = false;
+    lookAtNanos = Long.MAX_VALUE;
     exitUntilNanos = null;
     drainUntilNanos = now.nanos() + self.options.settings().timing().drainTimeout().toNanos();
     // If the store cannot be reached for that long, the lease is left to expire.
@@ -99,8 +113,11 @@ public final class Leaving {
   private void leave(String reason, Moment now, Services.Conditions given) {
     HeldLease lease = self.lease();
     boolean drained = !services.isArmed() && services.isQuiet();
-    if (!drained) {
-      drain(now, given);
+    if (lookAtNanos == Long.MAX_VALUE || now.nanos() - lookAtNanos >= 0) {
+      lookAtNanos = Long.MAX_VALUE;
+      if (!drained) {
+        drain(now, given);
+      }
     }
     boolean stays = now.nanos() - drainUntilNanos < 0 && (isNeededAsDc() || holdsState());
     if ((!drained || stays) && !self.isReleasing()) {
@@ -140,6 +157,9 @@ public final class Leaving {
         services.drain(
             self.effective().definitions().values(),
             given.withLeftAlone(one -> self.isNothingMoved() || isFrozen(one)));
+    if (drain.moves().size() > MANY) {
+      lookAtNanos = now.nanos() + LOOK_EVERY;
+    }
     if (!told && !drain.plan().isEmpty()) {
       told = true;
       self.out.publish(new ClusterEvent.Leaving(self.node(), drain.plan()));
@@ -227,7 +247,7 @@ public final class Leaving {
   }
 
   private void release(HeldLease lease, Stored stored, String reason, Moment now) {
-    List<Transaction.Step> steps = new ArrayList<>();
+    List<Transaction.Step> steps = new ArrayList<>(planned.takeSteps());
     ReportDocument last =
         new ReportDocument(self.incarnation(), services.consumed(), true, services.states())
             .with(services.external().probes());
@@ -284,6 +304,7 @@ public final class Leaving {
         now.nanos() - drainUntilNanos < 0
             ? drainUntilNanos
             : now.nanos() - releaseUntilNanos < 0 ? releaseUntilNanos : Long.MAX_VALUE;
+    wake = WakeTimes.earlier(wake, WakeTimes.earlier(lookAtNanos, planned.wakeAtNanos()));
     Long exit = exitUntilNanos;
     if (exit != null && !halting) {
       wake = WakeTimes.earlier(wake, exit);

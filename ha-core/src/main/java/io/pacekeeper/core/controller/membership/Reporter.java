@@ -52,6 +52,7 @@ public final class Reporter {
   private boolean declaring;
   private boolean dirty;
   private boolean urgent;
+  private boolean held;
   private long dirtySince;
   private long wait = FIRST_WAIT;
 
@@ -107,8 +108,7 @@ public final class Reporter {
     if (changed && !dirty) {
       dirty = true;
       dirtySince = now.nanos();
-      long most = FIRST_WAIT + services.outstanding() * WAIT_FOR_EACH;
-      wait = Math.min(Math.max(wait, most), LONGEST_WAIT);
+      wait = Math.max(wait, firstWait());
     }
     if (quiet) {
       wait = FIRST_WAIT;
@@ -117,7 +117,7 @@ public final class Reporter {
   }
 
   private void report(Moment now) {
-    if (reporting) {
+    if (reporting || held) {
       return;
     }
     boolean leaving = self.phase() == NodeContext.Phase.LEAVING;
@@ -350,6 +350,21 @@ public final class Reporter {
     self.out.publish(new ClusterEvent.Warned(self.node(), warning));
   }
 
+  /** Returns how long a report waits for the operations that are open now. */
+  long firstWait() {
+    return Math.min(FIRST_WAIT + services.outstanding() * WAIT_FOR_EACH, LONGEST_WAIT);
+  }
+
+  /** Sets whether the report must stay as it is. */
+  void holdReport(boolean holds) {
+    held = holds;
+  }
+
+  /** Returns whether the stored report has all that has happened. */
+  boolean isUpToDate() {
+    return !dirty && !reporting;
+  }
+
   /** Returns whether all writes have been answered. */
   boolean isIdle() {
     return !reporting && !showing && !declaring;
@@ -365,6 +380,7 @@ public final class Reporter {
     boolean waits =
         dirty
             && !reporting
+            && !held
             && self.takesPart()
             && self.isConnected()
             && self.hasRead()

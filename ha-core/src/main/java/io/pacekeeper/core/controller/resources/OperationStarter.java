@@ -14,7 +14,6 @@ import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.OrderedAction.After;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +43,7 @@ final class OperationStarter {
   }
 
   void advance(Moment now, Conditions given) {
-    List<Service> attention = new ArrayList<>(table.busy.values());
+    List<Service> attention = table.needingAttention();
     attention.forEach(service -> expire(service, now, given));
     dropImpossible(attention);
     attention.forEach(service -> beginDemote(service, now, given));
@@ -53,7 +52,11 @@ final class OperationStarter {
     attention.forEach(service -> beginPromote(service, now, given));
     notifier.advance(now, given);
     beginMonitors(now, given);
-    table.busy.values().removeIf(service -> service.run == null && !service.isOutstanding());
+    for (Service service : attention) {
+      if (service.run == null && !service.isOutstanding()) {
+        table.busy.remove(service.id);
+      }
+    }
   }
 
   private void expire(Service service, Moment now, Conditions given) {

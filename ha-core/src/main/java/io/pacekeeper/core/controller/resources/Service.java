@@ -202,6 +202,32 @@ public final class Service {
     return delayed && run == null && !isToEnd() && (start != null || promote != null);
   }
 
+  /** Returns whether a start is all that is left to do, and nothing but a thread is missing. */
+  boolean onlyWaitsToStart() {
+    return start != null
+        && run == null
+        && phase == Phase.STOPPED
+        && soonFailed == 0
+        && !delayed
+        && promote == null
+        && !isToEnd()
+        && start.after().isEmpty();
+  }
+
+  /** Returns the same for a stop. */
+  boolean onlyWaitsToStop() {
+    boolean free = stop == null ? stopReason != null : stop.after().isEmpty() && !stop.migrates();
+    return free
+        && run == null
+        && phase == Phase.STARTED
+        && external == null
+        && !promoted
+        && start == null
+        && promote == null
+        && demote == null
+        && demoteReason == null;
+  }
+
   /** Returns the state for the report. */
   ResourceState state() {
     ResourceState state = currentState();

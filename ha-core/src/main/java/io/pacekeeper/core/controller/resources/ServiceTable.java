@@ -92,6 +92,25 @@ final class ServiceTable {
     return result;
   }
 
+  /**
+   * Returns the busy resources, without those that only wait for a thread and cannot get one in
+   * this step.
+   */
+  List<Service> needingAttention() {
+    List<Service> found = new ArrayList<>();
+    int starts = parallel - (running.size() - runningEnds);
+    int stops = parallel - runningEnds;
+    for (Service service : busy.values()) {
+      boolean queued =
+          (service.onlyWaitsToStart() && starts-- <= 0)
+              || (service.onlyWaitsToStop() && stops-- <= 0);
+      if (!queued) {
+        found.add(service);
+      }
+    }
+    return found;
+  }
+
   /** Returns whether the limit of parallel operations allows one more. */
   boolean hasRoomFor(Operation operation) {
     return isEnd(operation) ? runningEnds < parallel : running.size() - runningEnds < parallel;

@@ -173,6 +173,12 @@ public final class Services {
     return table.busy.values().stream().filter(Services::isOpen).count();
   }
 
+  /** Returns whether more than so many resources have open orders. */
+  public boolean hasMoreOutstanding(int count) {
+    return table.busy.size() > count
+        && table.busy.values().stream().filter(Services::isOpen).limit(count + 1L).count() > count;
+  }
+
   private static boolean isOpen(Service service) {
     return service.isOutstanding() && !service.isDelayed();
   }

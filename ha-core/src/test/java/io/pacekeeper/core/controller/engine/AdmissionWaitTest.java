@@ -314,7 +314,9 @@ class AdmissionWaitTest {
     cluster.delete(DocumentKey.report("n1"));
     cluster.writes.clear();
     pass(120_000);
-    assertThat(cluster.writesBesidesRenewals()).as("nobody misses it").isEmpty();
+    assertThat(cluster.writesBesidesRenewals())
+        .as("nobody misses it")
+        .allMatch(TinyStore.Write::plans);
     assertThat(told(cluster.node("n2"))).noneMatch(event -> event.contains("cannot be read"));
   }
 

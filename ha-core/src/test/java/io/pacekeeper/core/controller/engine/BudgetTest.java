@@ -35,9 +35,13 @@ class BudgetTest {
     cluster.resetConflicts();
   }
 
+  private static boolean isReport(Write write) {
+    return write.keys().size() == 1 && write.touches(Kind.REPORT);
+  }
+
   private List<Write> reportsOf(String node) {
     return cluster.writes.stream()
-        .filter(write -> write.touches(Kind.REPORT) && write.node().equals(node))
+        .filter(write -> isReport(write) && write.node().equals(node))
         .toList();
   }
 
@@ -53,32 +57,33 @@ class BudgetTest {
     threeNodes(1000);
     killed("n3");
     List<Write> writes = cluster.writesBesidesRenewals();
-    assertThat(writes).filteredOn(write -> !write.touches(Kind.REPORT)).hasSize(1);
+    assertThat(writes).filteredOn(write -> !isReport(write) && !write.plans()).hasSize(1);
     assertThat(reportsOf("n1")).hasSizeLessThanOrEqualTo(2);
     assertThat(reportsOf("n2")).hasSizeLessThanOrEqualTo(2);
     assertThat(cluster.conflicts()).isZero();
   }
 
   @Test
-  void aDcThatDiesCostsOneWriteMore() {
+  void aDcThatDiesCostsOneWriteMoreAtTheMost() {
     threeNodes(1000);
     killed("n1");
     List<Write> writes = cluster.writesBesidesRenewals();
-    assertThat(writes).filteredOn(write -> !write.touches(Kind.REPORT)).hasSize(2);
+    assertThat(writes).filteredOn(write -> !isReport(write) && !write.plans()).hasSizeBetween(1, 2);
     assertThat(reportsOf("n2")).hasSizeLessThanOrEqualTo(2);
     assertThat(reportsOf("n3")).hasSizeLessThanOrEqualTo(2);
   }
 
   @Test
-  void aNodeThatLeavesCostsTwoWritesOfEachSurvivorAndSixAtTheMost() {
+  void aNodeThatLeavesCostsFourWritesAtTheMost() {
     threeNodes(1000);
     cluster.node("n3").tell(new Input.LeaveRequested("test"));
     cluster.pass(Duration.ofSeconds(3));
     assertThat(cluster.node("n3").finished).isEqualTo("test");
     assertThat(cluster.activeTimes()).hasSize(1000);
-    assertThat(cluster.writesBesidesRenewals()).hasSizeLessThanOrEqualTo(2 * 2 + 6);
-    // It asks; the DC orders the stops; it reports them; the DC orders the starts; it releases.
-    assertThat(cluster.writesBesidesRenewals()).hasSizeLessThanOrEqualTo(5 + 2);
+    // It releases its lease with the plan, both survivors report, and the DC writes the history.
+    assertThat(cluster.writesBesidesRenewals())
+        .filteredOn(write -> !write.plans())
+        .hasSizeLessThanOrEqualTo(4);
   }
 
   @Test
@@ -87,7 +92,7 @@ class BudgetTest {
     int documents = cluster.store.size();
     BudgetTest other = new BudgetTest();
     other.threeNodes(1000);
-    // A node that runs nothing has no orders yet.
+    // A node that runs nothing has no plan.
     assertThat(other.cluster.store).hasSizeLessThanOrEqualTo(documents + 2);
   }
 

@@ -71,6 +71,7 @@ class ControllerTest {
   @Test
   void aClusterAtRestWritesNothingButLeases() {
     threeNodes();
+    cluster.pass(Duration.ofSeconds(2));
     everythingRunsOnce();
     cluster.writes.clear();
     cluster.pass(Duration.ofSeconds(30));

@@ -452,6 +452,7 @@ class DeviceFencingTest {
 
   @Test
   void aLedgerThatCannotBeReadHarmsNobody() {
+    cluster.pass(Duration.ofSeconds(4));
     cluster.corrupt(VICTIM);
     cluster.corrupt(DocumentKey.fencing("n1"));
     cluster.writes.clear();

@@ -70,6 +70,7 @@ class ExpiryCleanupTest {
     assertThat(directives().locations()).isEmpty();
     assertThat(directives().changes()).as("who wanted it is still known").hasSize(1);
     assertThat(cluster.home("a").name).as("stickiness").isEqualTo("n2");
+    pass(2000); // The plans are renewed.
     cluster.writes.clear();
     pass(20_000);
     assertThat(cluster.writesBesidesRenewals()).isEmpty();

@@ -10,6 +10,7 @@ import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.core.controller.TimingOptions;
 import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import java.time.Duration;
@@ -68,18 +69,23 @@ class FailoverWarmupTest {
   @Test
   void becomesDcAndStartsWhatTheDeadOneRan() {
     FailoverWarmup.play(options("n1", 10), written::add, () -> true);
-    assertThat(written(TermDocument.class)).extracting(TermDocument::node).containsOnly("n1");
+    assertThat(written(TermDocument.class))
+        .extracting(TermDocument::node)
+        .startsWith("other", "n1");
     assertThat(written(OrdersDocument.class))
         .flatExtracting(OrdersDocument::actions)
         .filteredOn(action -> action.operation() == Operation.START)
         .extracting(action -> action.resource())
         .hasSizeGreaterThanOrEqualTo(5);
+    assertThat(written(PlanDocument.class)).isNotEmpty();
   }
 
   @Test
   void aNodeNamedOtherWarmsUpWithAnother() {
     FailoverWarmup.play(options("other", 1), written::add, () -> true);
-    assertThat(written(TermDocument.class)).extracting(TermDocument::node).containsOnly("other");
+    assertThat(written(TermDocument.class))
+        .extracting(TermDocument::node)
+        .startsWith("another", "other");
   }
 
   @Test

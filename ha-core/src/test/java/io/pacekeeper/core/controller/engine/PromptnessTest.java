@@ -112,7 +112,7 @@ class PromptnessTest {
     };
     cluster.join("n1", resources);
     TinyCluster.Node candidate = cluster.join("n2", resources);
-    cluster.pass(Duration.ofSeconds(2));
+    cluster.pass(Duration.ofSeconds(3));
     cluster.writes.clear();
     cluster.pass(Duration.ofSeconds(20));
     int reads = candidate.reads;

@@ -27,6 +27,11 @@ final class TinyStore {
       return keys().stream().anyMatch(key -> key.kind() == kind);
     }
 
+    /** Returns whether it stores or deletes a succession plan, rather than using one. */
+    boolean plans() {
+      return touches(Kind.PLAN) && !touches(Kind.LEASE);
+    }
+
     /** Returns whether it does nothing but renew a lease. */
     boolean renews() {
       return keys().size() == 1 && touches(Kind.LEASE);
@@ -120,20 +125,15 @@ final class TinyStore {
 
   /** Whoever orders, or ends another's lease, does so as the DC of the newest term. */
   private static void checkFence(Write write) {
-    Transaction.Step first = write.transaction().steps().get(0);
-    boolean fenced = first instanceof Transaction.Check && first.key().equals(DocumentKey.TERM);
-    boolean elects =
-        write.transaction().steps().stream()
-            .anyMatch(
-                step ->
-                    !(step instanceof Transaction.Check) && step.key().equals(DocumentKey.TERM));
+    boolean fenced = write.keys().contains(DocumentKey.TERM);
+
     boolean others =
         write.keys().stream()
             .anyMatch(
                 key ->
                     key.kind() == Kind.ORDERS
                         || (key.kind() == Kind.LEASE && !key.node().equals(write.node())));
-    if (others && !fenced && !elects) {
+    if (others && !fenced) {
       throw new AssertionError("not fenced by the term: " + write);
     }
   }

@@ -70,8 +70,10 @@ public final class Assignment {
       lists.treatAllAsUnmanaged();
     }
     for (WorkingResource resource : working.resources()) {
+      working.beforeAssignment(resource);
       assign(resource, null, false);
     }
+    working.beforeAssignment(null);
   }
 
   /**

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,7 @@ public final class WorkingSet {
   private final Actions actions = new Actions(this);
   private final Orderings orderings = new Orderings();
   private @Nullable Reasons reasons;
+  private Consumer<@Nullable WorkingResource> beforeAssignment = next -> {};
   private final Set<PacemakerMistake> mistakes = EnumSet.allOf(PacemakerMistake.class);
   private boolean fenceDeviceKnown;
   private boolean unfencingInUse;
@@ -227,6 +229,18 @@ public final class WorkingSet {
   /** Returns where reasons are written down; null: nobody wants to know them. */
   public @Nullable Reasons reasons() {
     return reasons;
+  }
+
+  /**
+   * Sets what is called before each resource is assigned in its turn, and with null after the last
+   * one. A caller that places some resources itself adds them to the nodes' counts there.
+   */
+  public void setBeforeAssignment(Consumer<@Nullable WorkingResource> value) {
+    beforeAssignment = value;
+  }
+
+  public void beforeAssignment(@Nullable WorkingResource next) {
+    beforeAssignment.accept(next);
   }
 
   /** Has the reasons of scores be written down from now on; null: nobody wants to know them. */

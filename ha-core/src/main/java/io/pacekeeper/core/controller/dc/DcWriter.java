@@ -1,0 +1,137 @@
+package io.pacekeeper.core.controller.dc;
+
+import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.ElectedDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.document.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the transactions of the DC, one at a time. Each fails if another DC was elected, or if a
+ * succession plan was used meanwhile.
+ */
+final class DcWriter {
+  private final NodeContext self;
+  private final TermDocument term;
+  private final HistoryWriter history;
+  private final Runnable changed;
+  private boolean underWay;
+  private boolean uncertain;
+  private @Nullable String lastProblem;
+
+  /** The last write of this DC's election record that it knows the consequences of. */
+  private long accounted;
+
+  /**
+   * Creates the writer of a term.
+   *
+   * @param changed called if the DC has to decide again after an answer
+   */
+  DcWriter(NodeContext self, TermDocument term, HistoryWriter history, Runnable changed) {
+    this.self = self;
+    this.term = term;
+    this.history = history;
+    this.changed = changed;
+    Stored trace = Election.ownTrace(self, term);
+    accounted = trace == null ? 0 : trace.modified();
+  }
+
+  boolean isUnderWay() {
+    return underWay;
+  }
+
+  /**
+   * Returns whether a plan may have been used since the last call. Everything is then read again
+   * before the next decision.
+   */
+  boolean noticeOtherWriter() {
+    Stored trace = Election.ownTrace(self, term);
+    if (underWay || trace == null || trace.modified() == accounted) {
+      return false;
+    }
+    accounted = trace.modified();
+    self.reread();
+    return true;
+  }
+
+  /**
+   * Returns the step that makes sure that this node is still DC. After a write without a clear
+   * answer it also increases the version of the term, so that the write cannot happen any more.
+   */
+  private Transaction.Step fence(Stored stored) {
+    return uncertain
+        ? new Transaction.Set(DocumentKey.TERM, stored.version(), term)
+        : new Transaction.Check(DocumentKey.TERM, stored.version());
+  }
+
+  void commit(List<Transaction.Step> steps, Runnable committed) {
+    commit(steps, committed, () -> {});
+  }
+
+  void commit(List<Transaction.Step> steps, Runnable committed, Runnable unanswered) {
+    Stored stored = self.documents.get(DocumentKey.TERM);
+    Stored trace = Election.ownTrace(self, term);
+    HistoryWriter.Addition addition = history.addition(steps.isEmpty());
+    if (stored == null || trace == null) {
+      return;
+    }
+    boolean decides = steps.stream().anyMatch(step -> step.key().kind() != DocumentKey.Kind.PLAN);
+    List<Transaction.Step> fenced = new ArrayList<>();
+    fenced.add(fence(stored));
+    fenced.add(
+        decides
+            ? new Transaction.Set(
+                trace.key(), trace.version(), new ElectedDocument(term.term(), term.incarnation()))
+            : new Transaction.Check(trace.key(), trace.version()));
+    fenced.addAll(steps);
+    Transaction.Step written = addition.step();
+    if (written != null) {
+      fenced.add(written);
+    }
+    underWay = true;
+    self.out.commit(
+        fenced,
+        answer -> {
+          underWay = false;
+          if (decides || uncertain || !answer.isCommitted()) {
+            changed.run();
+          }
+          history.answered(addition, answer.isCommitted());
+          if (answer.isCommitted()) {
+            accounted = decides ? answer.written(trace.key()).modified() : accounted;
+            lastProblem = null;
+            uncertain = false;
+            committed.run();
+            return;
+          }
+          if (answer.result() == Outbox.Answer.Result.UNCERTAIN) {
+            uncertain = true;
+            unanswered.run();
+          }
+          if (answer.result() == Outbox.Answer.Result.REFUSED) {
+            String what =
+                steps.isEmpty()
+                    ? "the history"
+                    : decides ? "what the DC ordered" : "a succession plan";
+            problem(what + " is refused: " + answer.detail());
+            if (written != null) {
+              return; // Perhaps for its sake: the next goes without it, and at once.
+            }
+          }
+          self.reread();
+        });
+  }
+
+  private void problem(String problem) {
+    if (!problem.equals(lastProblem)) {
+      lastProblem = problem;
+      self.out.publish(new ClusterEvent.Warned(self.node(), problem));
+    }
+  }
+}

@@ -1,0 +1,219 @@
+package io.pacekeeper.core.controller.dc;
+
+import com.google.common.collect.Maps;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
+import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.cib.SchedulerInput;
+import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.PlanDocument;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.document.TransitionOptions;
+import io.pacekeeper.core.protocol.FeatureSet;
+import io.pacekeeper.core.scheduler.Transition;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cluster in which nothing is left to do, as the DC read it. Succession plans are made from it.
+ *
+ * @param basis the documents that a decision rests on
+ */
+record RestingCluster(
+    NodeContext self,
+    ConfigDocument config,
+    DirectivesDocument directives,
+    EffectiveResources effective,
+    SortedMap<String, NodeTracker.Entry> nodes,
+    List<Stored> basis) {
+
+  /** A companion has to hold a plan in its small heap. */
+  private static final int MOST_ACTIONS = 1_000;
+
+  /** Returns the cluster, or null if it cannot have plans now. */
+  static @Nullable RestingCluster of(NodeContext self, SortedMap<String, NodeTracker.Entry> nodes) {
+    ConfigDocument config = self.documents.get(DocumentKey.CONFIG, ConfigDocument.class);
+    if (config == null
+        || config.featureSet() < FeatureSet.PLANS
+        || !nodes.values().stream().allMatch(RestingCluster::rests)) {
+      return null;
+    }
+    List<DocumentKey> keys =
+        new ArrayList<>(
+            List.of(
+                DocumentKey.CONFIG,
+                DocumentKey.TERM,
+                DocumentKey.DIRECTIVES,
+                DocumentKey.elected(self.node())));
+    nodes.forEach(
+        (node, entry) ->
+            keys.addAll(
+                List.of(
+                    DocumentKey.node(node),
+                    DocumentKey.orders(node),
+                    DocumentKey.report(node),
+                    isOnline(entry) ? DocumentKey.member(node) : DocumentKey.lease(node))));
+    List<Stored> basis =
+        keys.stream().flatMap(key -> Stream.ofNullable(self.documents.get(key))).toList();
+    return basis.stream().anyMatch(stored -> stored.document() == null)
+        ? null
+        : new RestingCluster(self, config, self.directives(), self.effective(), nodes, basis);
+  }
+
+  private static boolean rests(NodeTracker.Entry entry) {
+    MemberDocument member = entry.facts().member();
+    return entry.facts().membership() == Membership.OFFLINE
+        || (isOnline(entry)
+            && member != null
+            && member.featureSet() >= FeatureSet.PLANS
+            && !entry.facts().leaving()
+            && (entry.consumed() || entry.orders() == null)
+            && entry.facts().resources().values().stream()
+                .noneMatch(state -> state.phase() == ResourceState.Phase.STARTING));
+  }
+
+  private static boolean isOnline(NodeTracker.Entry entry) {
+    return entry.facts().membership() == Membership.ONLINE;
+  }
+
+  /** Returns the nodes that get a plan, the fullest first. */
+  List<String> fullestNodes() {
+    SortedMap<String, NodeTracker.Entry> online =
+        Maps.filterValues(nodes, RestingCluster::isOnline);
+    return online.entrySet().stream()
+        .filter(node -> !node.getValue().facts().resources().isEmpty())
+        .sorted(Comparator.comparingInt(node -> -node.getValue().facts().resources().size()))
+        .limit(online.size() > 1 ? self.options.settings().successionPlans() : 0)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /**
+   * Returns the steps that create what a plan has to compare, because no transaction can check that
+   * a document is absent.
+   */
+  List<Transaction.Step> missingDocuments() {
+    List<Transaction.Step> steps = new ArrayList<>();
+    if (!self.documents.has(DocumentKey.DIRECTIVES)) {
+      steps.add(new Transaction.Create(DocumentKey.DIRECTIVES, DirectivesDocument.EMPTY));
+    }
+    for (Stored stored : basis) {
+      DocumentKey settings = DocumentKey.node(stored.key().node());
+      if (stored.key().kind() == DocumentKey.Kind.MEMBER && !self.documents.has(settings)) {
+        // Settings would bring back a node that has just been deleted.
+        steps.add(new Transaction.Check(stored.key(), stored.version()));
+        steps.add(new Transaction.Create(settings, NodeDocument.EMPTY));
+      }
+    }
+    return steps;
+  }
+
+  /**
+   * Returns what the scheduler would be told after the end of a node's JVM, or null if something
+   * may outlive it.
+   */
+  @Nullable SchedulerInput without(String node, Instant now) {
+    SortedMap<String, NodeFacts> facts =
+        Maps.transformValues(after(node), NodeTracker.Entry::facts);
+    return facts.values().stream().anyMatch(one -> one.membership() == Membership.UNCLEAN)
+        ? null
+        : new SchedulerInput(config, directives, new TreeMap<>(facts), now);
+  }
+
+  private SortedMap<String, NodeTracker.Entry> after(String node) {
+    SortedMap<String, NodeTracker.Entry> after = new TreeMap<>(nodes);
+    after.computeIfPresent(
+        node,
+        (name, entry) ->
+            new NodeTracker.Entry(
+                entry.reading().revoked(self.documents, name, config), false, null));
+    return after;
+  }
+
+  /**
+   * Returns the plan for what the scheduler decided without a node, or null if nothing of it can be
+   * ordered in advance.
+   */
+  @Nullable PlanDocument plan(
+      String node,
+      Transition decided,
+      TermDocument term,
+      OrderNumber number,
+      @Nullable Instant until) {
+    // The planner also leaves out what waits for an action that is left out here.
+    Transition activations =
+        new Transition(
+            decided.actions().stream()
+                .filter(RestingCluster::activates)
+                .limit(MOST_ACTIONS)
+                .toList(),
+            decided.assignment(),
+            until);
+    SortedMap<String, OrdersDocument> orders =
+        new OrderPlanner(activations, after(node), number, effective).orders();
+    NodeTracker.Entry lost = Objects.requireNonNull(nodes.get(node));
+    String incarnation = lost.incarnation();
+    if (incarnation == null
+        || orders.isEmpty()
+        || orders.values().stream().anyMatch(one -> !one.clones().isEmpty())) {
+      return null;
+    }
+    SortedMap<DocumentKey, Integer> versions = new TreeMap<>();
+    basis.forEach(stored -> versions.put(stored.key(), stored.version()));
+    versions.remove(DocumentKey.member(node));
+    return new PlanDocument(
+        incarnation, term, number, versions, orders, until, stopsInAnyOrder(lost.facts()));
+  }
+
+  private static boolean activates(Transition.Action action) {
+    return action instanceof Transition.ResourceAction it
+        && (it.operation() == Operation.START || it.operation() == Operation.PROMOTE);
+  }
+
+  /**
+   * Follows from the configuration and the node's own report alone, so that the node can tell
+   * whether it still holds.
+   */
+  private boolean stopsInAnyOrder(NodeFacts node) {
+    TransitionOptions options = effective.options().transition();
+    Set<String> ids = node.resources().keySet();
+    return !options.shutdownLock()
+        && ids.size() <= MOST_ACTIONS
+        && options.batchLimit() == 0
+        && options.nodeActionLimit() == 0
+        && ids.stream().allMatch(id -> stopsAlone(effective.definitions().get(id)))
+        && effective.definitions().values().stream()
+            .flatMap(one -> one.constraints().orders().stream())
+            .noneMatch(order -> ids.contains(order.first()));
+  }
+
+  private static boolean stopsAlone(@Nullable ResourceDefinition one) {
+    return one != null
+        && one.group() == null
+        && one.cloning() == null
+        && one.agent() == null
+        && one.handling().migration() == null
+        && one.constraints().orders().isEmpty();
+  }
+}

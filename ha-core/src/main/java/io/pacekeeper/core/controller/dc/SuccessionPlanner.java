@@ -1,0 +1,190 @@
+package io.pacekeeper.core.controller.dc;
+
+import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.CibAssembly;
+import io.pacekeeper.core.cib.SchedulerInput;
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.PlanDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.scheduler.SchedulerRun;
+import io.pacekeeper.core.scheduler.Transition;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a succession plan for the fullest nodes. It makes them one at a time, once the cluster has
+ * been at rest for a while.
+ */
+final class SuccessionPlanner {
+  private static final long QUIET = Duration.ofSeconds(1).toNanos();
+
+  /** The wait doubles up to this while documents keep changing and nothing has to be ordered. */
+  private static final long LONGEST_QUIET = Duration.ofMinutes(1).toNanos();
+
+  private static final long POLL = Duration.ofMillis(50).toNanos();
+
+  private final NodeContext self;
+  private final TermDocument term;
+  private final BackgroundScheduler scheduler;
+  private final Deque<String> waiting = new ArrayDeque<>();
+
+  /** The decision behind each plan that was written for the cluster as it is. */
+  private final Map<String, SchedulerRun> decisions = new HashMap<>();
+
+  private @Nullable RestingCluster cluster;
+  private @Nullable SchedulerInput input;
+
+  /** When the first plan ends. */
+  private @Nullable Instant until;
+
+  private OrderNumber number = OrderNumber.NONE;
+  private boolean tidy;
+  private boolean waited;
+  private long quiet = QUIET;
+  private long plannedNanos;
+  private long dueAtNanos = Long.MAX_VALUE;
+
+  SuccessionPlanner(
+      NodeContext self, TermDocument term, BiFunction<Cib, Instant, Transition> scheduler) {
+    this.self = self;
+    this.term = term;
+    this.scheduler = scheduler instanceof BackgroundScheduler able ? able : scheduler::apply;
+  }
+
+  /** The cluster has something to do. */
+  void pause() {
+    cluster = null;
+    dueAtNanos = Long.MAX_VALUE;
+    decisions.clear();
+  }
+
+  /** A decision has found nothing to do. The next orders will have this number. */
+  void rests(SortedMap<String, NodeTracker.Entry> nodes, OrderNumber next, Moment now) {
+    RestingCluster read = RestingCluster.of(self, nodes);
+    if (read == null) {
+      pause();
+      return;
+    }
+    if (isPlanned(read, now)) {
+      return;
+    }
+    if (!next.equals(number) || now.nanos() - plannedNanos > LONGEST_QUIET) {
+      quiet = QUIET;
+    } else if (!decisions.isEmpty()) {
+      quiet = Math.min(2 * quiet, LONGEST_QUIET);
+    }
+    cluster = read;
+    number = next;
+    input = null;
+    tidy = false;
+    until = NodeTracker.nextEnd(self, nodes, now.wall());
+    decisions.clear();
+    waiting.clear();
+    waiting.addAll(read.fullestNodes());
+    dueAtNanos = now.nanos() + (waited ? 0 : quiet);
+    waited = false;
+  }
+
+  private boolean isPlanned(RestingCluster read, Moment now) {
+    return cluster != null
+        && cluster.basis().equals(read.basis())
+        && (until == null || now.wall().isBefore(until))
+        && self.documents.all(DocumentKey.Kind.PLAN).stream()
+            .allMatch(stored -> !tidy || stored.document() != null);
+  }
+
+  /** Returns the place in the term of the highest number that a plan may have. */
+  long reserved() {
+    return number.number();
+  }
+
+  /** Returns the decision behind the plan of a node, if this DC has made it. */
+  @Nullable SchedulerRun decision(String node) {
+    return decisions.get(node);
+  }
+
+  /** Returns what is to be written now; mostly nothing. */
+  List<Transaction.Step> advance(Moment now) {
+    RestingCluster resting = cluster;
+    if (resting == null || dueAtNanos == Long.MAX_VALUE || now.nanos() - dueAtNanos < 0) {
+      return List.of();
+    }
+    dueAtNanos = now.nanos() + POLL;
+    if (!tidy) {
+      tidy = true;
+      List<Transaction.Step> missing = waiting.isEmpty() ? List.of() : resting.missingDocuments();
+      if (!missing.isEmpty()) {
+        pause(); // The plans must rest on these, too.
+        waited = true;
+        return missing;
+      }
+      return unwantedPlans();
+    }
+    String node = waiting.peek();
+    if (node == null) {
+      dueAtNanos = Long.MAX_VALUE;
+      return List.of();
+    }
+    try {
+      return plan(resting, node, now);
+    } catch (OutOfMemoryError e) {
+      throw e;
+    } catch (RuntimeException | Error e) {
+      return finish(node, null); // The real decision fails in the same way, and says so.
+    }
+  }
+
+  private List<Transaction.Step> unwantedPlans() {
+    return self.documents.all(DocumentKey.Kind.PLAN).stream()
+        .filter(stored -> stored.document() == null || !waiting.contains(stored.key().node()))
+        .<Transaction.Step>map(stored -> new Transaction.Delete(stored.key(), stored.version()))
+        .toList();
+  }
+
+  private List<Transaction.Step> plan(RestingCluster resting, String node, Moment now) {
+    SchedulerInput asked = input != null ? input : resting.without(node, now.wall());
+    if (asked == null) {
+      return finish(node, null);
+    }
+    input = asked;
+    Transition decided =
+        scheduler.poll(
+            CibAssembly.assemble(resting.effective(), asked.nodes(), asked.now()), asked.now());
+    if (decided == null) {
+      return List.of();
+    }
+    until = Claim.earlier(until, decided.recheckAt());
+    plannedNanos = now.nanos();
+    decisions.put(node, new SchedulerRun(self.node(), asked, decided, number.toString()));
+    return finish(node, resting.plan(node, decided, term, number, until));
+  }
+
+  private List<Transaction.Step> finish(String node, @Nullable PlanDocument plan) {
+    waiting.remove(node);
+    input = null;
+    DocumentKey key = DocumentKey.plan(node);
+    Stored stored = self.documents.get(key);
+    if (plan != null) {
+      return List.of(Transaction.write(key, stored, plan));
+    }
+    return stored == null ? List.of() : List.of(new Transaction.Delete(key, stored.version()));
+  }
+
+  long wakeAtNanos() {
+    return dueAtNanos;
+  }
+}

@@ -1,0 +1,66 @@
+package io.pacekeeper.core.controller.membership;
+
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.resources.Services;
+import io.pacekeeper.core.controller.state.CurrentPlan;
+import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.document.Transaction;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Leaves by the node's succession plan: it stops everything at once, and copies the plan when it
+ * releases the lease. A report would void the plan, so none is written for as long as one would
+ * wait anyway. After that the DC moves what has stopped.
+ */
+final class PlannedLeave {
+  private final NodeContext self;
+  private final Services services;
+  private final Reporter reporter;
+  private @Nullable CurrentPlan plan;
+  private long untilNanos;
+
+  PlannedLeave(NodeContext self, Services services, Reporter reporter) {
+    this.self = self;
+    this.services = services;
+    this.reporter = reporter;
+  }
+
+  /** Stops the resources if there is a plan that allows it. */
+  void begin(Moment now) {
+    use(services.isQuiet() && reporter.isUpToDate() ? current(now) : null);
+    if (plan != null) {
+      services.stopAll(self.node() + " is leaving");
+      untilNanos = now.nanos() + reporter.firstWait();
+    }
+  }
+
+  /** Gives the plan up if it is void, or if the stops take too long. */
+  void advance(Moment now) {
+    if (plan != null) {
+      use(now.nanos() - untilNanos < 0 ? current(now) : null);
+    }
+  }
+
+  /** Returns the steps that use the plan, once: a release that failed is repeated without them. */
+  List<Transaction.Step> takeSteps() {
+    List<Transaction.Step> steps = plan == null ? List.of() : plan.steps();
+    use(null);
+    return steps;
+  }
+
+  private @Nullable CurrentPlan current(Moment now) {
+    CurrentPlan found =
+        self.mayAct(now) ? CurrentPlan.of(self, self.node(), self.incarnation()) : null;
+    return found != null && found.plan().forLeave() ? found : null;
+  }
+
+  private void use(@Nullable CurrentPlan next) {
+    plan = next;
+    reporter.holdReport(next != null);
+  }
+
+  long wakeAtNanos() {
+    return plan == null ? Long.MAX_VALUE : untilNanos;
+  }
+}

@@ -1,0 +1,39 @@
+package io.pacekeeper.core.controller.state;
+
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.PlanDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A succession plan that is not known to be void. The store has the last word. */
+public record CurrentPlan(Stored stored, PlanDocument plan) {
+  /** Returns the plan for the end of an incarnation, or null if it has none. */
+  public static @Nullable CurrentPlan of(NodeContext self, String node, String incarnation) {
+    Stored stored = self.documents.get(DocumentKey.plan(node));
+    if (stored == null
+        || !(stored.document() instanceof PlanDocument plan)
+        || !plan.isFor(incarnation, self.wall())) {
+      return null;
+    }
+    for (Map.Entry<DocumentKey, Integer> version : plan.basis().entrySet()) {
+      Stored read = self.documents.get(version.getKey());
+      // Versions begin again in a document that was deleted and created.
+      boolean same =
+          read != null
+              && read.version() == version.getValue()
+              && read.modified() < stored.modified();
+      if (!same && self.interest().includes(version.getKey())) {
+        return null;
+      }
+    }
+    return new CurrentPlan(stored, plan);
+  }
+
+  /** Returns the steps that go before those that end the lease. */
+  public List<Transaction.Step> steps() {
+    return plan.steps(stored);
+  }
+}

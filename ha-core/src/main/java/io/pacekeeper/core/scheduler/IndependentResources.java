@@ -1,0 +1,251 @@
+package io.pacekeeper.core.scheduler;
+
+import io.pacekeeper.api.LocationConstraint;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Role;
+import io.pacekeeper.api.Score;
+import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.core.document.ClusterOptions;
+import io.pacekeeper.core.document.HealthStrategy;
+import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.policy.working.WorkingNode;
+import io.pacekeeper.core.policy.working.WorkingResource;
+import io.pacekeeper.core.policy.working.WorkingSet;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Places resources without the policy engine if they are tied to no other resource, have not
+ * failed, and either stay where they are or only have to start. In a large cluster these are nearly
+ * all, so the engine's work grows with what has changed.
+ *
+ * <p>The decision is the same. Such a resource affects others only through the number of resources
+ * on its node, so it is counted there at the turn that the engine would give it.
+ */
+final class IndependentResources {
+  private final Roster roster;
+  private final NodeStatus status;
+  private final History history;
+  private final BitSet chosen = new BitSet();
+  private final int[] places;
+  private final int[] scores;
+
+  /** The chosen resources in the engine's order: by priority, then by id. */
+  private final List<Integer> turns = new ArrayList<>();
+
+  private final Map<WorkingResource, List<Integer>> before = new HashMap<>();
+  private List<Integer> last = List.of();
+  private int turn;
+
+  private IndependentResources(Roster roster, NodeStatus status, History history) {
+    this.roster = roster;
+    this.status = status;
+    this.history = history;
+    this.places = new int[roster.resources.size()];
+    this.scores = new int[roster.nodes.size()];
+  }
+
+  /** Leaves every resource to the engine, which alone can list scores and reasons. */
+  static IndependentResources none(Roster roster, NodeStatus status, History history) {
+    return new IndependentResources(roster, status, history);
+  }
+
+  static IndependentResources of(Roster roster, NodeStatus status, History history) {
+    IndependentResources found = none(roster, status, history);
+    ClusterOptions options = roster.options;
+    boolean plain =
+        options.symmetricCluster()
+            && !options.stopAllResources()
+            && roster.lackOfMembers == null
+            && !options.placement().countsCapacity()
+            && options.placement().health().strategy() == HealthStrategy.NONE
+            && options.transition().batchLimit() == 0
+            && options.transition().nodeActionLimit() == 0;
+    if (plain) {
+      found.choose();
+    }
+    return found;
+  }
+
+  private void choose() {
+    Set<String> tied = new HashSet<>();
+    for (ResourceDefinition one : roster.resources) {
+      if (hasTies(one)) {
+        one.constraints().orders().forEach(order -> tied.add(order.first()));
+        one.constraints().colocations().forEach(colocation -> tied.add(colocation.with()));
+      }
+    }
+    for (int r = 0; r < places.length && !roster.isOrphan(r); r++) {
+      ResourceDefinition one = roster.resources.get(r);
+      if (isPlain(one) && !tied.contains(one.id()) && needsNoStop(r)) {
+        chosen.set(r);
+        turns.add(r);
+      }
+    }
+    turns.sort(Comparator.comparingInt(r -> -priority(r)));
+  }
+
+  private static boolean hasTies(ResourceDefinition one) {
+    return !one.constraints().orders().isEmpty() || !one.constraints().colocations().isEmpty();
+  }
+
+  private static boolean isPlain(ResourceDefinition one) {
+    for (LocationConstraint location : one.locations()) {
+      if (location.role() != Role.STARTED) {
+        return false;
+      }
+    }
+    return !hasTies(one)
+        && one.group() == null
+        && one.cloning() == null
+        && one.constraints().tickets().isEmpty()
+        && one.targetRole() == TargetRole.STARTED;
+  }
+
+  /**
+   * Notes the node of a resource that stays, and {@link Decision#NOWHERE} for one that is inactive.
+   */
+  private boolean needsNoStop(int r) {
+    ResourceStatus known = history.of(r);
+    ResourceStatus.Hold hold = known.hold();
+    if (!known.failures().isEmpty() || known.stopped() != null || known.lock() != null) {
+      return false;
+    }
+    if (known.active().isEmpty()) {
+      places[r] = hold == null ? Decision.NOWHERE : hold.node();
+      return hold == null || (hold.unsure() && roster.isUp(hold.node()));
+    }
+    ResourceStatus.Place place = known.active().get(0);
+    places[r] = place.node();
+    return hold == null
+        && known.active().size() == 1
+        && !place.isPromoted()
+        && (place.phase() == Phase.STARTED || place.phase() == Phase.STARTING)
+        && stays(r, place.node());
+  }
+
+  private boolean stays(int r, int node) {
+    ResourceDefinition one = roster.resources.get(r);
+    if (!canRun(r, node) || one.stickiness() <= 0) {
+      return false;
+    }
+    if (one.locations().isEmpty()) {
+      return true;
+    }
+    score(one);
+    int here = Score.add(scores[node], one.stickiness());
+    for (int other = 0; other < scores.length; other++) {
+      if (scores[other] > here && canRun(r, other)) {
+        return false;
+      }
+    }
+    return here > 0;
+  }
+
+  private boolean canRun(int r, int node) {
+    return status.isAvailable(node) && roster.hasCode(r, node);
+  }
+
+  private void score(ResourceDefinition one) {
+    Arrays.fill(scores, 0);
+    // The engine adds the last constraint first, which matters once a sum reaches INFINITY.
+    for (int i = one.locations().size() - 1; i >= 0; i--) {
+      LocationConstraint location = one.locations().get(i);
+      BitSet nodes = roster.matching(location);
+      for (int n = nodes.nextSetBit(0); n >= 0; n = nodes.nextSetBit(n + 1)) {
+        scores[n] = Score.add(scores[n], location.score());
+      }
+    }
+  }
+
+  private int priority(int r) {
+    return Score.clamp(roster.resources.get(r).priority());
+  }
+
+  boolean contains(int resource) {
+    return chosen.get(resource);
+  }
+
+  /** Has the engine give each resource its turn. */
+  void takeTurnsIn(WorkingSet working) {
+    WorkingNode[] nodes = new WorkingNode[scores.length];
+    working.nodes().forEach(node -> nodes[roster.node(node.name())] = node);
+    working.setBeforeAssignment(
+        next -> {
+          int first = turn;
+          for (; turn < turns.size() && (next == null || precedes(turns.get(turn), next)); turn++) {
+            place(turns.get(turn), nodes);
+          }
+          if (next == null) {
+            last = turns.subList(first, turn);
+          } else if (first < turn) {
+            before.put(next, turns.subList(first, turn));
+          }
+        });
+  }
+
+  private boolean precedes(int r, WorkingResource other) {
+    if (priority(r) != other.priority()) {
+      return priority(r) > other.priority();
+    }
+    int sign = other.id().indexOf('@');
+    return roster
+            .resources
+            .get(r)
+            .id()
+            .compareTo(sign < 0 ? other.id() : other.id().substring(0, sign))
+        < 0;
+  }
+
+  private void place(int r, WorkingNode[] nodes) {
+    if (places[r] == Decision.NOWHERE) {
+      places[r] = best(r, nodes);
+    }
+    if (places[r] != Decision.NOWHERE) {
+      nodes[places[r]].setResourceCount(nodes[places[r]].resourceCount() + 1);
+    }
+  }
+
+  /** Chooses by score, then by the fewest resources, then by name. */
+  private int best(int r, WorkingNode[] nodes) {
+    score(roster.resources.get(r));
+    int best = Decision.NOWHERE;
+    for (int n = 0; n < nodes.length; n++) {
+      boolean better =
+          best == Decision.NOWHERE
+              || scores[n] > scores[best]
+              || (scores[n] == scores[best]
+                  && nodes[n].resourceCount() < nodes[best].resourceCount());
+      if (better && scores[n] >= 0 && canRun(r, n)) {
+        best = n;
+      }
+    }
+    return best;
+  }
+
+  /** Returns those whose turn was just before that of one of the engine's resources. */
+  List<Integer> before(WorkingResource resource) {
+    return before.getOrDefault(resource, List.of());
+  }
+
+  /** Returns those whose turn was after all of the engine's resources. */
+  List<Integer> last() {
+    return last;
+  }
+
+  /** Returns the node of a resource after its turn, or {@link Decision#NOWHERE}. */
+  int node(int resource) {
+    return places[resource];
+  }
+
+  boolean isInactive(int resource) {
+    return history.of(resource).active().isEmpty() && history.of(resource).hold() == null;
+  }
+}

@@ -1,0 +1,319 @@
+package io.pacekeeper.core.controller.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableSortedMap;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.JoinOptions;
+import io.pacekeeper.core.controller.LeaseOptions;
+import io.pacekeeper.core.controller.engine.TinyCluster.Node;
+import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.HistoryDocument;
+import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.PlanDocument;
+import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.lease.DeathCertificate;
+import io.pacekeeper.core.protocol.FeatureSet;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Three nodes run one resource each: a on the DC n1, b on n2, c on n3. */
+class SuccessionPlanTest {
+  private static final Duration UNTIL_PLANNED = Duration.ofSeconds(4);
+  private final TinyCluster cluster = new TinyCluster();
+
+  private static Resource.Builder resource(String id) {
+    return Resource.whileOpen(id, activation -> () -> {});
+  }
+
+  private void start() {
+    start(resource("a"), JoinOptions.DEFAULTS);
+  }
+
+  private void start(Resource.Builder first, JoinOptions joining) {
+    for (String name : List.of("n1", "n2", "n3")) {
+      cluster
+          .add(
+              name,
+              LeaseOptions.ofLength(Duration.ofSeconds(8)),
+              name.equals("n1") ? joining : JoinOptions.DEFAULTS,
+              first.build().definition(),
+              ResourceDefinition.ofDefaults("b"),
+              ResourceDefinition.ofDefaults("c"))
+          .connect();
+    }
+    cluster.pass(UNTIL_PLANNED);
+    assertThat(cluster.home("c").name).isEqualTo("n3");
+    cluster.nodes.values().forEach(node -> node.events.clear());
+    cluster.writes.clear();
+  }
+
+  /** Kills a node, and does what its companion does. Returns whether the plan was used. */
+  private boolean crash(String name) {
+    Node node = cluster.node(name);
+    node.kill();
+    DeathCertificate certificate = new DeathCertificate(name, cluster.lease(name).incarnation());
+    List<DocumentKey> keys = certificate.keys();
+    Instant now = cluster.now().wall();
+    Transaction evidence =
+        Objects.requireNonNull(
+            certificate.write(
+                cluster.store.get(keys.get(0)),
+                cluster.store.get(keys.get(1)),
+                cluster.store.get(keys.get(2)),
+                now));
+    cluster.commit(
+        node, certificate.withPlan(cluster.store.get(DocumentKey.plan(name)), evidence, now), null);
+    cluster.commit(node, evidence, null);
+    return plan(name).isUsed();
+  }
+
+  private PlanDocument plan(String node) {
+    return cluster.read(DocumentKey.plan(node), PlanDocument.class);
+  }
+
+  private List<String> writersOfOrders() {
+    return cluster.writes.stream()
+        .filter(write -> write.touches(Kind.ORDERS))
+        .map(TinyStore.Write::node)
+        .toList();
+  }
+
+  private void standby(String node) {
+    cluster.write(
+        DocumentKey.node(node), new NodeDocument(true, false, ImmutableSortedMap.of(), null));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n1, a", "n2, b", "n3, c"})
+  void theCompanionGivesTheOrdersAndTheDcTellsOfThemOnce(String victim, String resource) {
+    start();
+
+    assertThat(crash(victim)).isTrue();
+    cluster.pass(UNTIL_PLANNED);
+
+    assertThat(writersOfOrders()).containsExactly(victim);
+    assertThat(cluster.node(cluster.term().node()).events)
+        .extracting(event -> event.getClass().getSimpleName())
+        .containsOnlyOnce("NodeFenced", "TransitionOrdered", "ResourcesMoved");
+    assertThat(cluster.read(DocumentKey.HISTORY, HistoryDocument.class).entries())
+        .filteredOn(entry -> entry.kind() == HistoryDocument.Kind.MOVE)
+        .singleElement()
+        .satisfies(
+            move ->
+                assertThat(move.text())
+                    .startsWith(
+                        resource + " moves from " + victim + " to " + cluster.home(resource).name)
+                    .endsWith(victim + " was lost"));
+    assertThat(cluster.store).doesNotContainKey(DocumentKey.plan(victim));
+  }
+
+  @Test
+  void aCandidateUsesThePlanOfADcWhoseLeaseHasEnded() {
+    start();
+    OrderNumber planned = plan("n1").number();
+
+    cluster.node("n1").kill();
+    cluster.pass(Duration.ofSeconds(12));
+
+    assertThat(cluster.home("a").active).containsEntry("a", planned.token());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "config",
+        "directives",
+        "dc/term",
+        "elected/n1",
+        "nodes/n2",
+        "members/n2",
+        "orders/n2",
+        "reports/n2",
+        "reports/n3",
+        "orders/n3"
+      })
+  void aChangeOfWhatItRestsOnVoidsAPlanBeforeTheDcKnows(String path) {
+    start();
+    Stored changed =
+        cluster.store.values().stream()
+            .filter(one -> one.key().path().equals(path))
+            .findFirst()
+            .orElseThrow();
+    cluster.write(changed.key(), Objects.requireNonNull(changed.document()));
+
+    assertThat(crash("n3")).isFalse();
+    cluster.pass(Duration.ofSeconds(1));
+
+    assertThat(cluster.activeTimes()).containsOnlyKeys("a", "b", "c");
+  }
+
+  @Test
+  void aDecisionAndAPlanBothRaiseTheVersionOfTheElectionRecord() {
+    start();
+    crash("n3");
+    standby("n1");
+    cluster.pass(UNTIL_PLANNED);
+
+    assertThat(cluster.writes)
+        .filteredOn(write -> write.touches(Kind.ORDERS))
+        .hasSizeGreaterThan(1)
+        .allSatisfy(
+            write ->
+                assertThat(write.transaction().steps())
+                    .anyMatch(
+                        step ->
+                            step instanceof Transaction.Set && step.key().kind() == Kind.ELECTED));
+  }
+
+  @Test
+  void ofTwoPlansOnlyOneIsUsed() {
+    start();
+
+    assertThat(crash("n2")).isTrue();
+    assertThat(crash("n3")).isFalse();
+    cluster.settle();
+
+    assertThat(cluster.node("n1").active).containsOnlyKeys("a", "b", "c");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDcThatHasNotHeardOfTheOrdersDoesNotDecideBesideThem(boolean ordersAreDeleted) {
+    start();
+    standby("n1");
+    cluster.pass(UNTIL_PLANNED);
+    Node dc = cluster.node("n1");
+    Node survivor = cluster.node("n2");
+    dc.paused = true;
+
+    assertThat(crash("n3")).isTrue();
+    survivor.holdsOperations = true;
+    cluster.settle();
+    survivor.held.forEach(survivor::finish);
+    survivor.paused = true;
+    List<Input> heard =
+        dc.inbox.stream()
+            .filter(
+                input ->
+                    !(input instanceof Input.Changed it && it.stored().key().kind() == Kind.ORDERS))
+            .toList();
+    dc.inbox.clear();
+    if (ordersAreDeleted) {
+      cluster.delete(DocumentKey.orders("n2"));
+    }
+    cluster.write(DocumentKey.node("n1"), NodeDocument.EMPTY);
+    // The election record comes first, so that its version alone would let the DC write.
+    dc.inbox.addFirst(
+        new Input.Changed(Objects.requireNonNull(cluster.store.get(DocumentKey.elected("n1")))));
+    dc.inbox.addAll(heard);
+
+    dc.paused = false;
+    cluster.settle();
+
+    assertThat(cluster.home("c").name).isEqualTo("n2");
+    assertThat(dc.active).doesNotContainKey("c");
+  }
+
+  @Test
+  void aPlanEndsWhenAClaimDoes() {
+    start();
+    Instant end = cluster.now().wall().plusSeconds(30);
+    cluster.write(
+        DocumentKey.node("n2"),
+        new NodeDocument(
+            List.of(new Claim("ann", "disks", cluster.now().wall(), end)),
+            List.of(),
+            ImmutableSortedMap.of(),
+            List.of(),
+            ImmutableSortedMap.of()));
+    cluster.pass(UNTIL_PLANNED);
+    assertThat(plan("n3").until()).isEqualTo(end);
+
+    cluster.start = cluster.start.plusSeconds(30);
+
+    assertThat(crash("n3")).isFalse();
+  }
+
+  @Test
+  void thereAreNoPlansWhileAMemberDoesNotKnowThem() {
+    start(resource("a"), new JoinOptions(false, 1, FeatureSet.PLANS - 1));
+
+    assertThat(cluster.store.keySet()).noneMatch(key -> key.kind() == Kind.PLAN);
+  }
+
+  @Test
+  void aDamagedPlanIsReplaced() {
+    start();
+    PlanDocument before = plan("n3");
+
+    cluster.corrupt(DocumentKey.plan("n3"));
+    cluster.pass(UNTIL_PLANNED);
+
+    assertThat(plan("n3")).isEqualTo(before);
+  }
+
+  @Test
+  void documentsThatKeepChangingArePlannedForLessAndLessOften() {
+    start();
+
+    for (int i = 0; i < 20; i++) {
+      cluster.node("n2").tell(new Input.AttributeSet("load", "" + i));
+      cluster.pass(Duration.ofSeconds(3));
+    }
+
+    assertThat(cluster.writes).filteredOn(TinyStore.Write::plans).hasSizeBetween(3, 9);
+  }
+
+  @Test
+  void aNodeLeavesWithOneWrite() {
+    start();
+
+    cluster.node("n3").tell(new Input.LeaveRequested("test"));
+    cluster.settle();
+
+    assertThat(cluster.writes).filteredOn(write -> write.node().equals("n3")).hasSize(1);
+    assertThat(writersOfOrders()).containsExactly("n3");
+    assertThat(cluster.activeTimes()).containsOnlyKeys("a", "b", "c");
+  }
+
+  @Test
+  void aSlowStopHandsTheLeaveOverToTheDc() {
+    start();
+    Node node = cluster.node("n3");
+    node.holdsOperations = true;
+
+    node.tell(new Input.LeaveRequested("test"));
+    cluster.pass(Duration.ofMillis(100));
+    assertThat(cluster.read(DocumentKey.report("n3"), ReportDocument.class).leaving()).isTrue();
+    node.held.forEach(node::finish);
+    cluster.settle();
+
+    assertThat(writersOfOrders()).containsOnly("n1");
+    assertThat(cluster.home("c")).isNotSameAs(node);
+  }
+
+  @Test
+  void whatAnotherNodeNeedsIsStoppedOnlyInItsTurn() {
+    start(resource("a").after("c"), JoinOptions.DEFAULTS);
+    cluster.node("n1").holdsOperations = true;
+
+    cluster.node("n3").tell(new Input.LeaveRequested("test"));
+    cluster.pass(Duration.ofSeconds(1));
+
+    assertThat(cluster.node("n3").active).as("a has not stopped yet").containsKey("c");
+  }
+}

@@ -1,0 +1,64 @@
+package io.pacekeeper.core.scheduler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.policy.working.WorkingResource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * An inspection has the engine place every resource, so it shows what the shortcut has to decide.
+ */
+class IndependentResourcesTest {
+  private static final int CLUSTERS = Boolean.getBoolean("pacekeeper.thorough") ? 20_000 : 500;
+
+  /** Tied resources whose turns come between those of the others. */
+  private static final List<String> TIED =
+      List.of(
+          "resource a group=r4g:1",
+          "resource b group=r4g:2",
+          "resource r2c cloned=2",
+          "resource r5d",
+          "colocate r5d r1 50",
+          "resource r6p priority=2000000");
+
+  private static Cib cib(List<String> lines) {
+    return Scenario.parse(String.join("\n", lines)).cib(Comparator.naturalOrder());
+  }
+
+  @Test
+  void randomClustersGetTheDecisionOfTheEngine() {
+    for (int seed = 0; seed < CLUSTERS; seed++) {
+      List<String> lines = new ArrayList<>(RandomCluster.withEverything(seed));
+      lines.addAll(TIED.subList(0, seed % (TIED.size() + 1)));
+      Cib cib = cib(lines);
+
+      assertThat(Scheduler.schedule(cib, Scenario.NOW))
+          .as("seed %d: %s", seed, lines)
+          .isEqualTo(Scheduler.inspect(cib, Scenario.NOW).transition());
+    }
+  }
+
+  @Test
+  void theEngineSeesOnlyTheResourceThatHasFailed() {
+    List<String> lines =
+        new ArrayList<>(
+            List.of(
+                "node n1",
+                "node n2",
+                "resource broken",
+                "state broken n1 failed failcount=1 failed=monitor:restart"));
+    for (int r = 0; r < 100; r++) {
+      lines.addAll(List.of("resource r" + r + " stickiness=1", "state r" + r + " n1 started"));
+    }
+
+    Decision decision = Deliberation.of(cib(lines), Scenario.NOW, false).decision();
+
+    assertThat(decision.working().resources())
+        .extracting(WorkingResource::id)
+        .containsExactly("broken");
+  }
+}

@@ -1,0 +1,70 @@
+package io.pacekeeper.runtime.operation;
+
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.runtime.lease.OperationGuard;
+import io.pacekeeper.runtime.log.LogContext;
+
+/**
+ * Starts and stops a resource that does nothing, so that the JVM has compiled that code before the
+ * first failover.
+ */
+public final class OperationWarmup {
+  private static final int TIMES = 300;
+  private static final String ID = "warmup";
+
+  private OperationWarmup() {}
+
+  /** Runs on the caller's thread, and touches nothing of the real node. */
+  public static void play(LogContext log) {
+    Unlimited unlimited = new Unlimited();
+    ThreadedOperationRunner runner =
+        new ThreadedOperationRunner(
+            log, unlimited, unlimited, new ActiveResources(() -> {}), new Observers());
+    runner.add(Resource.whileOpen(ID, activation -> () -> {}).build());
+    for (long token = 1; token <= TIMES; token++) {
+      runner.run(new Effect.RunOperation(token, Operation.START, ID, token, ID), answer -> {});
+      runner.revoke(new Effect.RevokeActivation(ID, token));
+      runner.run(new Effect.RunOperation(token, Operation.STOP, ID, token, ID), answer -> {});
+    }
+  }
+
+  private static final class Unlimited implements OperationGuard, TaskThreads {
+    @Override
+    public boolean awaitOuterGuard() {
+      return true;
+    }
+
+    @Override
+    public boolean mayBegin() {
+      return true;
+    }
+
+    @Override
+    public boolean isOver() {
+      return false;
+    }
+
+    @Override
+    public long remainingNanos() {
+      return Long.MAX_VALUE;
+    }
+
+    @Override
+    public void set(Effect.Guard deadlines) {}
+
+    @Override
+    public void halt(String reason) {}
+
+    @Override
+    public void check(Runnable action) {
+      action.run();
+    }
+
+    @Override
+    public void execute(Runnable action) {
+      action.run();
+    }
+  }
+}
