@@ -3,11 +3,7 @@ package io.pacekeeper.zookeeper.json;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.core.document.AccessDocument;
 import io.pacekeeper.core.document.AnswersDocument;
@@ -60,15 +56,6 @@ public final class DocumentFormat {
           Map.entry(RequestsDocument.class, Kind.REQUESTS),
           Map.entry(AnswersDocument.class, Kind.ANSWERS),
           Map.entry(PlanDocument.class, Kind.PLAN));
-
-  private static final JsonMapper MAPPER =
-      JsonMapper.builder()
-          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          // Numbers that this version does not know are to be written back as they were.
-          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-          .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-          .build();
 
   private DocumentFormat() {}
 
@@ -170,7 +157,7 @@ public final class DocumentFormat {
    * @param tokens how many values, names and braces it may have
    */
   public static void requireWithin(byte[] bytes, int depth, int tokens) {
-    try (JsonParser parser = MAPPER.getFactory().createParser(bytes)) {
+    try (JsonParser parser = JsonTrees.FACTORY.createParser(bytes)) {
       int open = 0;
       int count = 0;
       for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
@@ -193,8 +180,8 @@ public final class DocumentFormat {
   /** Returns JSON as it is stored. */
   public static byte[] bytes(JsonNode json) {
     try {
-      return MAPPER.writeValueAsBytes(json);
-    } catch (JsonProcessingException e) {
+      return JsonTrees.write(json);
+    } catch (IOException e) {
       throw new IllegalStateException("a tree of JSON could not be written", e);
     }
   }
@@ -205,7 +192,7 @@ public final class DocumentFormat {
       throw new IllegalArgumentException("it is empty");
     }
     try {
-      if (MAPPER.readTree(bytes) instanceof ObjectNode object) {
+      if (JsonTrees.read(bytes) instanceof ObjectNode object) {
         return object;
       }
     } catch (JsonProcessingException e) {
