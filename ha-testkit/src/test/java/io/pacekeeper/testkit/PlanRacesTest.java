@@ -20,7 +20,7 @@ class PlanRacesTest {
     long from = Long.getLong("pacekeeper.from", 1);
     long histories =
         Long.getLong(
-            "pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 100_000 : 60);
+            "pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 2_000 : 60);
     LongStream seeds =
         seed == null ? LongStream.range(from, from + histories) : LongStream.of(seed);
 

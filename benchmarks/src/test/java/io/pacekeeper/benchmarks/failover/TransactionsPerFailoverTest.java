@@ -7,6 +7,7 @@ import io.pacekeeper.benchmarks.failover.Contender.Step;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -16,21 +17,22 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * What a failover of real JVMs costs the store, with a thousand services on three nodes, counted by
  * the server. Renewals of leases and closed sessions are not counted, and neither is what is
- * written for the history alone, some time later.
+ * written for the history and the next plans, some time later.
  */
 @Tag("thorough")
 class TransactionsPerFailoverTest {
   private static final int SERVICES = 1000;
   private static final int SURVIVORS = Participants.COUNT - 1;
 
-  /** What a cluster of three nodes has for anything: folders, config, term, four for each node. */
-  private static final double MOST_ZNODES = 30;
+  /** What a cluster of three nodes has for anything: folders, config, term, six for each node. */
+  private static final double MOST_ZNODES = 40;
 
-  /** What is to be remembered goes with what is written within a second, or else alone. */
-  private static final String HISTORY_ALONE = " check,check,set:/pacekeeper/benchmark/history";
+  /** A write of the DC that does not raise its election record holds only history and plans. */
+  private static final Pattern LATER =
+      Pattern.compile(" check,check(,\\w+:/pacekeeper/benchmark/(history|plans/\\w+))+$");
 
-  /** Once for the orders, and once for what each survivor reports, however slow the machine is. */
-  private static final int MOST_ALONE = SURVIVORS + 1;
+  /** The history, the deletion of the used plan, and a new plan for each survivor. */
+  private static final int MOST_ALONE = SURVIVORS + 2;
 
   private static final Duration LEASE = Duration.ofSeconds(5);
   private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(4);
@@ -49,18 +51,18 @@ class TransactionsPerFailoverTest {
   }
 
   @Test
-  void aCrashCostsTwoForEachSurvivorAndTwoMore() throws Exception {
-    expect(Step.CRASH, 2 * SURVIVORS + 2);
+  void aCrashCostsOneWriteAndTwoForEachSurvivor() throws Exception {
+    expect(Step.CRASH, 2 * SURVIVORS + 1);
   }
 
   @Test
   void aCrashOfTheDcCostsOneMore() throws Exception {
-    expect(Step.CRASH_DC, 2 * SURVIVORS + 3);
+    expect(Step.CRASH_DC, 2 * SURVIVORS + 2);
   }
 
   @Test
-  void aGracefulLeaveCostsTwoForEachSurvivorAndSixMore() throws Exception {
-    expect(Step.LEAVE, 2 * SURVIVORS + 6);
+  void aGracefulLeaveCostsAsMuchAsACrash() throws Exception {
+    expect(Step.LEAVE, 2 * SURVIVORS + 1);
   }
 
   private static void expect(Step step, int most) throws Exception {
@@ -75,13 +77,15 @@ class TransactionsPerFailoverTest {
             Companion.PREFERRED);
     try (Trial trial = new Trial(plan, server, folder.resolve(step.name()))) {
       Trial.Result result = trial.run();
-      List<String> alone =
-          result.transactions().stream().filter(one -> one.endsWith(HISTORY_ALONE)).toList();
-      assertThat(alone).as("history alone").hasSizeLessThanOrEqualTo(MOST_ALONE);
+      List<String> alone = result.transactions().stream().filter(LATER.asPredicate()).toList();
+      assertThat(alone).as("history and plans").hasSizeLessThanOrEqualTo(MOST_ALONE);
       assertThat(result.transactions())
           .as(step.title())
           .isNotEmpty()
           .hasSizeLessThanOrEqualTo(most + alone.size());
+      assertThat(result.transactions().get(0))
+          .as("the plan is used")
+          .contains("/orders/", "/leases/");
       assertThat(result.figures().get(Metric.ZNODES)).isLessThan(MOST_ZNODES);
     }
   }

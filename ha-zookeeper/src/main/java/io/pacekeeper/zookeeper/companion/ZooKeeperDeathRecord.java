@@ -1,5 +1,6 @@
 package io.pacekeeper.zookeeper.companion;
 
+import com.google.common.annotations.VisibleForTesting;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
@@ -195,6 +196,12 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
     } finally {
       inUse.unlock();
     }
+  }
+
+  /** Returns whether the death of an incarnation would be confirmed with a plan now. */
+  @VisibleForTesting
+  boolean hasPlan(String incarnation) {
+    return !plan.operations(new DeathCertificate(node, incarnation)).isEmpty();
   }
 
   /** Tries once. Whatever goes wrong, the death is then confirmed without the plan. */

@@ -3,12 +3,19 @@ package io.pacekeeper.zookeeper.companion;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.ElectedDocument;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.FencingDocument.Means;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.LeaseDocument.State;
+import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.OrderedAction;
+import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.runtime.companion.DeathRecord;
 import io.pacekeeper.zookeeper.connection.Credentials;
@@ -20,8 +27,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,6 +43,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ZooKeeperDeathRecordTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final DocumentKey LEASE = DocumentKey.lease("node1");
+  private static final DocumentKey PLAN = DocumentKey.plan("node1");
+  private static final DocumentKey ORDERS = DocumentKey.orders("node2");
+  private static final TermDocument TERM = new TermDocument(1, "node2", "i2");
   private static final DocumentKey FENCING = DocumentKey.fencing("node1");
 
   @TempDir static Path folder;
@@ -179,6 +193,88 @@ class ZooKeeperDeathRecordTest {
       try (ZooKeeperDeathRecord record = record(known)) {
         record.confirm("i1", soon());
       }
+      assertConfirmed(user, State.DEAD, 1);
+    }
+  }
+
+  private static OrdersDocument orders(int number, int starts) {
+    OrderNumber order = new OrderNumber(1, number);
+    return new OrdersDocument(
+        "i2",
+        order,
+        IntStream.range(0, starts)
+            .mapToObj(
+                i ->
+                    new OrderedAction(
+                        order.token(), Operation.START, "orders-shard-" + i, List.of(), "inactive"))
+            .toList(),
+        new TreeSet<>(),
+        false);
+  }
+
+  private static PlanDocument plan(int starts) {
+    return new PlanDocument(
+        "i1",
+        TERM,
+        new OrderNumber(1, 2),
+        new TreeMap<>(Map.of(DocumentKey.TERM, 0, DocumentKey.elected("node2"), 0, ORDERS, 0)),
+        new TreeMap<>(Map.of("node2", orders(2, starts))),
+        null,
+        false);
+  }
+
+  /** The survivor's earlier orders are so large that they have parts. */
+  private void storePlan(LayerUser user, ZooKeeperDeathRecord record) {
+    user.committed(
+        new Transaction.Create(LEASE, lease(State.HELD, "i1")),
+        new Transaction.Create(DocumentKey.TERM, TERM),
+        new Transaction.Create(DocumentKey.elected("node2"), new ElectedDocument(1, "i2")),
+        new Transaction.Create(ORDERS, orders(1, 2_000)));
+    record.open(voice);
+    user.committed(new Transaction.Create(PLAN, plan(1_000)));
+    await().atMost(PATIENCE).until(() -> record.hasPlan("i1"));
+  }
+
+  @Test
+  void aPlanIsCopiedInTheTransactionThatEndsTheLease() {
+    try (LayerUser user = new LayerUser(options("plan")).connect();
+        ZooKeeperDeathRecord record = record(options("plan"))) {
+      storePlan(user, record);
+      assertThat(record.hasPlan("another")).isFalse();
+
+      assertThat(record.confirm("i1", soon())).endsWith("its succession plan is in use");
+
+      assertConfirmed(user, State.DEAD, 1);
+      assertThat(read(user, ORDERS))
+          .extracting(Stored::document, Stored::modified)
+          .containsExactly(orders(2, 1_000), read(user, LEASE).modified());
+    }
+  }
+
+  @Test
+  void withAVoidPlanOnlyTheEvidenceIsWritten() {
+    try (LayerUser user = new LayerUser(options("void")).connect();
+        ZooKeeperDeathRecord record = record(options("void"))) {
+      storePlan(user, record);
+      user.committed(new Transaction.Set(DocumentKey.TERM, 0, new TermDocument(2, "node3", "i3")));
+
+      record.confirm("i1", soon());
+
+      assertConfirmed(user, State.DEAD, 1);
+      assertThat(read(user, ORDERS).version()).isZero();
+    }
+  }
+
+  @Test
+  void aPlanThatIsTooLargeForTheCompanionIsNotUsed() {
+    try (LayerUser user = new LayerUser(options("large")).connect();
+        ZooKeeperDeathRecord record = record(options("large"))) {
+      storePlan(user, record);
+      user.committed(new Transaction.Set(PLAN, 0, plan(6_000)));
+
+      await().during(Duration.ofMillis(500)).atMost(PATIENCE).until(() -> !record.hasPlan("i1"));
+      record.confirm("i1", soon());
+
       assertConfirmed(user, State.DEAD, 1);
     }
   }
