@@ -59,6 +59,7 @@ record ProgramRun(
       killFormer(pidFile);
     }
     Process process = builder().start();
+    boolean ended = false;
     try (InputStream out = process.getInputStream();
         InputStream err = process.getErrorStream()) {
       if (pidFile != null) {
@@ -67,9 +68,12 @@ record ProgramRun(
       try (OutputStream in = process.getOutputStream()) {
         in.write(("\n" + input).getBytes(StandardCharsets.UTF_8));
       }
-      return await(process, new Tail(out), new Tail(err));
+      Result result = await(process, new Tail(out), new Tail(err));
+      ended = result.status() != Result.TIMED_OUT;
+      return result;
     } finally {
-      if (process.isAlive()) {
+      // Closing its output may have ended the program by now, but not its children.
+      if (!ended) {
         killGroup(process.pid());
         process.destroyForcibly();
       }
