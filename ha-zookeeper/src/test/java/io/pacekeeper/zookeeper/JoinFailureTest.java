@@ -125,7 +125,7 @@ class JoinFailureTest {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-      if (name.endsWith(".JsonNodeFeature")) {
+      if (name.endsWith(".StreamReadConstraints")) {
         throw new ClassNotFoundException(name);
       }
       return super.findClass(name);

@@ -324,7 +324,10 @@ class PeersBugsTest {
             () -> {
               seen.add(written(nodes));
               int count = seen.size();
-              return count > 1 && seen.get(count - 1).equals(seen.get(count - 2));
+              // The plan is the last thing that the DC writes.
+              boolean planned =
+                  seen.get(count - 1).keySet().stream().anyMatch(path -> path.contains("/plans/"));
+              return planned && count > 1 && seen.get(count - 1).equals(seen.get(count - 2));
             });
     return seen.get(seen.size() - 1);
   }
