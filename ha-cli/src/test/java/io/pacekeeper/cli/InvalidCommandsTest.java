@@ -59,6 +59,7 @@ class InvalidCommandsTest {
               .companion(Companion.OFF)
               .credentials("hacluster", "horse".toCharArray())
               .awaitSetup(true)
+              .successionPlans(0) // The DC would write them between two commands.
               .resource(Resource.of("ledger", Idle::new).prefers("node1", 100).build())
               .build();
       nodes.add(node);

@@ -74,7 +74,12 @@ class DamagedDocumentTest {
     raw = new RawZooKeeper(cluster.zooKeeper().connectString());
     shortenMaxLease();
     for (String node : NODES) {
-      create(DocumentKey.node(node), new NodeDocument(false, false, ImmutableSortedMap.of(), null));
+      // The DC creates them for its plans.
+      EvidenceCluster.patiently()
+          .until(
+              () ->
+                  client.documents().stream()
+                      .anyMatch(one -> one.key().equals(DocumentKey.node(node))));
       create(DocumentKey.fencing(node), new FencingDocument(List.of()));
     }
   }

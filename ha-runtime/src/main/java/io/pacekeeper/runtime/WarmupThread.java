@@ -5,6 +5,8 @@ import io.pacekeeper.core.controller.engine.FailoverWarmup;
 import io.pacekeeper.runtime.log.LogContext;
 import io.pacekeeper.runtime.operation.OperationWarmup;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,6 +17,9 @@ import org.slf4j.LoggerFactory;
 final class WarmupThread {
   private static final Logger LOG = LoggerFactory.getLogger(WarmupThread.class);
   private static final int TIMES = 15;
+
+  /** The rounds of all nodes of this JVM, which share its compiled code. */
+  private static final AtomicInteger ROUNDS = new AtomicInteger();
 
   /** The thread begins no further round after this time. */
   private static final Duration LONGEST = Duration.ofSeconds(5);
@@ -49,9 +54,10 @@ final class WarmupThread {
   private void run() {
     long end = System.nanoTime() + LONGEST.toNanos();
     try {
-      OperationWarmup.play(log);
-      for (int i = 0; i < TIMES; i++) {
-        FailoverWarmup.play(options, layer::rehearse, () -> !closed && System.nanoTime() - end < 0);
+      BooleanSupplier goesOn = () -> !closed && System.nanoTime() - end < 0;
+      while (goesOn.getAsBoolean() && ROUNDS.getAndIncrement() < TIMES) {
+        OperationWarmup.play(log);
+        FailoverWarmup.play(options, layer::rehearse, goesOn);
       }
     } catch (RuntimeException | Error e) {
       LOG.debug("the warm-up of the failover code failed, which has no other consequences", e);

@@ -55,6 +55,7 @@ class SimulateClusterTest {
               .cluster("shop")
               .node(node)
               .companion(Companion.OFF)
+              .successionPlans(0) // The DC would write them during a simulation.
               .schedulerInputs(inputs())
               .resource(service("ledger").prefers("node1", 100).build())
               .resource(service("disk").group("books", 1).prefers("node1", 50).build())

@@ -11,7 +11,7 @@ import io.pacekeeper.runtime.log.LogContext;
  * first failover.
  */
 public final class OperationWarmup {
-  private static final int TIMES = 300;
+  private static final int TIMES = 100;
   private static final String ID = "warmup";
 
   private OperationWarmup() {}
