@@ -57,16 +57,19 @@ class ClusterAtRestTest {
     }
   }
 
-  /** What was begun by the start of the nodes has ended when nothing is written for a second. */
+  /**
+   * What was begun by the start of the nodes has ended when nothing is written for longer than the
+   * plans wait.
+   */
   private static void awaitRest(RawZooKeeper zooKeeper) {
     EvidenceCluster.patiently()
         .atMost(Duration.ofSeconds(30))
         .untilAsserted(
             () -> {
               SortedMap<String, Stat> before = zooKeeper.tree(EvidenceCluster.ROOT);
-              EvidenceCluster.pass(Duration.ofSeconds(1));
+              EvidenceCluster.pass(Duration.ofSeconds(3));
               assertThat(written(before, zooKeeper.tree(EvidenceCluster.ROOT)))
-                  .as("written within a second, though nothing happens")
+                  .as("written, though nothing happens")
                   .isEmpty();
             });
   }

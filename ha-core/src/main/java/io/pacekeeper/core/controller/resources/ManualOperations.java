@@ -67,6 +67,11 @@ final class ManualOperations {
       if (blocked) {
         again.add(service.id);
         service.phase = Phase.FAILED;
+        String wanted = service.stopReason != null ? service.stopReason : service.demoteReason;
+        if (wanted != null) {
+          // The report will show this as under way, so no order would start it.
+          services.stopByHand(service, wanted);
+        }
       }
       if (service.failcount > 0 || service.failure != null) {
         forgotten.add(service.id + " " + count(service.failcount));

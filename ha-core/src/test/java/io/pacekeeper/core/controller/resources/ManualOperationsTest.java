@@ -98,6 +98,17 @@ class ManualOperationsTest {
   }
 
   @Test
+  void aStopThatTheNodeWantedOfABlockedResourceFollowsTheCleanup() {
+    isBlocked();
+    bench.services.stopAll("the lease ends");
+    assertThat(bench.pass(1000)).isEmpty();
+
+    manualOperations.cleanup("a");
+
+    assertThat(bench.pass(1)).contains(run(3, Operation.STOP, "a", 1, "the lease ends"));
+  }
+
+  @Test
   void aResourceWhoseOperationHangsStaysBlocked() {
     bench.isStarted(1, "a", 1);
     bench.order(2, stop(2, "a"));
