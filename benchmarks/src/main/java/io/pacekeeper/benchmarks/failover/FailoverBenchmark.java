@@ -106,8 +106,15 @@ public final class FailoverBenchmark {
                   options.sessionTimeout(),
                   watched ? options.idle() : Duration.ZERO,
                   options.companion());
-          Result result = run(repetition, plan, server, options);
-          outcome.add(plan, result.figures());
+          try {
+            outcome.add(plan, run(repetition, plan, server, options).figures());
+          } catch (IllegalStateException e) {
+            if (contender.isPacekeeper()) {
+              throw e;
+            }
+            // A peer that cannot cope with a size leaves a gap in the table.
+            System.err.println(e.getMessage() + " has failed: " + e.getCause());
+          }
         }
       }
     }

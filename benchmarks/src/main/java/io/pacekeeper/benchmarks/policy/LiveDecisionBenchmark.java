@@ -1,5 +1,6 @@
 package io.pacekeeper.benchmarks.policy;
 
+import com.google.common.collect.ImmutableSortedSet;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.Requires;
@@ -14,6 +15,7 @@ import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.Transition;
+import io.pacekeeper.zookeeper.json.CodeList;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,6 +24,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -59,7 +62,7 @@ public class LiveDecisionBenchmark {
   }
 
   /** How many resources and nodes, as {@code 1000x32}. */
-  @Param({"1000x4", "5000x32"})
+  @Param({"1000x32", "5000x32"})
   public String size = "";
 
   /** What is going on. */
@@ -90,9 +93,13 @@ public class LiveDecisionBenchmark {
       ResourceDefinition definition = definition(r, nodes);
       definitions.put(definition.id(), definition);
     }
+    // Members share a long list of code, and each has its own copy of a short one.
+    SortedSet<String> shared = ImmutableSortedSet.copyOfSorted(copies(definitions));
+    Supplier<SortedSet<String>> code =
+        () -> resources > CodeList.THRESHOLD ? shared : copies(definitions);
     SortedMap<String, NodeState> states = new TreeMap<>();
     for (int n = 0; n < nodes; n++) {
-      states.put(node(n), state(n, Membership.ONLINE, definitions, new TreeMap<>()));
+      states.put(node(n), state(n, Membership.ONLINE, code, new TreeMap<>()));
     }
     Cib nothing = new Cib(ClusterOptions.DEFAULTS, definitions, states);
     if (situation == Situation.FROM_NOTHING) {
@@ -113,7 +120,7 @@ public class LiveDecisionBenchmark {
           state(
               n,
               lost ? Membership.UNCLEAN : Membership.ONLINE,
-              definitions,
+              code,
               started.getOrDefault(node(n), new TreeMap<>())));
     }
     return new Cib(ClusterOptions.DEFAULTS, definitions, states);
@@ -146,13 +153,13 @@ public class LiveDecisionBenchmark {
   private static NodeState state(
       int n,
       Membership membership,
-      SortedMap<String, ResourceDefinition> definitions,
+      Supplier<SortedSet<String>> code,
       SortedMap<String, ResourceState> resources) {
     SortedMap<String, String> attributes = new TreeMap<>();
     attributes.put("zone", "z" + n % 4);
     attributes.put("disk", String.valueOf(n));
     return new NodeState(
-        node(n), membership, false, false, false, attributes, copies(definitions), resources);
+        node(n), membership, false, false, false, attributes, code.get(), resources);
   }
 
   /** Returns the ids as a node says them: equal to those of the definitions, and not the same. */

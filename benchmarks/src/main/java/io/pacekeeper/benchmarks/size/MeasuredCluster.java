@@ -4,21 +4,26 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.fencing.FencingDefinition;
+import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.NodeOptions;
+import io.pacekeeper.core.controller.dc.BackgroundScheduler;
 import io.pacekeeper.core.controller.engine.Controller;
 import io.pacekeeper.core.controller.engine.MemoryCluster;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.scheduler.Scheduler;
+import io.pacekeeper.core.scheduler.Transition;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -33,6 +38,13 @@ final class MeasuredCluster {
   final Map<String, Long> work = new HashMap<>();
 
   long longestStep;
+
+  /**
+   * The time that the current step has spent on plans, which have a thread of their own in
+   * production.
+   */
+  private long planning;
+
   long writes;
 
   /** Whether any resource does not run. */
@@ -54,7 +66,7 @@ final class MeasuredCluster {
               definitions,
               FencingDefinition.NONE,
               NodeOptions.DEFAULTS);
-      controllers.add(new Controller(options, Scheduler::schedule, 0));
+      controllers.add(new Controller(options, new Planning(), 0));
       cluster.add(node(n), controllers.get(n));
       if (n == 0) {
         pass(Duration.ofMillis(100));
@@ -116,9 +128,10 @@ final class MeasuredCluster {
   }
 
   private List<Effect> step(String node, Supplier<List<Effect>> step) {
+    planning = 0;
     long begun = System.nanoTime();
     List<Effect> effects = step.get();
-    long took = System.nanoTime() - begun;
+    long took = System.nanoTime() - begun - planning;
     longestStep = Math.max(longestStep, took);
     if (incomplete) {
       work.merge(node, took, Long::sum);
@@ -133,5 +146,21 @@ final class MeasuredCluster {
       }
     }
     return effects;
+  }
+
+  private final class Planning
+      implements BiFunction<Cib, Instant, Transition>, BackgroundScheduler {
+    @Override
+    public Transition apply(Cib cib, Instant now) {
+      return Scheduler.schedule(cib, now);
+    }
+
+    @Override
+    public Transition poll(Cib cib, Instant now) {
+      long begun = System.nanoTime();
+      Transition decided = apply(cib, now);
+      planning += System.nanoTime() - begun;
+      return decided;
+    }
   }
 }

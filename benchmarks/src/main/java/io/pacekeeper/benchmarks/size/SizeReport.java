@@ -21,7 +21,7 @@ public final class SizeReport {
       System.exit(2);
     }
     System.out.println(
-        "| size | start, ms | a node lost, ms | the DC lost, ms | longest step, ms | writes/s at rest | config as JSON, KB | compressed, KB |");
+        "| size | start, ms | a node lost with a plan, ms | the DC lost without, ms | longest step, ms | writes/s at rest | config as JSON, KB | compressed, KB |");
     System.out.println("|---|---|---|---|---|---|---|---|");
     for (String size :
         args.length == 0 ? List.of("5000x32", "50000x200", "10000x1000") : List.of(args)) {

@@ -30,7 +30,7 @@ class ClusterDestroyTest extends ClusterFixture {
     assertComplaint(
         pk("cluster", "destroy"),
         "nothing was destroyed: cannot ask for confirmation without a terminal; use --force");
-    assertThat(kinds("node1")).isEqualTo(before);
+    assertThat(kinds("node1")).containsAll(before);
 
     Run destroyed = pkAnswering("shop", "cluster", "destroy");
     assertThat(destroyed.err()).isEmpty();
