@@ -1,6 +1,5 @@
 package io.pacekeeper.core.document;
 
-
 /**
  * The name of a document: its kind and, if there is one for each node, the node.
  *

@@ -381,6 +381,7 @@ public final class Controller {
     OrdersDocument orders = documents.get(self.ordersKey, OrdersDocument.class);
     if (orders != null && orders.incarnation().equals(self.incarnation()) && !self.isReleasing()) {
       services.order(orders);
+      leaving.ordersTaken();
     }
   }
 

@@ -99,6 +99,13 @@ public final class Leaving {
     }
   }
 
+  /** The node has taken in its orders, and has not begun them yet. */
+  public void ordersTaken() {
+    if (self.phase() == NodeContext.Phase.LEAVING) {
+      planned.dropOrders();
+    }
+  }
+
   private void begin(Moment now) {
     self.enter(NodeContext.Phase.LEAVING);
     planned.begin(now);

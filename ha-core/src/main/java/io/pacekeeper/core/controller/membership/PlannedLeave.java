@@ -4,6 +4,7 @@ import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.Services;
 import io.pacekeeper.core.controller.state.CurrentPlan;
 import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.Transaction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,9 @@ final class PlannedLeave {
   private @Nullable CurrentPlan plan;
   private long untilNanos;
 
+  /** The last orders that were dropped; null if the node does not stop its resources by itself. */
+  private @Nullable OrderNumber dropped;
+
   PlannedLeave(NodeContext self, Services services, Reporter reporter) {
     this.self = self;
     this.services = services;
@@ -29,10 +33,26 @@ final class PlannedLeave {
   /** Stops the resources if there is a plan that allows it. */
   void begin(Moment now) {
     use(services.isQuiet() && reporter.isUpToDate() ? current(now) : null);
+    dropped = null;
     if (plan != null) {
-      services.stopAll(self.node() + " is leaving");
+      stopAll();
       untilNanos = now.nanos() + reporter.firstWait();
     }
+  }
+
+  /**
+   * Drops new orders. The others may not know yet that this node leaves, and order it to start
+   * something.
+   */
+  void dropOrders() {
+    if (dropped != null && !dropped.equals(services.consumed())) {
+      stopAll();
+    }
+  }
+
+  private void stopAll() {
+    dropped = services.consumed();
+    services.stopAll(self.node() + " is leaving");
   }
 
   /** Gives the plan up if it is void, or if the stops take too long. */

@@ -3,8 +3,10 @@ package io.pacekeeper.core.controller.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.LeaseOptions;
@@ -288,6 +290,22 @@ class SuccessionPlanTest {
     assertThat(cluster.writes).filteredOn(write -> write.node().equals("n3")).hasSize(1);
     assertThat(writersOfOrders()).containsExactly("n3");
     assertThat(cluster.activeTimes()).containsOnlyKeys("a", "b", "c");
+  }
+
+  @Test
+  void nodesThatLeaveTogetherStartNothingForEachOther() {
+    start();
+    Node slower = cluster.node(plan("n3").orders().firstKey());
+    slower.holdsOperations = true;
+
+    slower.tell(new Input.LeaveRequested("test"));
+    cluster.node("n3").tell(new Input.LeaveRequested("test"));
+    cluster.settle();
+
+    assertThat(plan("n3").isUsed()).isTrue();
+    assertThat(slower.held)
+        .extracting(Effect.RunOperation::operation)
+        .containsExactly(Operation.STOP);
   }
 
   @Test
