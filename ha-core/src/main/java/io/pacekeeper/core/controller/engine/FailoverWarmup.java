@@ -17,6 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Simulates failovers between two nodes in memory: the other node is DC and dies, this one takes
@@ -58,7 +59,7 @@ public final class FailoverWarmup {
   }
 
   private void play() {
-    String other = options.node().equals("other") ? "another" : "other";
+    String other = other();
     enter(other, BEFORE_PLANS);
     enter(options.node(), AFTER_JOINING);
     die(other);
@@ -82,7 +83,7 @@ public final class FailoverWarmup {
         options.pid(),
         options.version(),
         options.incarnations(),
-        own.isEmpty() ? samples() : own,
+        Stream.concat((own.isEmpty() ? samples() : own).stream(), Stream.of(returning())).toList(),
         FencingDefinition.NONE,
         settings
             .withJoining(JoinOptions.DEFAULTS)
@@ -99,6 +100,21 @@ public final class FailoverWarmup {
                     .build()
                     .definition())
         .toList();
+  }
+
+  /**
+   * A resource that moves back to the other node. Without it, most clusters would leave the policy
+   * engine cold.
+   */
+  private ResourceDefinition returning() {
+    return Resource.whileOpen("warmup-returns", activation -> () -> {})
+        .prefers(other(), 100)
+        .build()
+        .definition();
+  }
+
+  private String other() {
+    return options.node().equals("other") ? "another" : "other";
   }
 
   private void enter(String name, Duration stays) {
