@@ -78,14 +78,15 @@ final class Trial implements AutoCloseable {
     Map<String, String> empty = server.figures();
     start();
     awaitRest();
+    // Meanwhile the DC writes its plans.
+    Patience.awaitIdleJvms();
+    awaitRest();
     if (!plan.idle().isZero()) {
       watchIdle();
       // Only now are the threads gone that were needed for the beginning.
       measureParticipants();
     }
     measureStore(empty);
-    Patience.awaitIdleJvms();
-    awaitRest();
     long begun = System.nanoTime();
     if (plan.step() == Step.LEAVE) {
       leave(begun);
