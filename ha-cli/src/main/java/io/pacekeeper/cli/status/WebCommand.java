@@ -1,5 +1,6 @@
 package io.pacekeeper.cli.status;
 
+import com.google.common.net.InetAddresses;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ExitStatus;
@@ -53,7 +54,8 @@ public final class WebCommand implements Callable<Integer> {
       paramLabel = "ADDRESS",
       defaultValue = "127.0.0.1",
       description =
-          "The address. Any but loopback needs --key-store and --host. Default: 127.0.0.1.")
+          "The address. Any but loopback needs --host, and --key-store or --trusted-proxy."
+              + " Default: 127.0.0.1.")
   private String address;
 
   @Option(
@@ -61,6 +63,13 @@ public final class WebCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description = "A name under which browsers on other machines ask for the page.")
   private List<String> hosts = new ArrayList<>();
+
+  @Option(
+      names = "--trusted-proxy",
+      paramLabel = "ADDRESS",
+      description =
+          "A reverse proxy that ends TLS, such as 127.0.0.1 or 10.0.0.0/24. Needs --host.")
+  private List<String> proxies = new ArrayList<>();
 
   @Option(
       names = "--key-store",
@@ -104,22 +113,28 @@ public final class WebCommand implements Callable<Integer> {
     InetSocketAddress listen = new InetSocketAddress(address, port);
     if (!listen.isUnresolved()
         && !listen.getAddress().isLoopbackAddress()
-        && (hosts.isEmpty() || keyStore == null)) {
+        && (hosts.isEmpty() || (keyStore == null && proxies.isEmpty()))) {
       throw new HaException(
           "other machines can reach "
               + address
-              + ": add --key-store for TLS, and --host with the name that they use");
+              + ": add --key-store or --trusted-proxy for TLS, and --host with the name that they use");
     }
     SSLContext tls = keyStore == null ? null : tls(keyStore);
     try (ClusterPage page = CommandInput.checked(this::page);
         PageServer server = PageServer.start(page, listen, tls)) {
+      String where =
+          (tls == null ? "http://" : "https://")
+              + (!proxies.isEmpty()
+                  ? InetAddresses.toUriString(listen.getAddress())
+                  : tls == null || hosts.isEmpty() ? "localhost" : hosts.get(0))
+              + ":"
+              + server.port();
       spec.commandLine()
           .getOut()
           .printf(
-              "The page is at %s://%s:%d/%s. Ctrl-C ends it.%n",
-              tls == null ? "http" : "https",
-              tls == null || hosts.isEmpty() ? "localhost" : hosts.get(0),
-              server.port(),
+              "The page is at %s/%s%s. Ctrl-C ends it.%n",
+              where,
+              proxies.isEmpty() ? "" : " for the proxy of " + hosts.get(0),
               changes ? " (changes allowed)" : " (read-only)");
       server.join();
     }
@@ -135,6 +150,7 @@ public final class WebCommand implements Callable<Integer> {
             .sessionLength(CommandInput.duration("--session-length", sessionLength))
             .idleTimeout(CommandInput.duration("--idle-timeout", idleTimeout));
     hosts.forEach(builder::host);
+    proxies.forEach(builder::trustedProxy);
     return builder.build();
   }
 

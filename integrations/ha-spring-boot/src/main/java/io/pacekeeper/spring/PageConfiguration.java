@@ -41,6 +41,9 @@ class PageConfiguration {
     settings
         .bind(PREFIX + "hosts", Bindable.listOf(String.class))
         .ifBound(all -> all.forEach(builder::host));
+    settings
+        .bind(PREFIX + "trusted-proxies", Bindable.listOf(String.class))
+        .ifBound(all -> all.forEach(builder::trustedProxy));
     return builder.build();
   }
 

@@ -24,11 +24,11 @@ import java.util.function.Consumer;
  */
 public final class ClusterPage implements AutoCloseable {
   private final PageServlet servlet;
-  private final int maxViewers;
+  private final PageSettings settings;
 
   private ClusterPage(PageSettings settings) {
     servlet = new PageServlet(settings);
-    maxViewers = settings.maxViewers();
+    this.settings = settings;
   }
 
   /** Returns a builder of a page of a cluster on these ZooKeeper servers. */
@@ -41,8 +41,8 @@ public final class ClusterPage implements AutoCloseable {
     return servlet;
   }
 
-  int maxViewers() {
-    return maxViewers;
+  PageSettings settings() {
+    return settings;
   }
 
   /** Ends all sessions, and the connections to ZooKeeper. */
@@ -56,6 +56,7 @@ public final class ClusterPage implements AutoCloseable {
     private final String servers;
     private final List<Consumer<ZooKeeperClusterClient.Builder>> connection = new ArrayList<>();
     private final Set<String> hosts = new HashSet<>();
+    private final List<TrustedProxy> proxies = new ArrayList<>();
     private boolean changes;
     private Duration sessionLength = Duration.ofHours(8);
     private Duration idleTimeout = Duration.ofMinutes(30);
@@ -105,6 +106,20 @@ public final class ClusterPage implements AutoCloseable {
       return this;
     }
 
+    /**
+     * Adds a reverse proxy that ends TLS. The page believes its {@code X-Forwarded-Proto}, {@code
+     * X-Forwarded-For} and {@code X-Forwarded-Host}. Its requests never count as local, so they
+     * need a {@link #host} and a login. By default no proxy is trusted, whatever the container does
+     * with these headers.
+     *
+     * @param address an IP address such as {@code 10.0.0.7}, or a network such as {@code
+     *     10.0.0.0/24}
+     */
+    public Builder trustedProxy(String address) {
+      proxies.add(TrustedProxy.parse(address));
+      return this;
+    }
+
     /** Sets how long a login lasts. Default 8 hours. */
     public Builder sessionLength(Duration length) {
       sessionLength = positive("sessionLength", length);
@@ -132,11 +147,16 @@ public final class ClusterPage implements AutoCloseable {
      * @throws IllegalArgumentException if a setting is not valid
      */
     public ClusterPage build() {
+      if (!proxies.isEmpty() && hosts.isEmpty()) {
+        throw new IllegalArgumentException(
+            "the page has a trusted proxy but no host: add the name that browsers ask the proxy for");
+      }
       PageSettings settings =
           new PageSettings(
               servers,
               List.copyOf(connection),
               Set.copyOf(hosts),
+              List.copyOf(proxies),
               changes,
               sessionLength,
               idleTimeout,

@@ -30,7 +30,7 @@ public final class PageServer implements AutoCloseable {
 
   private PageServer(ClusterPage page, InetSocketAddress address, @Nullable SSLContext tls) {
     this.page = page;
-    server = new Server(new QueuedThreadPool(page.maxViewers() + OTHER_THREADS, 2));
+    server = new Server(new QueuedThreadPool(page.settings().maxViewers() + OTHER_THREADS, 2));
     HttpConfiguration configuration = new HttpConfiguration();
     configuration.setSendServerVersion(false);
     SslContextFactory.Server secure = null;
@@ -55,7 +55,8 @@ public final class PageServer implements AutoCloseable {
   /**
    * Serves a page on an address.
    *
-   * @param tls has the server's key; may be null only for a loopback address
+   * @param tls has the server's key; may be null only for a loopback address, or if the page has a
+   *     trusted proxy
    * @throws HaException if the address cannot be used
    */
   public static PageServer start(
@@ -65,9 +66,13 @@ public final class PageServer implements AutoCloseable {
       throw new HaException(
           address.getHostString() + " is not a known host: use an address of this machine");
     }
-    if (tls == null && !address.getAddress().isLoopbackAddress()) {
+    if (tls == null
+        && page.settings().proxies().isEmpty()
+        && !address.getAddress().isLoopbackAddress()) {
       throw new HaException(
-          "other machines can reach " + where + ", so it needs TLS: give it a key store");
+          "other machines can reach "
+              + where
+              + ", so it needs TLS: give it a key store, or name a trusted proxy");
     }
     PageServer started = new PageServer(page, address, tls);
     try {

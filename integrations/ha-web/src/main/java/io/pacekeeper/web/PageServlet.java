@@ -65,34 +65,40 @@ final class PageServlet extends HttpServlet {
   protected void service(HttpServletRequest request, HttpServletResponse response)
       throws IOException {
     HEADERS.forEach(response::setHeader);
+    Caller caller = Caller.of(request, settings.proxies());
     try {
-      boolean local = new RequestCheck(settings.hosts()).admit(request);
+      new RequestCheck(settings.hosts()).admit(request, caller);
       if (feed.isClosed()) {
         throw new Refusal(HttpServletResponse.SC_SERVICE_UNAVAILABLE, "noServer");
       }
-      answer(request, response, () -> sessions.require(token(request), local));
+      answer(request, caller, response);
     } catch (Refusal e) {
-      refuse(request, response, e.status(), e);
+      refuse(request, caller, response, e.status(), e);
     } catch (HaException e) {
       boolean denied = String.valueOf(e.getMessage()).contains("permission denied");
       refuse(
           request,
+          caller,
           response,
           denied ? HttpServletResponse.SC_FORBIDDEN : HttpServletResponse.SC_SERVICE_UNAVAILABLE,
           e);
     } catch (IllegalArgumentException e) {
-      refuse(request, response, HttpServletResponse.SC_BAD_REQUEST, e);
+      refuse(request, caller, response, HttpServletResponse.SC_BAD_REQUEST, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void answer(
-      HttpServletRequest request, HttpServletResponse response, Supplier<Session> session)
+  private void answer(HttpServletRequest request, Caller caller, HttpServletResponse response)
       throws IOException, InterruptedException {
+    Supplier<Session> session = () -> sessions.require(token(request, caller), caller.local());
     String path = Objects.requireNonNullElse(request.getPathInfo(), "");
     switch (request.getMethod() + " " + path) {
-      case "GET " -> response.sendRedirect(base(request));
+      case "GET " -> {
+        // sendRedirect may add the scheme of the connection, which is not the browser's.
+        response.setStatus(HttpServletResponse.SC_FOUND);
+        response.setHeader("Location", base(request));
+      }
       case "GET /session" -> {
         Session own = session.get();
         feed.follow();
@@ -106,18 +112,17 @@ final class PageServlet extends HttpServlet {
               view(session.get())
                   .explain(Objects.requireNonNullElse(request.getParameter("resource"), "")));
       case "POST /preview", "POST /change" ->
-          send(response, change(session.get(), request, path.equals("/change")));
+          send(response, change(session.get(), request, caller, path.equals("/change")));
       case "POST /login" -> {
         JsonNode login = body(request);
         setCookie(
             request,
+            caller,
             response,
             sessions.logIn(
-                login.path("user").asText(),
-                login.path("password").asText(),
-                request.getRemoteAddr()));
+                login.path("user").asText(), login.path("password").asText(), caller.address()));
       }
-      case "POST /logout" -> setCookie(request, response, "");
+      case "POST /logout" -> setCookie(request, caller, response, "");
       default -> PageFiles.send(path.length() <= 1 ? "index.html" : path.substring(1), response);
     }
   }
@@ -144,7 +149,8 @@ final class PageServlet extends HttpServlet {
     return shown == null || snapshot.problem() != null ? session.client.view() : shown;
   }
 
-  private static Preview change(Session session, HttpServletRequest request, boolean confirmed)
+  private static Preview change(
+      Session session, HttpServletRequest request, Caller caller, boolean confirmed)
       throws IOException {
     request.setAttribute(Viewer.class.getName(), session.author());
     if (confirmed && !session.mayChange) {
@@ -162,13 +168,7 @@ final class PageServlet extends HttpServlet {
       }
       action.carryOut(session.client, view);
       LOG.info(
-          "{}",
-          line(
-              action.note().what()
-                  + " by "
-                  + session.author()
-                  + " from "
-                  + request.getRemoteAddr()));
+          "{}", line(action.note().what() + " by " + session.author() + " from " + caller.name()));
     }
     return new Preview(lines, digest);
   }
@@ -183,26 +183,27 @@ final class PageServlet extends HttpServlet {
   }
 
   /** Browsers share cookies between the ports of a host. */
-  private static String cookieName(HttpServletRequest request) {
-    return "pacekeeper-" + request.getServerPort();
+  private static String cookieName(Caller caller) {
+    return "pacekeeper-" + caller.port();
   }
 
-  private static @Nullable String token(HttpServletRequest request) {
+  private static @Nullable String token(HttpServletRequest request, Caller caller) {
     return Stream.ofNullable(request.getCookies())
         .flatMap(Arrays::stream)
-        .filter(cookie -> cookie.getName().equals(cookieName(request)))
+        .filter(cookie -> cookie.getName().equals(cookieName(caller)))
         .map(Cookie::getValue)
         .findFirst()
         .orElse(null);
   }
 
-  private void setCookie(HttpServletRequest request, HttpServletResponse response, String token)
+  private void setCookie(
+      HttpServletRequest request, Caller caller, HttpServletResponse response, String token)
       throws IOException {
-    sessions.logOut(token(request));
-    Cookie cookie = new Cookie(cookieName(request), token);
+    sessions.logOut(token(request, caller));
+    Cookie cookie = new Cookie(cookieName(caller), token);
     cookie.setPath(base(request));
     cookie.setHttpOnly(true);
-    cookie.setSecure(request.isSecure());
+    cookie.setSecure(caller.tls());
     cookie.setAttribute("SameSite", "Strict");
     response.addCookie(cookie);
     send(response, Map.of());
@@ -218,7 +219,11 @@ final class PageServlet extends HttpServlet {
   }
 
   private static void refuse(
-      HttpServletRequest request, HttpServletResponse response, int status, RuntimeException reason)
+      HttpServletRequest request,
+      Caller caller,
+      HttpServletResponse response,
+      int status,
+      RuntimeException reason)
       throws IOException {
     Object user = request.getAttribute(Viewer.class.getName());
     LOG.warn(
@@ -229,7 +234,7 @@ final class PageServlet extends HttpServlet {
                     request.getMethod(),
                     request.getRequestURI(),
                     user == null ? "" : user + " at ",
-                    request.getRemoteAddr(),
+                    caller.name(),
                     reason.getMessage())));
     response.setStatus(status);
     response.setContentType("text/plain;charset=UTF-8");

@@ -11,6 +11,7 @@ record PageSettings(
     String servers,
     List<Consumer<ZooKeeperClusterClient.Builder>> connection,
     Set<String> hosts,
+    List<TrustedProxy> proxies,
     boolean changes,
     Duration sessionLength,
     Duration idleTimeout,

@@ -2,6 +2,7 @@ package io.pacekeeper.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.net.InetAddresses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -15,6 +16,7 @@ final class Visitor {
   final Map<String, String> headers = new HashMap<>();
   private final SocketFactory sockets;
   private final int port;
+  private InetAddress source = InetAddress.getLoopbackAddress();
 
   record Answer(int status, String head, String body) {}
 
@@ -23,13 +25,23 @@ final class Visitor {
   }
 
   Visitor(PageServer server, SocketFactory sockets) {
+    this(server.port(), sockets);
+  }
+
+  Visitor(int port, SocketFactory sockets) {
     this.sockets = sockets;
-    port = server.port();
+    this.port = port;
     with("Host", "localhost:" + port).with("Origin", "http://localhost:" + port);
   }
 
   Visitor with(String header, String value) {
     headers.put(header, value);
+    return this;
+  }
+
+  /** Connects from another address of loopback. */
+  Visitor from(String address) {
+    source = InetAddresses.forString(address);
     return this;
   }
 
@@ -82,7 +94,7 @@ final class Visitor {
   }
 
   private Socket send(String request, String body) throws IOException {
-    Socket socket = sockets.createSocket(InetAddress.getLoopbackAddress(), port);
+    Socket socket = sockets.createSocket(InetAddress.getLoopbackAddress(), port, source, 0);
     socket.setSoTimeout(30_000);
     StringBuilder text = new StringBuilder(request + " HTTP/1.0\r\n");
     headers.forEach((name, value) -> text.append(name + ": " + value + "\r\n"));

@@ -1,0 +1,136 @@
+package io.pacekeeper.web;
+
+import com.google.common.base.Splitter;
+import com.google.common.net.InetAddresses;
+import jakarta.servlet.ServletRequestWrapper;
+import jakarta.servlet.http.HttpServletRequest;
+import java.lang.reflect.Field;
+import java.lang.reflect.InaccessibleObjectException;
+import java.lang.reflect.Method;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request as it arrived, before a filter or the container applied forwarded headers to it.
+ *
+ * <p>The Servlet API cannot tell who is at the other end of the socket, so this class asks Tomcat
+ * and Jetty. It uses reflection, because containers hide their classes from applications. If that
+ * fails, the peer is unknown, and has no rights.
+ *
+ * @param request the container's request, without the wrappers of filters
+ * @param peer the other end of the socket, or null if it is unknown
+ * @param host the {@code Host} header that the peer sent
+ * @param addressReplaced whether Tomcat has used up {@code X-Forwarded-For}
+ */
+record Arrival(
+    HttpServletRequest request,
+    @Nullable InetAddress peer,
+    @Nullable String host,
+    boolean addressReplaced) {
+  /** Tomcat's valve sets this for each peer that it believes, even if there is no header. */
+  private static final String TOMCAT_VALVE = "org.apache.tomcat.request.forwarded";
+
+  private static final Pattern FORWARDING =
+      Pattern.compile("(?i)forwarded|via|x-forwarded-.*|x-real-ip|x-proxied-https|proxy-ssl-id");
+
+  static Arrival of(HttpServletRequest wrapped) {
+    HttpServletRequest request = wrapped;
+    while (request instanceof ServletRequestWrapper wrapper
+        && wrapper.getRequest() instanceof HttpServletRequest inner) {
+      request = inner;
+    }
+    String host = request.getHeader("Host");
+    String container = request.getClass().getName();
+    try {
+      if (container.startsWith("org.eclipse.jetty.")) {
+        return inJetty(request);
+      }
+      if (request.getAttribute(TOMCAT_VALVE) != null) {
+        return behindTomcatValve(request);
+      }
+    } catch (ReflectiveOperationException | InaccessibleObjectException e) {
+      return new Arrival(request, null, host, false);
+    }
+    boolean unchanged = container.startsWith("org.apache.catalina.") || !hasForwarding(request);
+    return new Arrival(request, unchanged ? address(request.getRemoteAddr()) : null, host, false);
+  }
+
+  /** Returns whether the connection itself has TLS. {@code isSecure()} believes headers. */
+  boolean hasTls() {
+    return request.getServletConnection().isSecure();
+  }
+
+  /** Returns whether the peer says that it speaks for somebody else. */
+  boolean isForwarded() {
+    return addressReplaced || hasForwarding(request);
+  }
+
+  /** Returns the entries of a header that is a list, from all of its lines. */
+  List<String> entries(String header) {
+    return Splitter.on(',')
+        .trimResults()
+        .omitEmptyStrings()
+        .splitToList(String.join(",", Collections.list(request.getHeaders(header))));
+  }
+
+  /** Reads an IP address, with or without brackets and zone. Never looks up a name. */
+  static @Nullable InetAddress address(String text) {
+    String plain = text.replaceAll("[\\[\\]]|%.*", "");
+    return InetAddresses.isInetAddress(plain) ? InetAddresses.forString(plain) : null;
+  }
+
+  private static boolean hasForwarding(HttpServletRequest request) {
+    return Collections.list(request.getHeaderNames()).stream()
+        .anyMatch(FORWARDING.asMatchPredicate());
+  }
+
+  /**
+   * The valve removes the header that it has used, and that header may have named the peer's own
+   * address. The only trace is that the remote address is no longer the socket's String object.
+   */
+  @SuppressWarnings("ReferenceEquality")
+  private static Arrival behindTomcatValve(HttpServletRequest request)
+      throws ReflectiveOperationException {
+    Field inner = request.getClass().getDeclaredField("request");
+    inner.setAccessible(true);
+    String peer = (String) get(inner.get(request), "getPeerAddr");
+    return new Arrival(
+        request, address(peer), request.getHeader("Host"), peer != request.getRemoteAddr());
+  }
+
+  /** Jetty's customizer wraps the request, to replace the address and the {@code Host} header. */
+  private static Arrival inJetty(HttpServletRequest request) throws ReflectiveOperationException {
+    Object core = get(request, "getRequest");
+    while (Arrays.stream(core.getClass().getMethods())
+        .anyMatch(method -> method.getName().equals("getWrapped"))) {
+      core = get(core, "getWrapped");
+    }
+    Object peer = get(get(core, "getConnectionMetaData"), "getRemoteSocketAddress");
+    Object headers = get(core, "getHeaders");
+    return new Arrival(
+        request,
+        peer instanceof InetSocketAddress socket ? socket.getAddress() : null,
+        (String) method(headers, "get", String.class).invoke(headers, "Host"),
+        false);
+  }
+
+  private static Object get(Object target, String getter) throws ReflectiveOperationException {
+    Object value = method(target, getter).invoke(target);
+    if (value == null) {
+      throw new ReflectiveOperationException(getter + " returned null");
+    }
+    return value;
+  }
+
+  private static Method method(Object target, String name, Class<?>... parameters)
+      throws NoSuchMethodException {
+    Method method = target.getClass().getMethod(name, parameters);
+    method.trySetAccessible(); // The method is public, but its class may not be.
+    return method;
+  }
+}
