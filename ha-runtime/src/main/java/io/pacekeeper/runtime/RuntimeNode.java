@@ -93,6 +93,7 @@ final class RuntimeNode implements HaNode {
     if (alerts != null) {
       events.add(alerts);
     }
+    ProgramWarning.log(settings, alerts != null);
   }
 
   @Override

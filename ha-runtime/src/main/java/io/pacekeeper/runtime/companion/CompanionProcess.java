@@ -2,15 +2,12 @@ package io.pacekeeper.runtime.companion;
 
 import io.pacekeeper.api.HaException;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -43,35 +40,6 @@ public final class CompanionProcess implements OuterGuard {
 
   /** After a run of this length, the next start has no long delay. */
   private static final Duration LONG_LIFE = Duration.ofMinutes(1);
-
-  /** Options for a small JVM. The companion needs 5 MB of heap at rest. */
-  private static final List<String> JVM_OPTIONS =
-      List.of(
-          "-Xmx16m",
-          "-Xms4m",
-          "-Xmn1m",
-          "-XX:MinHeapFreeRatio=20",
-          "-XX:MaxHeapFreeRatio=40",
-          "-Xss512k",
-          "-XX:+UseSerialGC",
-          "-XX:TieredStopAtLevel=1",
-          "-XX:-UsePerfData",
-          "-XX:+ExitOnOutOfMemoryError",
-          "-Dslf4j.internal.verbosity=ERROR",
-          // In one jar with the application, its backend would open the application's log files.
-          "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider");
-
-  /**
-   * Variables that the companion must not inherit: options for the application's JVM, and a secret,
-   * which is passed through the pipe, where no other user can read it.
-   */
-  private static final List<String> NOT_INHERITED =
-      List.of(
-          "JAVA_TOOL_OPTIONS",
-          "JDK_JAVA_OPTIONS",
-          "_JAVA_OPTIONS",
-          "CLASSPATH",
-          "PACEKEEPER_CREDENTIALS");
 
   private final String name;
   private final String answers;
@@ -127,7 +95,6 @@ public final class CompanionProcess implements OuterGuard {
   /** One process of the companion, from its start to its end. */
   private static final class Life {
     final Process process;
-    final UnpackedJars jars;
     final long bornNanos = System.nanoTime();
 
     /** Whether it was sent its settings. Nothing else may be written before. */
@@ -140,9 +107,8 @@ public final class CompanionProcess implements OuterGuard {
     volatile long sentNanos;
     int unanswered;
 
-    Life(Process process, UnpackedJars jars) {
+    Life(Process process) {
       this.process = process;
-      this.jars = jars;
     }
 
     /** Returns whether it has to answer before it is told more. */
@@ -248,24 +214,36 @@ public final class CompanionProcess implements OuterGuard {
   }
 
   private void run() {
+    Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
+    try (JarCopies jars =
+        new JarCopies(
+            launch.classPath(), temporary, text -> LOG.warn("{} companion: {}", name, text))) {
+      keepRunning(jars);
+    }
+  }
+
+  private void keepRunning(JarCopies jars) {
     Missing missing = new Missing();
     Duration backoff = FIRST_BACKOFF;
     while (!closing) {
       Life current = null;
       String reason;
       try {
-        current = begin();
+        current = begin(jars);
         life = current;
         attend(current, missing);
         reason = "it ended with the exit status " + exitStatus(current);
       } catch (IOException e) {
         reason = e.getMessage() == null ? e.toString() : e.getMessage();
+      } catch (RuntimeException | LinkageError | InternalError e) {
+        // Files of the application or the JDK have changed. The listener must still be told.
+        reason = e.toString();
       } finally {
         life = null;
         if (current != null) {
           current.process.destroyForcibly();
-          current.jars.close();
         }
+        jars.deleteNames();
       }
       if (closing) {
         return;
@@ -293,37 +271,15 @@ public final class CompanionProcess implements OuterGuard {
     }
   }
 
-  private Life begin() throws IOException {
+  private Life begin(JarCopies jars) throws IOException {
     WatchedProcess jvm = WatchedProcess.thisJvm();
-    UnpackedJars jars = UnpackedJars.of(launch.classPath());
-    Life begun;
-    try {
-      begun = new Life(start(jars), jars);
-    } catch (IOException | RuntimeException e) {
-      jars.close();
-      throw e;
-    }
+    Life begun = new Life(CompanionCommand.start(launch.mainClass(), jars));
     String greeting = greeting(jvm);
     // On its own thread, because a companion that does not read blocks the pipe.
     Thread reader = new Thread(() -> greetAndRead(begun, greeting), answers);
     reader.setDaemon(true);
     reader.start();
     return begun;
-  }
-
-  private Process start(UnpackedJars jars) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(JVM_OPTIONS);
-    command.addAll(jars.options());
-    command.add("-cp");
-    command.add(String.join(File.pathSeparator, jars.classPath()));
-    command.add(launch.mainClass());
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    NOT_INHERITED.forEach(builder.environment()::remove);
-    // The threads hardly use native memory, so one arena of the C library is enough.
-    builder.environment().put("MALLOC_ARENA_MAX", "1");
-    return builder.start();
   }
 
   private String greeting(WatchedProcess jvm) {

@@ -46,10 +46,10 @@ public final class CompanionProgram {
     int status = 1;
     try {
       ignoreSignals();
-      UnpackedJars.holdAndDelete();
+      JarCopies.holdAndDelete();
       serve(new PipeFeed(System.in, STANDARD_INPUT, CompanionProgram::fail), records);
       status = 0;
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | LinkageError e) {
       fail(e);
     } finally {
       System.out.flush();
@@ -58,7 +58,7 @@ public final class CompanionProgram {
   }
 
   /** Ends a companion that cannot work, so that the JVM starts another one. */
-  private static void fail(Exception e) {
+  private static void fail(Throwable e) {
     System.out.println(PipeProtocol.WARN + " " + e);
     System.out.flush();
     Runtime.getRuntime().halt(1);
@@ -89,13 +89,17 @@ public final class CompanionProgram {
     if (target == null) {
       throw new IOException("it was not told which process to watch");
     }
-    try (Words words = new Words(settings.get(CompanionLaunch.LOG));
-        DeathRecord record =
-            HostCleanup.around(records.apply(settings), settings, words, patience)) {
-      record.open(words);
-      System.out.println(PipeProtocol.READY);
-      rehearse(target);
-      new CompanionWatch(target, record, TIME, System.out::println, words, patience).watch(feed);
+    CompanionDeadline deadline = new CompanionDeadline(target, patience);
+    try (Words words = new Words(settings.get(CompanionLaunch.LOG))) {
+      deadline.start(words::last);
+      try (DeathRecord record =
+          HostCleanup.around(
+              records.apply(settings), settings, words, patience, deadline::extend)) {
+        record.open(words);
+        System.out.println(PipeProtocol.READY);
+        rehearse(target);
+        new CompanionWatch(target, record, TIME, System.out::println, words, patience).watch(feed);
+      }
     }
   }
 
@@ -163,6 +167,11 @@ public final class CompanionProgram {
     @Override
     public void warn(String sentence) {
       write(PipeProtocol.WARN, sentence);
+    }
+
+    void last(String sentence) {
+      warn(sentence);
+      close();
     }
 
     private void write(String how, String sentence) {

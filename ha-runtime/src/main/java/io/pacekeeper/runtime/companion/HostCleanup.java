@@ -1,34 +1,68 @@
 package io.pacekeeper.runtime.companion;
 
+import io.pacekeeper.api.Durations;
 import io.pacekeeper.core.document.LeaseDocument.Host;
 import io.pacekeeper.runtime.external.AgentFailure;
 import io.pacekeeper.runtime.external.AgentHost;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.ZoneId;
 import java.util.Map;
+import java.util.TimeZone;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 
 /**
  * Stops what the external agents of a dead JVM have left running. It reports the death at once, so
  * that Java services fail over without delay, and reports again when the stops have ended.
+ *
+ * @param moreTime is told by how many nanoseconds the stops may delay the end of the companion
  */
-record HostCleanup(DeathRecord store, AgentHost host, DeathRecord.Voice voice, long patienceNanos)
+record HostCleanup(
+    DeathRecord store,
+    AgentHost host,
+    DeathRecord.Voice voice,
+    long patienceNanos,
+    LongConsumer moreTime)
     implements DeathRecord {
   /** Returns the record with a cleanup, or as it is if the node cannot run external agents. */
   static DeathRecord around(
-      DeathRecord store, Map<String, String> settings, Voice voice, long patienceNanos) {
+      DeathRecord store,
+      Map<String, String> settings,
+      Voice voice,
+      long patienceNanos,
+      LongConsumer moreTime) {
     String node = settings.get(CompanionLaunch.AGENT_NODE);
     String folder = settings.get(CompanionLaunch.AGENT_FOLDER);
     AgentHost.Provider provider = folder == null ? null : AgentHost.provider();
     return provider == null || node == null || folder == null
         ? store
         : new HostCleanup(
-            store, provider.open(node, Path.of(folder), (name, value) -> {}), voice, patienceNanos);
+            store,
+            provider.open(node, Path.of(folder), (name, value) -> {}),
+            voice,
+            patienceNanos,
+            moreTime);
   }
 
   @Override
   public void open(Voice said) {
     store.open(said);
+    readFilesOfJdk();
+  }
+
+  /**
+   * Has the JDK read the files that the stops need, because an update may remove them. The list of
+   * what is active is written with a date, through a file with a random name.
+   */
+  @SuppressWarnings({"ReturnValueIgnored", "CheckReturnValue"})
+  private static void readFilesOfJdk() {
+    TimeZone.getDefault();
+    ZoneId.getAvailableZoneIds();
+    new SecureRandom().nextLong();
   }
 
   @Override
@@ -36,25 +70,41 @@ record HostCleanup(DeathRecord store, AgentHost host, DeathRecord.Voice voice, l
     if (!host.hasList()) {
       return store.confirm(incarnation, giveUpAtNanos);
     }
-    // The stops must not wait for a store that cannot be reached. Each has a timeout.
-    CompletableFuture<Boolean> stopped =
-        CompletableFuture.supplyAsync(
-            this::stopAll, task -> new Thread(task, "companion-stops").start());
+    // The stops must not wait for a store that cannot be reached.
+    CompletableFuture<Boolean> stopped = new CompletableFuture<>();
+    new Thread(() -> stopAll(stopped), "companion-stops").start();
     voice.say(store.confirm(incarnation, Host.STOPPING, giveUpAtNanos));
     Host result = stopped.join() ? Host.STOPPED : Host.UNKNOWN;
     return (result == Host.STOPPED ? "the host is clean: " : "the host needs fencing: ")
         + store.confirm(incarnation, result, System.nanoTime() + patienceNanos);
   }
 
-  private boolean stopAll() {
+  private void stopAll(CompletableFuture<Boolean> stopped) {
+    boolean clean = false;
     try {
+      // Each program has a timeout, but reading a file of the host has none.
+      Duration longest = Durations.atMostTenYears(host.longestStopAll());
+      moreTime.accept(longest.toNanos() + patienceNanos);
+      CompletableFuture.delayedExecutor(longest.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
+          .execute(() -> giveUp(stopped, longest));
       host.stopAll(voice::say);
-      return true;
+      clean = true;
     } catch (AgentFailure | IOException | InterruptedException | RuntimeException e) {
       voice.warn("not everything could be stopped: " + e.getMessage());
-      return false;
+    } catch (Error e) {
+      voice.warn("not everything could be stopped: " + e);
     } finally {
-      host.close();
+      try {
+        host.close();
+      } finally {
+        stopped.complete(clean);
+      }
+    }
+  }
+
+  private void giveUp(CompletableFuture<Boolean> stopped, Duration waited) {
+    if (stopped.complete(false)) {
+      voice.warn("the stops have not ended within " + Durations.format(waited));
     }
   }
 

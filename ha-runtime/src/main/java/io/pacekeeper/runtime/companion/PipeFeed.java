@@ -29,7 +29,7 @@ final class PipeFeed implements CompanionWatch.Feed {
    *
    * @param pipe the pipe to read from
    * @param path the file through which the same pipe can be written
-   * @param broken called if writing fails, after which there are no more ticks
+   * @param broken called if there will be no more ticks
    * @throws IOException if the pipe cannot be written
    */
   PipeFeed(InputStream pipe, String path, Consumer<? super IOException> broken) throws IOException {
@@ -40,6 +40,7 @@ final class PipeFeed implements CompanionWatch.Feed {
     new FileOutputStream(path).close();
     this.clock = new Thread(this::tickInTime, "companion-clock");
     clock.setDaemon(true);
+    clock.setUncaughtExceptionHandler((thread, e) -> broken.accept(new IOException(e)));
     clock.start();
   }
 

@@ -6,6 +6,7 @@ import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.Effect;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ServiceLoader;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -48,6 +49,9 @@ public interface AgentHost extends AutoCloseable {
 
   /** Stops everything on that list, in order. For the companion, when the JVM is gone. */
   void stopAll(Consumer<String> log) throws AgentFailure, IOException, InterruptedException;
+
+  /** Returns how long {@link #stopAll} takes if each action uses all of its timeout. */
+  Duration longestStopAll() throws IOException;
 
   @Override
   void close();

@@ -24,18 +24,35 @@ final class JarOfJars {
     List<String> addresses = new ArrayList<>();
     try (ZipOutputStream outer = new ZipOutputStream(Files.newOutputStream(file))) {
       outer.setLevel(Deflater.NO_COMPRESSION);
-      for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
-        Path path = Path.of(entry);
-        boolean needed = Files.isDirectory(path) || NEEDED.matcher(entry).find();
-        if (needed && Files.exists(path)) {
-          String name = "lib/" + addresses.size() + ".jar";
-          outer.putNextEntry(new ZipEntry(name));
-          outer.write(Files.isDirectory(path) ? pack(path) : Files.readAllBytes(path));
-          addresses.add("jar:" + file.toUri() + "!/" + name + "!/");
-        }
+      for (Path path : needed()) {
+        String name = "lib/" + addresses.size() + ".jar";
+        outer.putNextEntry(new ZipEntry(name));
+        outer.write(content(path));
+        addresses.add("jar:" + file.toUri() + "!/" + name + "!/");
       }
     }
     return addresses;
+  }
+
+  /** Writes the same jars as files of a folder, and returns their paths. */
+  static List<String> beside(Path folder) throws IOException {
+    List<String> files = new ArrayList<>();
+    for (Path path : needed()) {
+      files.add(Files.write(folder.resolve(files.size() + ".jar"), content(path)).toString());
+    }
+    return files;
+  }
+
+  private static List<Path> needed() {
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        .map(Path::of)
+        .filter(path -> Files.isDirectory(path) || NEEDED.matcher(path.toString()).find())
+        .filter(Files::exists)
+        .toList();
+  }
+
+  private static byte[] content(Path path) throws IOException {
+    return Files.isDirectory(path) ? pack(path) : Files.readAllBytes(path);
   }
 
   private static byte[] pack(Path folder) throws IOException {

@@ -120,6 +120,15 @@ public final class LocalAgentHost implements AgentHost {
   }
 
   @Override
+  public Duration longestStopAll() throws IOException {
+    // A stop also looks at the state. The rest is for the folder's lock and for killing leftovers.
+    return new ActiveList(AgentFolder.list(root))
+        .inStopOrder().stream()
+            .map(one -> one.stopTimeout().multipliedBy(2).plus(one.demoteTimeout()))
+            .reduce(Duration.ofSeconds(10), Duration::plus);
+  }
+
+  @Override
   public synchronized void close() {
     try {
       if (opened != null) {

@@ -1,0 +1,88 @@
+package io.pacekeeper.runtime.companion;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The command that starts the JVM of a companion. */
+final class CompanionCommand {
+  /** Options for a small JVM. The companion needs 5 MB of heap at rest. */
+  private static final List<String> JVM_OPTIONS =
+      List.of(
+          "-Xmx16m",
+          "-Xms4m",
+          "-Xmn1m",
+          "-XX:MinHeapFreeRatio=20",
+          "-XX:MaxHeapFreeRatio=40",
+          "-Xss512k",
+          "-XX:+UseSerialGC",
+          "-XX:TieredStopAtLevel=1",
+          "-XX:-UsePerfData",
+          "-XX:+ExitOnOutOfMemoryError",
+          LaunchMechanism.OPTION,
+          "-Dslf4j.internal.verbosity=ERROR",
+          // In one jar with the application, its backend would open the application's log files.
+          "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider");
+
+  /**
+   * Variables that the companion must not inherit: options for the application's JVM, and a secret,
+   * which is passed through the pipe, where no other user can read it.
+   */
+  private static final List<String> NOT_INHERITED =
+      List.of(
+          "JAVA_TOOL_OPTIONS",
+          "JDK_JAVA_OPTIONS",
+          "_JAVA_OPTIONS",
+          "CLASSPATH",
+          "PACEKEEPER_CREDENTIALS");
+
+  private CompanionCommand() {}
+
+  /** Starts a companion from new copies of its jars. */
+  static Process start(String mainClass, JarCopies jars) throws IOException {
+    List<String> command = new ArrayList<>();
+    command.add(java(Path.of(System.getProperty("java.home")), System.getenv()).toString());
+    command.addAll(JVM_OPTIONS);
+    command.add("-cp");
+    command.add(String.join(File.pathSeparator, jars.renew()));
+    command.addAll(jars.options());
+    command.add(mainClass);
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    NOT_INHERITED.forEach(builder.environment()::remove);
+    // The threads hardly use native memory, so one arena of the C library is enough.
+    builder.environment().put("MALLOC_ARENA_MAX", "1");
+    try {
+      return builder.start();
+    } catch (IOException e) {
+      String warning = LaunchMechanism.warning();
+      throw warning == null ? e : new IOException(e.getMessage() + "; " + warning, e);
+    }
+  }
+
+  /**
+   * Returns the {@code java} of this JVM, or else that of {@code JAVA_HOME} or the {@code PATH}.
+   * Some packages have their version in the name of the JDK's folder, so an update removes it.
+   */
+  static Path java(Path home, Map<String, String> environment) throws IOException {
+    List<Path> folders = new ArrayList<>();
+    folders.add(home.resolve("bin"));
+    folders.add(Path.of(environment.getOrDefault("JAVA_HOME", ""), "bin"));
+    for (String folder : environment.getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
+      folders.add(Path.of(folder));
+    }
+    for (Path folder : folders) {
+      Path java = folder.resolve("java");
+      if (java.isAbsolute() && Files.isRegularFile(java) && Files.isExecutable(java)) {
+        return java;
+      }
+    }
+    throw new IOException(
+        "there is no java in "
+            + home
+            + " any more, nor in JAVA_HOME or the PATH: restart this JVM");
+  }
+}
