@@ -8,12 +8,12 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.LeaseDocument.Host;
 import io.pacekeeper.core.document.LeaseDocument.State;
 import io.pacekeeper.core.document.MemberDocument;
-import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,11 +38,28 @@ public final class DeathCertificate {
     this.incarnation = incarnation;
   }
 
+  String incarnation() {
+    return incarnation;
+  }
+
   /**
    * Returns the documents that have to be read first: lease, fencing history and member document.
    */
   public List<DocumentKey> keys() {
+    return keys(node);
+  }
+
+  static List<DocumentKey> keys(String node) {
     return List.of(DocumentKey.lease(node), DocumentKey.fencing(node), DocumentKey.member(node));
+  }
+
+  /** Returns the transaction that follows from these documents, or null if none is needed. */
+  @Nullable Transaction write(Map<DocumentKey, Stored> read, Instant now) {
+    return write(
+        read.get(DocumentKey.lease(node)),
+        read.get(DocumentKey.fencing(node)),
+        read.get(DocumentKey.member(node)),
+        now);
   }
 
   /**
@@ -82,31 +99,11 @@ public final class DeathCertificate {
     return new Transaction(steps);
   }
 
-  /**
-   * Returns whether a succession plan may be tried together with this transaction, which {@link
-   * #write} returned.
-   */
-  public boolean allows(PlanDocument plan, Transaction evidence, Instant now) {
-    return plan.isFor(incarnation, now)
-        && evidence.steps().stream()
-            .anyMatch(
-                step ->
-                    step instanceof Transaction.Set set && set.document() instanceof LeaseDocument);
-  }
-
-  /**
-   * Returns the transaction together with the use of a plan, if that may be tried. If it fails, the
-   * evidence must be written alone.
-   */
-  public Transaction withPlan(@Nullable Stored stored, Transaction evidence, Instant now) {
-    if (stored == null
-        || !(stored.document() instanceof PlanDocument plan)
-        || !allows(plan, evidence, now)) {
-      return evidence;
-    }
-    List<Transaction.Step> steps = new ArrayList<>(plan.steps(stored));
-    steps.addAll(evidence.steps());
-    return new Transaction(steps);
+  /** Returns whether a transaction of {@link #write} ends the lease. */
+  static boolean endsLease(Transaction evidence) {
+    return evidence.steps().stream()
+        .anyMatch(
+            step -> step instanceof Transaction.Set set && set.document() instanceof LeaseDocument);
   }
 
   private boolean isKnown(@Nullable Stored fencing) {

@@ -1,6 +1,6 @@
 /**
- * The lease: one node's right to be active, as the two sides of it see it. Here is the proof's
- * matter, so these two types do nothing else; {@code docs/decisions/0003-lease.md} has the proof.
+ * The lease, which is a node's right to be active: how its holder and the others see it, and how a
+ * companion ends it. {@code docs/decisions/0003-lease.md} has the proof.
  */
 @NullMarked
 @ToolApi

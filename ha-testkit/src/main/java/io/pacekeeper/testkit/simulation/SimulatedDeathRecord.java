@@ -1,31 +1,29 @@
 package io.pacekeeper.testkit.simulation;
 
+import com.google.common.collect.Maps;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument.Host;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.DeathCertificate;
+import io.pacekeeper.core.lease.DeathReport;
+import io.pacekeeper.core.lease.PreparedDeath;
 import io.pacekeeper.runtime.companion.DeathRecord;
 import io.pacekeeper.testkit.store.StoreClient;
 import io.pacekeeper.testkit.time.SkewedClock;
 import io.pacekeeper.testkit.time.Timeline;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes deaths to the store in memory as the production companion writes them to ZooKeeper: reads
- * what there is, writes the certificate that follows from it, and does that again until it is done
- * or pointless. What blocks there goes on by itself here.
+ * Carries out a {@link DeathReport} on the store in memory. The real companion blocks while it
+ * waits for an answer; this one goes on when the answer arrives.
  */
 final class SimulatedDeathRecord implements DeathRecord {
-  private static final long RETRY_NANOS = Duration.ofMillis(5).toNanos();
-  private static final long ANSWER_PATIENCE_NANOS = Duration.ofSeconds(2).toNanos();
+  private static final long SOON_NANOS = Duration.ofMillis(5).toNanos();
+  private static final long ANSWER_PATIENCE_NANOS = DeathReport.ANSWER_PATIENCE.toNanos();
 
   private final SimulatedCluster cluster;
   private final String node;
@@ -34,12 +32,12 @@ final class SimulatedDeathRecord implements DeathRecord {
   private final SkewedClock clock;
   private final Voice voice;
   private final Runnable finished;
-  private @Nullable DeathCertificate certificate;
+  private @Nullable DeathReport<Transaction.Step> report;
   private long giveUpAtNanos;
   private long request;
 
   /** What the companion has heard of its node so far, which may be outdated. */
-  private final Map<DocumentKey, Stored> followed = new TreeMap<>();
+  private PreparedDeath<Transaction.Step> prepared;
 
   /** The incarnation whose host is still to be cleaned up, or null. */
   private @Nullable String toCleanUp;
@@ -64,6 +62,7 @@ final class SimulatedDeathRecord implements DeathRecord {
     this.clock = clock;
     this.voice = voice;
     this.finished = finished;
+    this.prepared = PreparedDeath.of(node, Transaction::steps);
   }
 
   @Override
@@ -74,10 +73,9 @@ final class SimulatedDeathRecord implements DeathRecord {
   @Override
   public String confirm(String incarnation, long giveUpAt) {
     toCleanUp = cluster.hosts().hasList(node) ? incarnation : null;
-    certificate =
-        new DeathCertificate(node, incarnation, toCleanUp == null ? Host.UNKNOWN : Host.STOPPING);
     giveUpAtNanos = giveUpAt;
-    tryPlan(certificate);
+    Host host = toCleanUp == null ? Host.UNKNOWN : Host.STOPPING;
+    carryOut(newReport(incarnation, host).begin(prepared, clock.now().wall()));
     return "of incarnation " + incarnation + " the death is being written down";
   }
 
@@ -88,51 +86,36 @@ final class SimulatedDeathRecord implements DeathRecord {
 
   /** Returns whether a confirmation is on its way. */
   boolean isBusy() {
-    return certificate != null;
+    return report != null;
   }
 
-  private void tryPlan(DeathCertificate open) {
-    Transaction evidence = evidence(open, followed);
-    Transaction planned =
-        evidence == null
-            ? null
-            : open.withPlan(followed.get(DocumentKey.plan(node)), evidence, clock.now().wall());
-    if (planned == null || planned.equals(evidence)) {
-      read();
-    } else {
-      ask(new Effect.Commit(++request, planned));
-    }
+  private DeathReport<Transaction.Step> newReport(String incarnation, Host host) {
+    DeathCertificate certificate = new DeathCertificate(node, incarnation, host);
+    report = new DeathReport<>(certificate, Transaction::steps, clock.now().nanos(), giveUpAtNanos);
+    return report;
   }
 
   private void follow(Input.FromLayer input) {
     if (input instanceof Input.Connected) {
       layer.execute(new Effect.Watch(new Effect.Interest(node, false)));
-      layer.execute(
-          new Effect.Refresh(
-              Set.of(
-                  DocumentKey.plan(node),
-                  DocumentKey.lease(node),
-                  DocumentKey.fencing(node),
-                  DocumentKey.member(node))));
+      layer.execute(new Effect.Refresh(Set.copyOf(prepared.keys())));
     } else if (input instanceof Input.Changed changed) {
-      followed.put(changed.stored().key(), changed.stored());
+      prepared = prepared.with(changed.stored().key(), changed.stored());
     } else if (input instanceof Input.Removed removed) {
-      followed.remove(removed.key());
+      prepared = prepared.with(removed.key(), null);
     }
   }
 
-  private @Nullable Transaction evidence(DeathCertificate open, Map<DocumentKey, Stored> read) {
-    List<DocumentKey> keys = open.keys();
-    return open.write(
-        read.get(keys.get(0)), read.get(keys.get(1)), read.get(keys.get(2)), clock.now().wall());
-  }
-
-  private void read() {
-    if (clock.now().nanos() - giveUpAtNanos >= 0) {
-      finish("gives up");
-      return;
+  private void carryOut(DeathReport.Step<Transaction.Step> step) {
+    request++;
+    if (step instanceof DeathReport.Send<Transaction.Step> send) {
+      ask(new Effect.Commit(request, new Transaction(send.operations())));
+    } else if (step instanceof DeathReport.Read<Transaction.Step> read) {
+      timeline.after(
+          read.afterNanos(), () -> ask(new Effect.Read(request, new Effect.Interest(node, false))));
+    } else if (step instanceof DeathReport.Done<Transaction.Step> done) {
+      finish(done.result());
     }
-    ask(new Effect.Read(++request, new Effect.Interest(node, false)));
   }
 
   private void ask(Effect.ToLayer effect) {
@@ -141,61 +124,49 @@ final class SimulatedDeathRecord implements DeathRecord {
     timeline.after(
         ANSWER_PATIENCE_NANOS,
         () -> {
-          if (request == asked && certificate != null) {
+          if (request == asked && report != null) {
             layer.forgetSession(0);
           }
         });
   }
 
   private void hear(Input.FromLayer input) {
-    DeathCertificate open = certificate;
+    DeathReport<Transaction.Step> open = report;
+    long now = clock.now().nanos();
     if (open == null) {
       follow(input);
-      return;
-    }
-    if (input instanceof Input.ReadDone done && done.request() == request) {
-      write(open, done.documents());
+    } else if (input instanceof Input.ReadDone done && done.request() == request) {
+      carryOut(open.read(Maps.uniqueIndex(done.documents(), Stored::key), clock.now().wall()));
     } else if (input instanceof Input.Committed committed && committed.request() == request) {
-      finish("has written it down");
-    } else if ((input instanceof Input.ReadFailed failed && failed.request() == request)
-        || (input instanceof Input.Conflicted conflicted && conflicted.request() == request)
-        || (input instanceof Input.Uncertain uncertain && uncertain.request() == request)) {
-      request++;
-      timeline.after(RETRY_NANOS, this::read);
-    }
-  }
-
-  private void write(DeathCertificate open, List<Stored> documents) {
-    Map<DocumentKey, Stored> read = new TreeMap<>();
-    documents.forEach(stored -> read.put(stored.key(), stored));
-    Transaction transaction = evidence(open, read);
-    if (transaction == null) {
-      finish("finds nothing left to confirm");
-    } else {
-      ask(new Effect.Commit(++request, transaction));
+      carryOut(open.committed(now));
+    } else if (input instanceof Input.ReadFailed failed && failed.request() == request) {
+      carryOut(open.failed(failed.reason(), false, now));
+    } else if (input instanceof Input.Conflicted conflicted && conflicted.request() == request) {
+      carryOut(open.failed(conflicted.key() + " has changed", false, now));
+    } else if (input instanceof Input.Uncertain uncertain && uncertain.request() == request) {
+      carryOut(open.failed("the store does not answer", false, now));
+    } else if (input instanceof Input.Refused refused && refused.request() == request) {
+      carryOut(open.failed(refused.reason(), true, now));
     }
   }
 
   private void finish(String how) {
-    certificate = null;
-    request++;
+    report = null;
     voice.say(how);
     String incarnation = toCleanUp;
     if (incarnation != null) {
       toCleanUp = null;
       timeline.after(
-          cluster.random().logBetween(RETRY_NANOS, ANSWER_PATIENCE_NANOS),
+          cluster.random().logBetween(SOON_NANOS, ANSWER_PATIENCE_NANOS),
           () -> cleanUp(incarnation));
       return;
     }
     close();
-    timeline.after(RETRY_NANOS, finished);
+    timeline.after(SOON_NANOS, finished);
   }
 
   private void cleanUp(String incarnation) {
-    certificate =
-        new DeathCertificate(
-            node, incarnation, cluster.hosts().cleanUp(node) ? Host.STOPPED : Host.UNKNOWN);
-    read();
+    Host host = cluster.hosts().cleanUp(node) ? Host.STOPPED : Host.UNKNOWN;
+    carryOut(newReport(incarnation, host).begin());
   }
 }

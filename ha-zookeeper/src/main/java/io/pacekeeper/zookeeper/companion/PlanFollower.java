@@ -3,10 +3,11 @@ package io.pacekeeper.zookeeper.companion;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.DeathCertificate;
+import io.pacekeeper.core.lease.DeathReport;
+import io.pacekeeper.core.lease.PreparedDeath;
 import io.pacekeeper.zookeeper.access.AccessTracker;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
 import io.pacekeeper.zookeeper.json.CodeList;
@@ -17,13 +18,12 @@ import io.pacekeeper.zookeeper.store.LastReadings;
 import io.pacekeeper.zookeeper.store.MultiRequest;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.WatchedEvent;
@@ -32,11 +32,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Keeps the succession plan of a companion's node ready to be sent, so that a death needs no
- * reading. What it knows may be outdated; the transaction then fails, because it compares every
- * version.
- */
+/** Reads the documents of a {@link PreparedDeath} from ZooKeeper whenever they change. */
 final class PlanFollower {
   /** A larger document might not fit into the companion's heap, which would end it. */
   private static final int MOST_BYTES = 400_000;
@@ -47,26 +43,27 @@ final class PlanFollower {
   private static final Duration LOOK_AGAIN = Duration.ofMinutes(1);
 
   private final ZnodePaths paths;
-  private final AccessTracker access;
+  private final Function<Transaction, List<Op>> encoder;
   private final DocumentKey planKey;
-  private final List<DocumentKey> evidenceKeys;
-  private final Map<DocumentKey, Stored> documents = new ConcurrentHashMap<>();
 
   /** The znodes that have not changed since they were read. */
   private final Set<String> current = ConcurrentHashMap.newKeySet();
 
   private final Semaphore changes = new Semaphore(0);
   private final Watcher watcher = this::changed;
-  private volatile @Nullable Ready ready;
+  private volatile PreparedDeath<Op> prepared;
   private int rehearsals;
-
-  private record Ready(PlanDocument plan, List<Op> operations) {}
 
   PlanFollower(String node, ZnodePaths paths, AccessTracker access) {
     this.paths = paths;
-    this.access = access;
+    this.encoder =
+        steps -> new MultiRequest(paths, new LastReadings(), access.get(), steps).operations();
     this.planKey = DocumentKey.plan(node);
-    this.evidenceKeys = new DeathCertificate(node, "").keys();
+    this.prepared = PreparedDeath.of(node, encoder);
+  }
+
+  PreparedDeath<Op> prepared() {
+    return prepared;
   }
 
   private void changed(WatchedEvent event) {
@@ -84,7 +81,7 @@ final class PlanFollower {
     try {
       refresh(zooKeeper);
     } catch (KeeperException | RuntimeException e) {
-      ready = null;
+      prepared = prepared.with(planKey, null);
       current.clear();
     }
     if (!changes.tryAcquire(LOOK_AGAIN.toNanos(), TimeUnit.NANOSECONDS)) {
@@ -93,24 +90,28 @@ final class PlanFollower {
   }
 
   private void refresh(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {
-    if (current.add(paths.of(planKey))) {
-      ready = null;
-      Stored stored = read(zooKeeper, planKey);
-      if (stored != null && stored.document() instanceof PlanDocument plan && !plan.isUsed()) {
-        ready = new Ready(plan, operations(new Transaction(plan.steps(stored))));
+    for (DocumentKey key : prepared.keys()) {
+      boolean isPlan = key.equals(planKey);
+      // Without a plan a death begins with a read, so the renewals of the lease are not followed.
+      if ((isPlan || prepared.plannedFor() != null) && current.add(paths.of(key))) {
+        if (isPlan) {
+          prepared = prepared.with(key, null); // The heap may not hold two plans.
+        }
+        prepared = prepared.with(key, read(zooKeeper, key));
       }
     }
-    for (DocumentKey key : evidenceKeys) {
-      if (ready != null && current.add(paths.of(key))) {
-        Stored stored = read(zooKeeper, key);
-        documents.compute(key, (same, old) -> stored);
-      }
-    }
-    Ready known = ready;
+    String incarnation = prepared.plannedFor();
     // The JVM has to load and compile this code before a death.
-    for (; known != null && rehearsals < REHEARSALS; rehearsals++) {
-      operations(new DeathCertificate(planKey.node(), known.plan().incarnation()));
+    for (; incarnation != null && rehearsals < REHEARSALS; rehearsals++) {
+      isReadyFor(incarnation);
     }
+  }
+
+  /** Returns whether the death of an incarnation would be reported with a plan now. */
+  boolean isReadyFor(String incarnation) {
+    DeathCertificate certificate = new DeathCertificate(planKey.node(), incarnation);
+    return new DeathReport<>(certificate, encoder, 0, 0).begin(prepared, Instant.now())
+        instanceof DeathReport.Send;
   }
 
   private @Nullable Stored read(ZooKeeper zooKeeper, DocumentKey key)
@@ -140,28 +141,5 @@ final class PlanFollower {
             document,
             null)
         : null;
-  }
-
-  /**
-   * Returns the transaction that confirms a death and uses the plan; nothing if there is no plan
-   * for it.
-   */
-  List<Op> operations(DeathCertificate certificate) {
-    Ready known = ready;
-    Stored member = documents.get(evidenceKeys.get(2));
-    Instant now = Instant.now();
-    Transaction evidence =
-        certificate.write(
-            documents.get(evidenceKeys.get(0)), documents.get(evidenceKeys.get(1)), member, now);
-    if (known == null || evidence == null || !certificate.allows(known.plan(), evidence, now)) {
-      return List.of();
-    }
-    List<Op> all = new ArrayList<>(known.operations());
-    all.addAll(operations(evidence));
-    return all;
-  }
-
-  private List<Op> operations(Transaction transaction) {
-    return new MultiRequest(paths, new LastReadings(), access.get(), transaction).operations();
   }
 }

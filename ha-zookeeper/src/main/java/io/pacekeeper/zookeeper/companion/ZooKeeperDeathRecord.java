@@ -6,6 +6,7 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.DeathCertificate;
+import io.pacekeeper.core.lease.DeathReport;
 import io.pacekeeper.runtime.companion.DeathRecord;
 import io.pacekeeper.zookeeper.access.AccessTracker;
 import io.pacekeeper.zookeeper.connection.DedicatedSession;
@@ -28,12 +29,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooKeeper;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes deaths to ZooKeeper, in a session of its own that is there before it is needed: what it
@@ -44,16 +45,12 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
   /** Longer than that and a server that is cut off would be found out too late. */
   private static final Duration LONGEST_SESSION = Duration.ofSeconds(10);
 
-  /** How long a server may take to answer before another one is asked. */
-  private static final Duration ANSWER_PATIENCE = Duration.ofSeconds(2);
-
   private static final Duration CONNECT_PATIENCE = Duration.ofSeconds(30);
 
   /** After so many passes the code that is needed in the end is compiled. */
   private static final int WARM_UPS = 200;
 
   private static final long WARM_AGAIN_NANOS = Duration.ofSeconds(1).toNanos();
-  private static final long RETRY_NANOS = Duration.ofMillis(5).toNanos();
 
   private final String node;
   private final ZooKeeperOptions options;
@@ -63,6 +60,9 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
   private final LastReadings lastReadings = new LastReadings();
   private final DedicatedSession session;
   private final PlanFollower plan;
+
+  /** Created in advance, because linking a lambda takes time. */
+  private final Function<Transaction, List<Op>> encoder;
 
   /** Held by who uses the session: first by who warms it up, then by who confirms. */
   private final ReentrantLock inUse = new ReentrantLock();
@@ -81,6 +81,7 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
     this.errors = new ZooKeeperErrors(options, access);
     this.session = new DedicatedSession(options);
     this.plan = new PlanFollower(node, paths, access);
+    this.encoder = steps -> new MultiRequest(paths, lastReadings, access.get(), steps).operations();
   }
 
   @Override
@@ -143,10 +144,9 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
     DeathCertificate sample = new DeathCertificate(node, "nobody");
     for (int pass = 0; pass < WARM_UPS && !closed; pass++) {
       sample.keys().forEach(lastReadings::forget); // So that the parser is warmed up, too.
-      Transaction transaction = write(sample, read(zooKeeper, sample));
-      if (transaction != null) {
-        operations(transaction);
-      }
+      DeathReport<Op> report = new DeathReport<>(sample, encoder, 0, 0);
+      report.begin(plan.prepared(), Instant.now());
+      decide(report, read(zooKeeper, sample.keys()));
     }
     try {
       multi(zooKeeper, List.of(Op.check(paths.root(), -1)));
@@ -157,20 +157,14 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
     return true;
   }
 
-  private List<Op> operations(Transaction transaction) throws KeeperException {
+  private static DeathReport.Step<Op> decide(DeathReport<Op> report, Map<DocumentKey, Stored> read)
+      throws KeeperException {
     try {
-      return new MultiRequest(paths, lastReadings, access.get(), transaction).operations();
+      return report.read(read, Instant.now());
     } catch (IllegalStateException e) {
       // It may not know for whom to create it, as its JVM is no node of the cluster.
       throw KeeperException.create(Code.NOAUTH);
     }
-  }
-
-  private static @Nullable Transaction write(
-      DeathCertificate certificate, Map<DocumentKey, Stored> read) {
-    List<DocumentKey> keys = certificate.keys();
-    return certificate.write(
-        read.get(keys.get(0)), read.get(keys.get(1)), read.get(keys.get(2)), Instant.now());
   }
 
   @Override
@@ -184,15 +178,13 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
     closed = true; // Whoever still warms up has had its time.
     inUse.lock();
     try {
-      long begun = System.nanoTime();
       DeathCertificate certificate = new DeathCertificate(node, incarnation, host);
-      return first && confirmByPlan(certificate)
-          ? "incarnation "
-              + incarnation
-              + " is confirmed dead, and its lease has ended"
-              + after(begun)
-              + "; its succession plan is in use"
-          : confirmNow(certificate, incarnation, giveUpAtNanos);
+      DeathReport<Op> report =
+          new DeathReport<>(certificate, encoder, System.nanoTime(), giveUpAtNanos);
+      return carryOut(
+          report,
+          first ? report.begin(plan.prepared(), Instant.now()) : report.begin(),
+          giveUpAtNanos);
     } finally {
       inUse.unlock();
     }
@@ -201,54 +193,49 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
   /** Returns whether the death of an incarnation would be confirmed with a plan now. */
   @VisibleForTesting
   boolean hasPlan(String incarnation) {
-    return !plan.operations(new DeathCertificate(node, incarnation)).isEmpty();
+    return plan.isReadyFor(incarnation);
   }
 
-  /** Tries once. Whatever goes wrong, the death is then confirmed without the plan. */
-  private boolean confirmByPlan(DeathCertificate certificate) {
-    try {
-      ZooKeeper zooKeeper = session.connected();
-      List<Op> operations = plan.operations(certificate);
-      if (zooKeeper == null || operations.isEmpty()) {
-        return false;
-      }
-      multi(zooKeeper, operations);
-      return true;
-    } catch (IOException e) {
-      replaceSession();
-      return false;
-    } catch (KeeperException | RuntimeException e) {
-      return false;
-    }
-  }
-
-  private String confirmNow(DeathCertificate certificate, String incarnation, long giveUpAtNanos) {
-    long begun = System.nanoTime();
-    String last = "ZooKeeper could not be reached";
-    while (System.nanoTime() - giveUpAtNanos < 0) {
+  private String carryOut(DeathReport<Op> report, DeathReport.Step<Op> first, long giveUpAtNanos) {
+    DeathReport.Step<Op> step = first;
+    String problem = "ZooKeeper could not be reached";
+    while (true) {
       try {
-        ZooKeeper zooKeeper = session.await(giveUpAtNanos);
-        if (zooKeeper != null) {
-          Transaction transaction = write(certificate, read(zooKeeper, certificate));
-          if (transaction == null) {
-            return "of incarnation " + incarnation + " there is nothing left to confirm";
-          }
-          multi(zooKeeper, operations(transaction));
-          return done(incarnation, transaction, begun);
+        if (step instanceof DeathReport.Send<Op> send) {
+          step =
+              send(send.operations())
+                  ? report.committed(System.nanoTime())
+                  : report.failed(problem, false, System.nanoTime());
+        } else if (step instanceof DeathReport.Read<Op> read) {
+          LockSupport.parkNanos(read.afterNanos());
+          ZooKeeper zooKeeper = session.await(giveUpAtNanos);
+          step =
+              zooKeeper == null
+                  ? report.failed(problem, false, System.nanoTime())
+                  : decide(report, read(zooKeeper, read.keys()));
+        } else {
+          return ((DeathReport.Done<Op>) step).result();
         }
       } catch (IOException e) {
-        last = sentence(e);
+        problem = sentence(e);
         replaceSession();
+        step = report.failed(problem, false, System.nanoTime());
       } catch (KeeperException e) {
-        // Perhaps it was written, perhaps somebody else was faster: what is read next will tell.
-        last = sentence(e);
-        if (isFinal(e.code())) {
-          break;
-        }
+        problem = sentence(e);
+        step = report.failed(problem, isFinal(e.code()), System.nanoTime());
+      } catch (RuntimeException e) {
+        step = report.failed(e.toString(), true, System.nanoTime());
       }
-      LockSupport.parkNanos(RETRY_NANOS);
     }
-    return "the death of incarnation " + incarnation + " could not be written: " + last;
+  }
+
+  /** Writes a transaction, or returns false if there is no connection. */
+  private boolean send(List<Op> operations) throws IOException, KeeperException {
+    ZooKeeper zooKeeper = session.connected();
+    if (zooKeeper != null) {
+      multi(zooKeeper, operations);
+    }
+    return zooKeeper != null;
   }
 
   private void replaceSession() {
@@ -257,19 +244,6 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
     } catch (IOException e) {
       // The next attempt finds it out.
     }
-  }
-
-  private static String done(String incarnation, Transaction transaction, long begun) {
-    boolean ended =
-        transaction.steps().stream()
-            .anyMatch(
-                step ->
-                    step instanceof Transaction.Set set && set.document() instanceof LeaseDocument);
-    return "incarnation "
-        + incarnation
-        + " is confirmed dead"
-        + (ended ? ", and its lease has ended" : "; its lease had ended before")
-        + after(begun);
   }
 
   private static String after(long begun) {
@@ -291,11 +265,10 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
   }
 
   /** Reads what there is, as new as anything that was committed before this was called. */
-  private Map<DocumentKey, Stored> read(ZooKeeper zooKeeper, DeathCertificate certificate)
+  private Map<DocumentKey, Stored> read(ZooKeeper zooKeeper, List<DocumentKey> keys)
       throws IOException, KeeperException {
     CompletableFuture<Map<DocumentKey, Stored>> done = new CompletableFuture<>();
     Map<DocumentKey, Stored> found = new TreeMap<>();
-    List<DocumentKey> keys = certificate.keys();
 
     DocumentReader reader = new DocumentReader(paths, lastReadings);
     PendingReplies tally =
@@ -355,7 +328,7 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
 
   private static <T> T await(CompletableFuture<T> future) throws IOException, KeeperException {
     try {
-      return future.get(ANSWER_PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
+      return future.get(DeathReport.ANSWER_PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
       throw new IOException("ZooKeeper does not answer", e);
     } catch (ExecutionException e) {

@@ -12,6 +12,8 @@ import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.DeathCertificate;
+import io.pacekeeper.core.lease.DeathReport;
+import io.pacekeeper.core.lease.PreparedDeath;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -75,21 +77,41 @@ public final class MemoryCluster {
 
   /** Ends a node, and confirms its death as its companion would. */
   public void kill(String node) {
-    actors.removeIf(actor -> actor.name.equals(node));
+    lose(node);
     Stored stored = store.get(DocumentKey.lease(node));
     LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
-    if (lease != null) {
-      DeathCertificate certificate = new DeathCertificate(node, lease.incarnation());
-      List<DocumentKey> keys = certificate.keys();
-      Transaction transaction =
-          certificate.write(
-              stored, store.get(keys.get(1)), store.get(keys.get(2)), WALL.plusNanos(nanos));
-      if (transaction != null) {
-        Transaction planned =
-            certificate.withPlan(store.get(DocumentKey.plan(node)), transaction, now().wall());
-        commit(conflict(planned) == null ? planned : transaction, 0);
-      }
+    if (lease == null) {
+      return;
     }
+    PreparedDeath<Transaction.Step> prepared = PreparedDeath.of(node, Transaction::steps);
+    for (DocumentKey key : prepared.keys()) {
+      prepared = prepared.with(key, store.get(key));
+    }
+    DeathReport<Transaction.Step> report =
+        new DeathReport<>(
+            new DeathCertificate(node, lease.incarnation()), Transaction::steps, nanos, nanos);
+    DeathReport.Step<Transaction.Step> step = report.begin(prepared, now().wall());
+    while (!(step instanceof DeathReport.Done)) {
+      step =
+          step instanceof DeathReport.Send<Transaction.Step> send
+              ? send(report, new Transaction(send.operations()))
+              : report.read(store, now().wall());
+    }
+  }
+
+  private DeathReport.Step<Transaction.Step> send(
+      DeathReport<Transaction.Step> report, Transaction transaction) {
+    DocumentKey conflict = conflict(transaction);
+    if (conflict != null) {
+      return report.failed(conflict + " has changed", false, nanos);
+    }
+    commit(transaction, 0);
+    return report.committed(nanos);
+  }
+
+  /** Ends a node together with its companion, so that the others have to wait for its lease. */
+  public void lose(String node) {
+    actors.removeIf(actor -> actor.name.equals(node));
   }
 
   /** Gives an input to a node. */

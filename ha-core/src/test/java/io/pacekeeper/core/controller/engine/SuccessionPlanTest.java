@@ -22,6 +22,8 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.DeathCertificate;
+import io.pacekeeper.core.lease.DeathReport;
+import io.pacekeeper.core.lease.PreparedDeath;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,19 +69,19 @@ class SuccessionPlanTest {
   private boolean crash(String name) {
     Node node = cluster.node(name);
     node.kill();
+    PreparedDeath<Transaction.Step> prepared = PreparedDeath.of(name, Transaction::steps);
+    for (DocumentKey key : prepared.keys()) {
+      prepared = prepared.with(key, cluster.store.get(key));
+    }
     DeathCertificate certificate = new DeathCertificate(name, cluster.lease(name).incarnation());
-    List<DocumentKey> keys = certificate.keys();
+    DeathReport<Transaction.Step> report = new DeathReport<>(certificate, Transaction::steps, 0, 0);
     Instant now = cluster.now().wall();
-    Transaction evidence =
-        Objects.requireNonNull(
-            certificate.write(
-                cluster.store.get(keys.get(0)),
-                cluster.store.get(keys.get(1)),
-                cluster.store.get(keys.get(2)),
-                now));
-    cluster.commit(
-        node, certificate.withPlan(cluster.store.get(DocumentKey.plan(name)), evidence, now), null);
-    cluster.commit(node, evidence, null);
+    if (report.begin(prepared, now) instanceof DeathReport.Send<Transaction.Step> planned) {
+      cluster.commit(node, new Transaction(planned.operations()), null);
+    }
+    if (report.read(cluster.store, now) instanceof DeathReport.Send<Transaction.Step> evidence) {
+      cluster.commit(node, new Transaction(evidence.operations()), null);
+    }
     return plan(name).isUsed();
   }
 
