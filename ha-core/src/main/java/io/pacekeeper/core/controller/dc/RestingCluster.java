@@ -3,6 +3,8 @@ package io.pacekeeper.core.controller.dc;
 import com.google.common.collect.Maps;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.CibAssembly;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.NodeState.Membership;
@@ -141,6 +143,18 @@ record RestingCluster(
         : new SchedulerInput(config, directives, new TreeMap<>(facts), now);
   }
 
+  /** Returns the cluster as it would be if a node asked to leave. */
+  Cib leaving(String node, Instant now) {
+    SortedMap<String, NodeFacts> facts =
+        new TreeMap<>(Maps.transformValues(nodes, NodeTracker.Entry::facts));
+    facts.computeIfPresent(
+        node,
+        (name, was) ->
+            new NodeFacts(
+                was.membership(), was.node(), was.member(), true, was.resources(), was.released()));
+    return CibAssembly.assemble(effective, facts, now);
+  }
+
   private SortedMap<String, NodeTracker.Entry> after(String node) {
     SortedMap<String, NodeTracker.Entry> after = new TreeMap<>(nodes);
     after.computeIfPresent(
@@ -152,26 +166,26 @@ record RestingCluster(
   }
 
   /**
-   * Returns the plan for what the scheduler decided without a node, or null if nothing of it can be
-   * ordered in advance.
+   * Returns the plan for what the scheduler decided without a node, or null if it can have none. It
+   * holds the orders that the DC would write first.
    */
   @Nullable PlanDocument plan(
       String node,
       Transition decided,
       TermDocument term,
       OrderNumber number,
-      @Nullable Instant until) {
-    // The planner also leaves out what waits for an action that is left out here.
-    Transition activations =
-        new Transition(
-            decided.actions().stream()
-                .filter(RestingCluster::activates)
-                .limit(MOST_ACTIONS)
-                .toList(),
-            decided.assignment(),
-            until);
+      @Nullable Instant until,
+      boolean forLeave) {
+    List<Transition.Action> actions = decided.actions();
+    // The next decision repeats a start that is left out here. It does not repeat the stop of a
+    // restart, because what caused it is running again by then.
+    if (actions.stream().skip(MOST_ACTIONS).anyMatch(action -> !activates(action))) {
+      return null;
+    }
+    Transition first =
+        new Transition(actions.stream().limit(MOST_ACTIONS).toList(), decided.assignment(), until);
     SortedMap<String, OrdersDocument> orders =
-        new OrderPlanner(activations, after(node), number, effective).orders();
+        new OrderPlanner(first, after(node), number, effective).orders();
     NodeTracker.Entry lost = Objects.requireNonNull(nodes.get(node));
     String incarnation = lost.incarnation();
     if (incarnation == null
@@ -182,8 +196,7 @@ record RestingCluster(
     SortedMap<DocumentKey, Integer> versions = new TreeMap<>();
     basis.forEach(stored -> versions.put(stored.key(), stored.version()));
     versions.remove(DocumentKey.member(node));
-    return new PlanDocument(
-        incarnation, term, number, versions, orders, until, stopsInAnyOrder(lost.facts()));
+    return new PlanDocument(incarnation, term, number, versions, orders, until, forLeave);
   }
 
   private static boolean activates(Transition.Action action) {
@@ -192,12 +205,12 @@ record RestingCluster(
   }
 
   /**
-   * Follows from the configuration and the node's own report alone, so that the node can tell
-   * whether it still holds.
+   * Returns whether a node may stop all its resources at once. That follows from the configuration
+   * and the node's own report alone, so the node can tell whether it still holds.
    */
-  private boolean stopsInAnyOrder(NodeFacts node) {
+  boolean stopsInAnyOrder(String node) {
     TransitionOptions options = effective.options().transition();
-    Set<String> ids = node.resources().keySet();
+    Set<String> ids = Objects.requireNonNull(nodes.get(node)).facts().resources().keySet();
     return !options.shutdownLock()
         && ids.size() <= MOST_ACTIONS
         && options.batchLimit() == 0

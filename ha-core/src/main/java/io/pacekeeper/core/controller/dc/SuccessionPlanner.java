@@ -48,6 +48,9 @@ final class SuccessionPlanner {
   private @Nullable RestingCluster cluster;
   private @Nullable SchedulerInput input;
 
+  /** What the scheduler has decided from that input, or null if it is still at work. */
+  private @Nullable Transition loss;
+
   /** When the first plan ends. */
   private @Nullable Instant until;
 
@@ -90,6 +93,7 @@ final class SuccessionPlanner {
     cluster = read;
     number = next;
     input = null;
+    loss = null;
     tidy = false;
     until = NodeTracker.nextEnd(self, nodes, now.wall());
     decisions.clear();
@@ -162,20 +166,41 @@ final class SuccessionPlanner {
     }
     input = asked;
     Transition decided =
-        scheduler.poll(
-            CibAssembly.assemble(resting.effective(), asked.nodes(), asked.now()), asked.now());
+        loss != null
+            ? loss
+            : scheduler.poll(
+                CibAssembly.assemble(resting.effective(), asked.nodes(), asked.now()), asked.now());
     if (decided == null) {
       return List.of();
+    }
+    loss = decided;
+    boolean forLeave = false;
+    if (resting.stopsInAnyOrder(node)) {
+      Transition leave = scheduler.poll(resting.leaving(node, asked.now()), asked.now());
+      if (leave == null) {
+        return List.of();
+      }
+      forLeave = beginsOnlyOn(node, leave);
     }
     until = Claim.earlier(until, decided.recheckAt());
     plannedNanos = now.nanos();
     decisions.put(node, new SchedulerRun(self.node(), asked, decided, number.toString()));
-    return finish(node, resting.plan(node, decided, term, number, until));
+    return finish(node, resting.plan(node, decided, term, number, until, forLeave));
+  }
+
+  /**
+   * A node that leaves by its plan stops its resources before anything else happens. That is what
+   * the DC would order only if no other node had anything to do meanwhile.
+   */
+  private static boolean beginsOnlyOn(String node, Transition leave) {
+    return leave.actions().stream()
+        .allMatch(action -> action.node().equals(node) || !action.after().isEmpty());
   }
 
   private List<Transaction.Step> finish(String node, @Nullable PlanDocument plan) {
     waiting.remove(node);
     input = null;
+    loss = null;
     DocumentKey key = DocumentKey.plan(node);
     Stored stored = self.documents.get(key);
     if (plan != null) {
