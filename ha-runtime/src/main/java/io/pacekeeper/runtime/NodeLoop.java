@@ -126,6 +126,7 @@ public final class NodeLoop {
 
   private static boolean isFrequent(Input input) {
     return input instanceof Input.OperationReturned
+        || input instanceof Input.OperationBegun
         || input instanceof Input.ThreadsAnswered
         || input instanceof Input.Committed
         || input instanceof Input.Changed
@@ -154,6 +155,8 @@ public final class NodeLoop {
       handlers.operations().run(run, this::post);
     } else if (effect instanceof Effect.InterruptOperation interrupt) {
       handlers.operations().interrupt(interrupt.id());
+    } else if (effect instanceof Effect.AskBegun ask) {
+      handlers.operations().askBegun(ask.id(), this::post);
     } else if (effect instanceof Effect.RevokeActivation revocation) {
       handlers.operations().revoke(revocation);
     } else if (effect instanceof Effect.AskThreads ask) {

@@ -124,6 +124,9 @@ class NodeLoopTest {
     public void interrupt(long id) {}
 
     @Override
+    public void askBegun(long id, Consumer<? super Input> mailbox) {}
+
+    @Override
     public void ask(long question, Consumer<? super Input> mailbox) {}
 
     @Override

@@ -142,6 +142,12 @@ public sealed interface Effect {
   /** Interrupt an operation. It is still answered when it returns. */
   record InterruptOperation(long id) implements Effect {}
 
+  /**
+   * Tell when an operation has begun, at once if it already has. Answered by {@code
+   * OperationBegun}, unless the operation returns first.
+   */
+  record AskBegun(long id) implements Effect {}
+
   /** Tell a running resource that its right is about to end by a stop or demotion. */
   record RevokeActivation(String resource, long token) implements Effect {}
 

@@ -93,6 +93,9 @@ public sealed interface Input {
    */
   record OperationExits(long id) implements Input {}
 
+  /** The answer to {@link Effect.AskBegun}. */
+  record OperationBegun(long id) implements Input {}
+
   /** The answer to {@link Effect.AskThreads}. */
   record ThreadsAnswered(long question) implements Input {}
 

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param handovers the states of the resources that have stopped here for a live migration
  * @param notifying the clones whose instances have not yet been told what the newest orders say
  * @param probes what the node has found out about resources with external agents
+ * @param confirmed which changes of administrators the node obeys; null if its version cannot say
  */
 public record ReportDocument(
     String incarnation,
@@ -31,8 +32,23 @@ public record ReportDocument(
     SortedMap<String, Long> released,
     SortedMap<String, Handover> handovers,
     SortedSet<String> notifying,
-    Probes probes)
+    Probes probes,
+    @Nullable Confirmed confirmed)
     implements Document {
+
+  /**
+   * The versions of the administrators' documents whose prohibitions hold on a node. Each is the
+   * number of the transaction that wrote the document, or 0 for none.
+   */
+  public record Confirmed(long config, long directives, long settings) {
+    /** Nothing is confirmed yet. */
+    public static final Confirmed NOTHING = new Confirmed(0, 0, 0);
+
+    /** Returns whether each version is at least as new as the other's. */
+    public boolean covers(Confirmed other) {
+      return config >= other.config && directives >= other.directives && settings >= other.settings;
+    }
+  }
 
   /** Whether a node can run a resource with an external agent. */
   public enum Probe {
@@ -73,6 +89,28 @@ public record ReportDocument(
     released = ImmutableSortedMap.copyOfSorted(released);
     handovers = ImmutableSortedMap.copyOfSorted(handovers);
     notifying = ImmutableSortedSet.copyOfSorted(notifying);
+  }
+
+  /** Creates a report that confirms nothing yet. */
+  public ReportDocument(
+      String incarnation,
+      OrderNumber consumed,
+      boolean leaving,
+      SortedMap<String, ResourceState> resources,
+      SortedMap<String, Long> released,
+      SortedMap<String, Handover> handovers,
+      SortedSet<String> notifying,
+      Probes probes) {
+    this(
+        incarnation,
+        consumed,
+        leaving,
+        resources,
+        released,
+        handovers,
+        notifying,
+        probes,
+        Confirmed.NOTHING);
   }
 
   /** Creates the report of a node that runs only Java code. */
@@ -149,6 +187,14 @@ public record ReportDocument(
   /** Returns a copy with other probes. */
   public ReportDocument with(Probes others) {
     return new ReportDocument(
-        incarnation, consumed, leaving, resources, released, handovers, notifying, others);
+        incarnation,
+        consumed,
+        leaving,
+        resources,
+        released,
+        handovers,
+        notifying,
+        others,
+        confirmed);
   }
 }

@@ -3,6 +3,7 @@ package io.pacekeeper.runtime.operation;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.protocol.InstanceName;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ final class OperationCall {
   private @Nullable Thread thread;
 
   private boolean interrupted;
+  private final CompletableFuture<@Nullable Void> entered = new CompletableFuture<>();
 
   OperationCall(Effect.RunOperation operation) {
     this.operation = operation;
@@ -43,6 +45,17 @@ final class OperationCall {
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Called when nothing is left to wait for before the application's method. */
+  void enter() {
+    entered.complete(null);
+  }
+
+  /** Runs an action as soon as the application's method is called. */
+  @SuppressWarnings("FutureReturnValueIgnored")
+  void whenEntered(Runnable action) {
+    entered.thenRun(action);
   }
 
   /** Called after the application's code has returned. */

@@ -16,6 +16,12 @@ public interface OperationRunner {
   void interrupt(long id);
 
   /**
+   * Posts {@code OperationBegun} as soon as an operation has begun, unless it returns first.
+   * Returns immediately.
+   */
+  void askBegun(long id, Consumer<? super Input> mailbox);
+
+  /**
    * Checks that the operation threads work: the next thread that takes a task posts an answer to
    * this question. Returns immediately. Replaces an earlier question that has no answer yet.
    */

@@ -147,6 +147,14 @@ public final class ThreadedOperationRunner implements OperationRunner {
     }
   }
 
+  @Override
+  public void askBegun(long id, Consumer<? super Input> mailbox) {
+    OperationCall call = calls.get(id);
+    if (call != null) {
+      call.whenEntered(() -> mailbox.accept(new Input.OperationBegun(id)));
+    }
+  }
+
   /**
    * Reports the operations that will never return, because they have called {@code System.exit}.
    * They wait for the shutdown hooks, and one of these waits for this node.
@@ -270,11 +278,14 @@ public final class ThreadedOperationRunner implements OperationRunner {
     if (known != null && known.agent instanceof ExternalCalls external) {
       external.prepare(operation);
     }
+    if (operation.operation() != Operation.START && operation.operation() != Operation.PROMOTE) {
+      call.enter(); // The other two may have to wait for the companion.
+    }
     try {
       return switch (operation.operation()) {
-        case START -> start(operation);
+        case START -> start(call, operation);
         case STOP -> stop(operation);
-        case PROMOTE -> promote(operation);
+        case PROMOTE -> promote(call, operation);
         case DEMOTE -> demote(operation);
         case MONITOR -> monitor(operation);
       };
@@ -298,7 +309,8 @@ public final class ThreadedOperationRunner implements OperationRunner {
     return new Input.OperationRefused(operation.id());
   }
 
-  private @Nullable Input start(Effect.RunOperation operation) throws Exception {
+  private @Nullable Input start(OperationCall call, Effect.RunOperation operation)
+      throws Exception {
     String id = operation.resource();
     ActiveResource starting = active.get(id);
     if (starting == null
@@ -316,6 +328,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
         permission = permission(operation);
         if (permission == Permission.GIVEN) {
           starting.agent = agent;
+          call.enter();
           if (operation.callback() instanceof Callback.MigrateFrom from) {
             agent.migrateFrom(starting.activation, Base64.getDecoder().decode(from.state()));
           } else {
@@ -369,7 +382,8 @@ public final class ThreadedOperationRunner implements OperationRunner {
     return new Input.OperationReturned(operation.id(), null);
   }
 
-  private @Nullable Input promote(Effect.RunOperation operation) throws Exception {
+  private @Nullable Input promote(OperationCall call, Effect.RunOperation operation)
+      throws Exception {
     ActiveResource promoted = active.get(operation.resource());
     ResourceAgent agent = promoted == null ? null : promoted.agent;
     LeasedActivation promotion = promoted == null ? null : promoted.promotion;
@@ -383,6 +397,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
     if (!promotion.isRevoked() && isGuarded(operation)) {
       permission = permission(operation);
       if (permission == Permission.GIVEN) {
+        call.enter();
         agent.promote(promotion);
         shown.promoted(operation.resource(), promoted.activation, promotion);
         return new Input.OperationReturned(operation.id(), null);

@@ -166,6 +166,11 @@ final class NodeLife {
     }
 
     @Override
+    public void askBegun(long id, Consumer<? super Input> mailbox) {
+      operations.askBegun(id, mailbox);
+    }
+
+    @Override
     public void ask(long question, Consumer<? super Input> mailbox) {
       operations.ask(question, mailbox);
     }

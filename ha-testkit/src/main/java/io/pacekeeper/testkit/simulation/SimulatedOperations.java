@@ -33,6 +33,7 @@ public final class SimulatedOperations implements OperationRunner {
     final Consumer<? super Input> mailbox;
     ServiceBehaviour.@Nullable Course course;
     boolean interrupted;
+    boolean asked;
 
     Call(Effect.RunOperation effect, Consumer<? super Input> mailbox) {
       this.effect = effect;
@@ -91,6 +92,21 @@ public final class SimulatedOperations implements OperationRunner {
       if (course != null && course.heedsInterrupt()) {
         timeline.after(behaviour.threadNanos(), () -> end(call, "interrupted"));
       }
+    }
+  }
+
+  @Override
+  public void askBegun(long id, Consumer<? super Input> mailbox) {
+    Call call = calls.get(id);
+    if (call != null) {
+      call.asked = true;
+      tellIfBegun(call);
+    }
+  }
+
+  private static void tellIfBegun(Call call) {
+    if (call.asked && call.course != null) {
+      call.mailbox.accept(new Input.OperationBegun(call.effect.id()));
     }
   }
 
@@ -191,6 +207,7 @@ public final class SimulatedOperations implements OperationRunner {
   private void takeTime(Call call) {
     ServiceBehaviour.Course course = behaviour.draw(call.effect.operation());
     call.course = course;
+    tellIfBegun(call);
     boolean soon = call.interrupted && course.heedsInterrupt();
     timeline.after(
         soon ? behaviour.threadNanos() : course.nanos(), () -> end(call, course.failure()));

@@ -12,6 +12,7 @@ import io.pacekeeper.core.document.OrdersDocument.Peer;
 import io.pacekeeper.core.document.OrdersDocument.Planned;
 import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ReportDocument.Confirmed;
 import io.pacekeeper.core.document.ReportDocument.Handover;
 import io.pacekeeper.core.document.ReportDocument.Probe;
 import io.pacekeeper.core.document.ReportDocument.Probes;
@@ -137,6 +138,16 @@ public final class OperationFormats {
     if (!report.probes().equals(Probes.NONE)) {
       out.object("probes", probes(report.probes()));
     }
+    Confirmed confirmed = report.confirmed();
+    if (confirmed != null) {
+      out.object(
+          "confirmed",
+          JsonWriter.empty()
+              .text("by", report.incarnation())
+              .number("config", confirmed.config(), 0)
+              .number("directives", confirmed.directives(), 0)
+              .number("settings", confirmed.settings(), 0));
+    }
     if (!report.handovers().isEmpty()) {
       out.objects(
           "handovers",
@@ -155,7 +166,21 @@ public final class OperationFormats {
         fields.objects(
             "handovers", (name, one) -> new Handover(one.number("token"), one.text("state"))),
         new TreeSet<>(fields.textArray("notifying")),
-        probes(fields.objectOrNull("probes")));
+        probes(fields.objectOrNull("probes")),
+        confirmed(fields.objectOrNull("confirmed"), fields.text("incarnation")));
+  }
+
+  /** After a rollback, an older version keeps this field of a former incarnation in its report. */
+  private static @Nullable Confirmed confirmed(@Nullable JsonReader fields, String incarnation) {
+    if (fields == null) {
+      return null;
+    }
+    Confirmed confirmed =
+        new Confirmed(
+            fields.number("config", 0),
+            fields.number("directives", 0),
+            fields.number("settings", 0));
+    return fields.text("by").equals(incarnation) ? confirmed : null;
   }
 
   private static JsonWriter probes(Probes probes) {

@@ -19,6 +19,7 @@ import io.pacekeeper.core.controller.membership.Leaving;
 import io.pacekeeper.core.controller.membership.Reporter;
 import io.pacekeeper.core.controller.membership.ServiceDirectory;
 import io.pacekeeper.core.controller.resources.AdministratorRequests;
+import io.pacekeeper.core.controller.resources.ForbiddenOperations;
 import io.pacekeeper.core.controller.resources.Services;
 import io.pacekeeper.core.controller.state.DocumentCache;
 import io.pacekeeper.core.controller.state.DocumentCache.News;
@@ -62,6 +63,7 @@ public final class Controller {
   private final DocumentCache documents = new DocumentCache();
   private final NodeContext self;
   private final Services services;
+  private final ForbiddenOperations forbidden;
   private final LeaseKeeper keeper;
   private final Joining joining;
   private final Reporter reporter;
@@ -116,9 +118,10 @@ public final class Controller {
             options.settings().operationThreads(),
             options.settings().timing(),
             out);
+    forbidden = new ForbiddenOperations(self, services);
     keeper = new LeaseKeeper(self, services);
     joining = new Joining(self, services, keeper);
-    reporter = new Reporter(self, services, joining);
+    reporter = new Reporter(self, services, forbidden, joining);
     directory = new ServiceDirectory(self);
     knowledge = new KnowledgeAnnouncer(self);
     requests = new AdministratorRequests(self, services);
@@ -203,6 +206,8 @@ public final class Controller {
       services.returned(returned, now, conditions(now));
     } else if (input instanceof Input.OperationRefused refused) {
       services.returned(refused.id(), null, true, now, conditions(now));
+    } else if (input instanceof Input.OperationBegun begun) {
+      forbidden.begun(begun.id());
     } else if (input instanceof Input.OperationExits exits) {
       services.exits(exits.id());
     } else if (input instanceof Input.ThreadsAnswered answered) {
@@ -351,7 +356,9 @@ public final class Controller {
     requests.take(now, conditions(now));
     if (self.takesPart()) {
       takeOrders();
+      forbidden.drop(now);
       services.advance(now, conditions(now));
+      forbidden.confirm();
       healthMonitor.advance(now);
       reporter.advance(now);
       election.advance(now);

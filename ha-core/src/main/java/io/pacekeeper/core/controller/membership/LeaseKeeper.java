@@ -33,6 +33,12 @@ public final class LeaseKeeper {
   private boolean ending;
   private boolean expired;
   private long createdBy;
+
+  /**
+   * When the right ended by the lease of the last step; null before the first step with a lease.
+   */
+  private @Nullable Long knownUntilNanos;
+
   private long renewAtNanos;
   private Effect.@Nullable Guard guard;
 
@@ -51,6 +57,7 @@ public final class LeaseKeeper {
   void taken(HeldLease lease, long document, Moment now) {
     self.setLease(lease);
     createdBy = document;
+    knownUntilNanos = null;
     ending = false;
     wasRead = false;
     renewAtNanos = now.nanos() + self.options.lease().renewEvery().toNanos();
@@ -103,6 +110,7 @@ public final class LeaseKeeper {
       self.setLease(lease);
     }
     expired |= !lease.isValidAt(now.nanos());
+    readAfterGap(lease, now);
     if (self.takesPart() && lease.lost() && !self.isReleasing()) {
       self.enter(NodeContext.Phase.LOST);
       stopAll("its lease was taken away");
@@ -115,6 +123,18 @@ public final class LeaseKeeper {
     if (ending) {
       renew(lease, now);
     }
+  }
+
+  /**
+   * Commands do not wait for a node that has no right to act. So a node that gets a new right reads
+   * what they have forbidden meanwhile.
+   */
+  private void readAfterGap(HeldLease lease, Moment now) {
+    Long known = knownUntilNanos;
+    if (lease.isValidAt(now.nanos()) && (known == null || now.nanos() - known >= 0)) {
+      self.waitForRead();
+    }
+    knownUntilNanos = lease.untilNanos();
   }
 
   private void endSoon(Moment now) {

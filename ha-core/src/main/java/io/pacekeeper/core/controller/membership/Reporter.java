@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.membership;
 import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.resources.ForbiddenOperations;
 import io.pacekeeper.core.controller.resources.Services;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.controller.state.Outbox;
@@ -45,6 +46,7 @@ public final class Reporter {
 
   private final NodeContext self;
   private final Services services;
+  private final ForbiddenOperations forbidden;
   private final Joining joining;
   private final DeclarationBurst burst = new DeclarationBurst();
   private boolean reporting;
@@ -81,9 +83,11 @@ public final class Reporter {
   private @Nullable String lastNotice;
   private @Nullable String lastRefusal;
 
-  public Reporter(NodeContext self, Services services, Joining joining) {
+  public Reporter(
+      NodeContext self, Services services, ForbiddenOperations forbidden, Joining joining) {
     this.self = self;
     this.services = services;
+    this.forbidden = forbidden;
     this.joining = joining;
   }
 
@@ -100,7 +104,7 @@ public final class Reporter {
 
   private void noticeChanges(Moment now) {
     showAtNanos = Long.MAX_VALUE;
-    boolean quiet = services.isQuiet();
+    boolean quiet = services.isQuiet() && !forbidden.disagreesWithDc(now);
     boolean changed = services.takeChanged();
     if (changed) {
       published = services.published(self::definition);
@@ -141,7 +145,8 @@ public final class Reporter {
             services.released(),
             services.handovers(),
             services.notifying(),
-            services.external().probes());
+            services.external().probes(),
+            forbidden.confirmed());
     dirty = false;
     if (stored != null && report.equals(stored.document())) {
       written = report;

@@ -57,6 +57,7 @@ final class Handovers {
     }
     if (given.mayBegin() && table.hasRoomFor(Operation.MONITOR)) {
       asking.put(service.id, stop);
+      service.beginToEnd();
       table.run(
           service,
           new Callback.MigrateTo(),

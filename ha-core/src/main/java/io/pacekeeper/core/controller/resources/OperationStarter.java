@@ -165,6 +165,7 @@ final class OperationStarter {
         && !service.exits
         && !service.isHandingOver()) {
       service.stopBlockedSince = now.nanos();
+      service.beginToEnd();
       table.out.add(new Effect.InterruptOperation(run.id()));
     }
   }
@@ -361,18 +362,17 @@ final class OperationStarter {
       again = false;
       for (Service service : attention) {
         if (isImpossible(service.start) || isImpossible(service.promote)) {
-          if (service.start != null) {
-            service.startGivenUp = service.start.token();
-          }
+          service.dropStop();
+          service.dropDemotion();
           service.drop();
           table.changed();
           again = true;
         } else if (isImpossible(service.stop)) {
-          consumeStop(service);
+          service.dropStop();
           table.changed();
           again = true;
         } else if (isImpossible(service.demote)) {
-          consumeDemote(service);
+          service.dropDemotion();
           table.changed();
           again = true;
         }
@@ -398,22 +398,24 @@ final class OperationStarter {
           other == null
               || (other.start == null
                   && !other.isStarting()
-                  && (other.phase != Phase.STARTED || other.isToStop() || isGivenUp(other, after)));
+                  && (other.phase != Phase.STARTED || other.isToStop() || isGivenUp(other.startGivenUp, after)));
       case PROMOTE ->
           other == null
               || (other.promote == null
                   && (other.phase != Phase.STARTED || !other.promoted || other.isToEnd()));
-      case STOP -> other != null && other.phase == Phase.BLOCKED;
-      default -> false;
+      case STOP ->
+          other != null
+              && (other.phase == Phase.BLOCKED
+                  || (other.isPossiblyActive() && isGivenUp(other.stopGivenUp, after)));
+      case DEMOTE -> other != null && other.promoted && isGivenUp(other.demoteGivenUp, after);
+      case MONITOR -> false;
     };
   }
 
-  /**
-   * Returns whether a restart was given up, so that what was to follow the start must not begin.
-   */
-  private boolean isGivenUp(Service other, After after) {
+  /** Returns whether an action was dropped, so that what was to follow it must not begin. */
+  private boolean isGivenUp(long givenUp, After after) {
     Long token = table.ordered.get(after);
-    return token != null && other.startGivenUp >= token;
+    return token != null && givenUp >= token;
   }
 
   private void beginMonitors(Moment now, Conditions given) {

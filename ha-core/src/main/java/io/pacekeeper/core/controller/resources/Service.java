@@ -114,8 +114,14 @@ public final class Service {
   long promoteUsed;
   long demoteUsed;
 
-  /** The token of the newest start that was given up because it could never begin. */
+  /** The tokens of the newest actions that were dropped, so that nothing may wait for them. */
   long startGivenUp;
+
+  long stopGivenUp;
+  long demoteGivenUp;
+
+  /** The newest stop or demotion that has interrupted an operation or asked for the state. */
+  private long endBegun;
 
   /** The tokens of the newest stop and demotion that are done. */
   long stopDone;
@@ -322,18 +328,52 @@ public final class Service {
   /** Drops orders that have not begun. Returns whether that changes the report. */
   boolean drop() {
     boolean tells = start != null || promote != null;
-    if (start != null) {
-      startUsed = Math.max(startUsed, start.token());
-      start = null;
-      forgetFormerScore();
-    }
-    if (promote != null) {
-      promoteUsed = Math.max(promoteUsed, promote.token());
-      promote = null;
-    }
+    dropStart();
+    dropPromotion();
     // The caller stops or demotes the resource itself.
     stop = null;
     demote = null;
     return tells;
+  }
+
+  void dropStart() {
+    if (start != null) {
+      startUsed = Math.max(startUsed, start.token());
+      startGivenUp = start.token();
+      start = null;
+      forgetFormerScore();
+    }
+  }
+
+  void dropPromotion() {
+    if (promote != null) {
+      promoteUsed = Math.max(promoteUsed, promote.token());
+      promote = null;
+    }
+  }
+
+  void dropStop() {
+    if (stop != null) {
+      stopUsed = stop.token();
+      stopGivenUp = stop.token();
+      stop = null;
+    }
+  }
+
+  void dropDemotion() {
+    if (demote != null) {
+      demoteUsed = demote.token();
+      demoteGivenUp = demote.token();
+      demote = null;
+    }
+  }
+
+  /** The ordered stop or demotion has affected the service, so it has to be carried out. */
+  void beginToEnd() {
+    endBegun = Math.max(stop == null ? 0 : stop.token(), demote == null ? 0 : demote.token());
+  }
+
+  boolean hasBegunToEnd(@Nullable OrderedAction action) {
+    return action != null && action.token() <= endBegun;
   }
 }

@@ -1,5 +1,7 @@
 package io.pacekeeper.core.controller.resources;
 
+import java.util.TreeSet;
+import java.util.SortedSet;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
@@ -109,6 +111,11 @@ final class ServiceTable {
       }
     }
     return found;
+  }
+
+  /** Returns the ids of the operations that have not returned, in ascending order. */
+  SortedSet<Long> runningOperations() {
+    return new TreeSet<>(running.keySet());
   }
 
   /** Returns whether the limit of parallel operations allows one more. */

@@ -70,7 +70,7 @@ public final class Services {
     STOPPED
   }
 
-  private final ServiceTable table;
+  final ServiceTable table;
   private final FailureCounter failures;
   private final ReleasedResources releases;
   private final PublishedValues published = new PublishedValues();

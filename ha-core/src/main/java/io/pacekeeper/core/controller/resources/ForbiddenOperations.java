@@ -1,0 +1,210 @@
+package io.pacekeeper.core.controller.resources;
+
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.cib.Prohibitions;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.OrderedAction;
+import io.pacekeeper.core.document.ReportDocument.Confirmed;
+import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.document.Stored;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Drops the ordered operations that administrators have forbidden, and confirms in the report which
+ * of their changes this node obeys. Commands wait for that confirmation.
+ */
+public final class ForbiddenOperations {
+  /** Two drops within this time mean that the DC orders what this node takes for forbidden. */
+  private static final long DISAGREEMENT = Duration.ofSeconds(2).toNanos();
+
+  private final NodeContext self;
+  private final ServiceTable table;
+  private final DocumentKey settingsKey;
+
+  /** The last readable versions of the administrators' documents. */
+  private Confirmed read = Confirmed.NOTHING;
+
+  private NodeDocument settings = NodeDocument.EMPTY;
+  private @Nullable Basis basis;
+  private Prohibitions prohibitions = Prohibitions.NONE;
+  private Confirmed confirmed = Confirmed.NOTHING;
+
+  /** What is confirmed as soon as the operations in {@link #notBegun} have begun; or null. */
+  private @Nullable Confirmed confirming;
+
+  private final Set<Long> notBegun = new HashSet<>();
+  private @Nullable Long droppedAtNanos;
+  private boolean droppedAgain;
+
+  /** What the prohibitions were computed from. */
+  private record Basis(
+      EffectiveResources effective,
+      @Nullable MemberDocument member,
+      NodeDocument settings,
+      boolean standby,
+      boolean maintenance) {
+    /** Compares by identity, because this happens in every step. */
+    @SuppressWarnings("ReferenceEquality")
+    boolean isSame(@Nullable Basis other) {
+      return other != null
+          && effective == other.effective
+          && member == other.member
+          && settings == other.settings
+          && standby == other.standby
+          && maintenance == other.maintenance;
+    }
+  }
+
+  public ForbiddenOperations(NodeContext self, Services services) {
+    this.self = self;
+    this.table = services.table;
+    this.settingsKey = DocumentKey.node(self.node());
+  }
+
+  /** Drops what is forbidden. Call this before operations are started. */
+  public void drop(Moment now) {
+    update(now);
+    if (prohibitions.isEmpty()) {
+      return;
+    }
+    boolean dropped = false;
+    for (Service service : table.busy.values()) {
+      dropped |= drop(service);
+    }
+    if (dropped) {
+      table.changed();
+      droppedAgain = isRecent(droppedAtNanos, now);
+      droppedAtNanos = now.nanos();
+      if (droppedAgain && self.isConnected()) {
+        // This node may have missed the end of the prohibition.
+        self.out.add(
+            new Effect.Refresh(Set.of(DocumentKey.CONFIG, DocumentKey.DIRECTIVES, settingsKey)));
+      }
+    }
+  }
+
+  private boolean drop(Service service) {
+    boolean dropped = false;
+    if (isForbidden(service, service.start)) {
+      service.dropStart();
+      dropped = true;
+    }
+    if (isForbidden(service, service.promote)) {
+      service.dropPromotion();
+      dropped = true;
+    }
+    if (isForbidden(service, service.stop) && !service.hasBegunToEnd(service.stop)) {
+      service.dropStop();
+      dropped = true;
+    }
+    if (isForbidden(service, service.demote) && !service.hasBegunToEnd(service.demote)) {
+      service.dropDemotion();
+      dropped = true;
+    }
+    return dropped;
+  }
+
+  private boolean isForbidden(Service service, @Nullable OrderedAction action) {
+    return action != null && prohibitions.forbids(action.operation(), service.resource);
+  }
+
+  private void update(Moment now) {
+    Stored stored = self.documents.get(settingsKey);
+    NodeDocument readable = stored == null ? NodeDocument.EMPTY : stored.as(NodeDocument.class);
+    settings = readable == null ? settings : readable;
+    read =
+        new Confirmed(
+            version(DocumentKey.CONFIG, read.config()),
+            version(DocumentKey.DIRECTIVES, read.directives()),
+            version(settingsKey, read.settings()));
+    if (read.directives() == 0 && self.documents.has(DocumentKey.DIRECTIVES)) {
+      // They were never readable here. The DC may still know them, so its orders hold.
+      basis = null;
+      prohibitions = Prohibitions.NONE;
+      return;
+    }
+    Basis current =
+        new Basis(
+            self.effective(),
+            self.documents.get(self.memberKey, MemberDocument.class),
+            settings,
+            settings.isStandby(now.wall()),
+            settings.isMaintenance(now.wall()));
+    if (!current.isSame(basis)) {
+      basis = current;
+      prohibitions =
+          Prohibitions.of(current.effective(), self.node(), settings, current.member(), now.wall());
+    }
+  }
+
+  private long version(DocumentKey key, long lastReadable) {
+    Stored stored = self.documents.get(key);
+    return stored == null ? 0 : stored.problem() == null ? stored.modified() : lastReadable;
+  }
+
+  /**
+   * Confirms the documents that were read, once no operation from before them is about to begin.
+   * While nothing is forbidden nobody waits for that, so nothing is written.
+   */
+  public void confirm() {
+    if (confirming == null
+        && !prohibitions.isEmpty()
+        && !read.equals(confirmed)
+        && table.busy.values().stream().noneMatch(this::isAboutToEnd)) {
+      confirming = read;
+      for (long operation : table.runningOperations()) {
+        notBegun.add(operation);
+        self.out.add(new Effect.AskBegun(operation));
+      }
+    }
+    Confirmed next = confirming;
+    if (next != null) {
+      notBegun.retainAll(table.runningOperations());
+      if (notBegun.isEmpty()) {
+        confirmed = next;
+        confirming = null;
+        table.changed();
+        confirm();
+      }
+    }
+  }
+
+  /** Returns whether a forbidden stop or demotion is still to come, because it is too late. */
+  private boolean isAboutToEnd(Service service) {
+    boolean waits =
+        service.isToStop()
+            ? !service.isStopping()
+            : service.isHandingOver() || (service.isToEnd() && !service.isDemoting());
+    return waits
+        && service.phase != Phase.BLOCKED
+        && prohibitions.forbids(Operation.STOP, service.resource);
+  }
+
+  /** An operation that was asked about has begun. */
+  public void begun(long operation) {
+    notBegun.remove(operation);
+  }
+
+  /** Returns what the report confirms. */
+  public Confirmed confirmed() {
+    return confirmed;
+  }
+
+  /** Returns whether the DC keeps ordering what is forbidden, so that reports have to slow down. */
+  public boolean disagreesWithDc(Moment now) {
+    return droppedAgain && isRecent(droppedAtNanos, now);
+  }
+
+  private static boolean isRecent(@Nullable Long nanos, Moment now) {
+    return nanos != null && now.nanos() - nanos < DISAGREEMENT;
+  }
+}
