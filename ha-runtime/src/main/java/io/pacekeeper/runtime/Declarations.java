@@ -6,6 +6,7 @@ import io.pacekeeper.api.fencing.FencingDevice;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingTopology;
 import io.pacekeeper.runtime.annotation.AnnotatedResource;
+import io.pacekeeper.runtime.fencing.DeviceCheck;
 import io.pacekeeper.runtime.fencing.FencingSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -38,6 +39,7 @@ final class Declarations {
 
   void addDevice(FencingDeviceDefinition definition, FencingDevice device) {
     Objects.requireNonNull(device, "device");
+    DeviceCheck.require(definition, device);
     if (devices.putIfAbsent(definition.id(), device) != null) {
       throw new IllegalArgumentException(
           "two fencing devices have the id " + definition.id() + ": give one of them another");

@@ -326,7 +326,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * Adds a fencing device. The DC calls the devices, and every node can become the DC, so add a
    * device on every node that can reach it.
    *
-   * @throws IllegalArgumentException if the id is already used
+   * @throws IllegalArgumentException if the id is already used, or the device fits only one node
    */
   public B fencingDevice(FencingDeviceDefinition definition, FencingDevice device) {
     declared.addDevice(definition, device);

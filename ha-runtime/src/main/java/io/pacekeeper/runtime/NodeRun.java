@@ -133,7 +133,7 @@ final class NodeRun {
     this.deviceMonitors =
         new DeviceMonitors(settings.node(), fencing, deviceCalls, callbacks.events(), this::post);
     ThreadedFencer fencer =
-        new ThreadedFencer(fencing.devices(), deviceCalls, deviceMonitors, guard::mayBegin);
+        new ThreadedFencer(fencing, deviceCalls, deviceMonitors, guard::mayBegin);
     fencer.runAgentsOn(agents);
     this.thread = new NodeThread(cluster, settings.clock(), guard, this::died);
     this.loop =

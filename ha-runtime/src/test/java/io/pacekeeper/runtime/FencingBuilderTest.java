@@ -1,6 +1,7 @@
 package io.pacekeeper.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -8,10 +9,12 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.fencing.FencingDevice;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
+import io.pacekeeper.api.fencing.FencingTarget;
 import io.pacekeeper.api.fencing.FencingTopology;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class FencingBuilderTest {
@@ -41,6 +44,48 @@ class FencingBuilderTest {
                     .isEqualTo(List.of(topology));
               });
     }
+  }
+
+  @Test
+  void aDeviceThatAlwaysSwitchesTheSameHostIsRefusedForOtherNodes() {
+    FencingDevice board =
+        new FencingDevice() {
+          @Override
+          public FencingResult off(FencingTarget target) {
+            return FencingResult.succeeded();
+          }
+
+          @Override
+          public Optional<String> fixedHost() {
+            return Optional.of("192.0.2.1");
+          }
+        };
+    try (FakeStore store = new FakeStore()) {
+      for (FencingDeviceDefinition.Builder wrong :
+          List.of(
+              ipmi(),
+              ipmi().hosts("node1", "node2"),
+              ipmi().host("node1", "192.0.2.1").hosts("node2"))) {
+        assertThatThrownBy(() -> builder(store).fencingDevice(wrong.build(), board))
+            .hasMessageStartingWith(
+                "ipmi always switches the same host: name that one node with hosts(NODE)");
+      }
+      assertThatThrownBy(
+              () -> builder(store).fencingDevice(ipmi().host("node2", "192.0.2.2").build(), board))
+          .hasMessageStartingWith("ipmi always switches 192.0.2.1, but node2 is at 192.0.2.2");
+      for (FencingDeviceDefinition.Builder right :
+          List.of(
+              ipmi().hosts("node1"),
+              ipmi().host("node1", "1"),
+              ipmi().host("node1", "192.0.2.1").host("node2", "192.0.2.1"))) {
+        assertThatNoException()
+            .isThrownBy(() -> builder(store).fencingDevice(right.build(), board));
+      }
+    }
+  }
+
+  private static FencingDeviceDefinition.Builder ipmi() {
+    return FencingDeviceDefinition.builder("ipmi");
   }
 
   @Test

@@ -1,7 +1,10 @@
 package io.pacekeeper.api.fencing;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,8 +14,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fencing device that runs a program for each call. It works with the fence agents of Linux.
@@ -38,6 +43,10 @@ import java.util.regex.Pattern;
  * <tr><td>none before the timeout</td><td>unknown; the program and the processes that it started are killed</td></tr>
  * </table>
  *
+ * <p>A fence agent, whose name begins with {@code fence_}, is also asked for its {@code metadata},
+ * to find out whether it {@linkplain #fixedHost always switches the same host}. Any other program
+ * is believed to switch the host that its input names.
+ *
  * <p>A process that has detached itself from the program (a daemon) is not killed.
  */
 public final class CommandFencingDevice implements FencingDevice {
@@ -49,6 +58,7 @@ public final class CommandFencingDevice implements FencingDevice {
   private final String portParameter;
   private final boolean addressed;
   private final Passing passing;
+  private volatile @Nullable CommandMetadata metadata;
 
   private CommandFencingDevice(Builder builder) {
     this.command = builder.command;
@@ -123,6 +133,33 @@ public final class CommandFencingDevice implements FencingDevice {
     Map<String, String> told = new LinkedHashMap<>();
     told.put("action", word(FencingAction.MONITOR));
     return result(CommandRun.of(command, told, parameters, passing, timeout));
+  }
+
+  @Override
+  public Optional<String> fixedHost() {
+    if (isHeuristic()) {
+      return Optional.empty();
+    }
+    CommandMetadata known = metadata;
+    if (known == null) {
+      String program = command.get(0);
+      if (!Files.isExecutable(Path.of(program))) {
+        return Optional.empty(); // The monitor reports that.
+      }
+      try {
+        known = CommandMetadata.of(program);
+      } catch (IOException e) {
+        throw new UncheckedIOException(
+            "the metadata of " + program + " cannot be read: " + e.getMessage(), e);
+      }
+      metadata = known;
+    }
+    return known.fixedHost(parameters, portParameter, command.size() > 1);
+  }
+
+  @Override
+  public boolean isHeuristic() {
+    return CommandMetadata.isNamed(command.get(0), "fence_heuristics_");
   }
 
   @Override

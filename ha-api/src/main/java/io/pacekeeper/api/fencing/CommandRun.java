@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class CommandRun {
   private static final String PATH = "/usr/sbin:/usr/bin:/sbin:/bin";
 
-  /** How many bytes of the output are kept, from its end. */
-  private static final int KEPT = 4 * 1024;
+  /** How many bytes of the output are kept, from its end. The metadata of an agent must fit. */
+  private static final int KEPT = 64 * 1024;
 
   /** How many characters of the output are reported. */
   private static final int TOLD = 200;
@@ -65,6 +65,10 @@ final class CommandRun {
     environment.clear();
     environment.put("PATH", PATH);
     environment.put("LC_ALL", "C");
+    if (CommandMetadata.isNamed(command.get(0), "fence_")) {
+      // Without this, a fence agent gives up after timeouts of its own, such as 20 s for the power.
+      environment.put("PCMK_service", "pacemaker-fenced");
+    }
     StringBuilder lines = new StringBuilder();
     if (passing == Passing.ENVIRONMENT) {
       environment.putAll(parameters);
@@ -102,10 +106,14 @@ final class CommandRun {
     return String.valueOf(unknown);
   }
 
+  /** Returns the output that was kept. */
+  String output() {
+    return new String(output, 0, length, StandardCharsets.UTF_8);
+  }
+
   /** Returns the end of the output, as one line. */
   String lastOutput() {
-    String text = new String(output, 0, length, StandardCharsets.UTF_8);
-    String line = text.replaceAll("[\\p{Cntrl}\\s]+", " ").trim();
+    String line = output().replaceAll("[\\p{Cntrl}\\s]+", " ").trim();
     return line.length() <= TOLD ? line : "... " + line.substring(line.length() - TOLD);
   }
 

@@ -1,6 +1,7 @@
 package io.pacekeeper.api.fencing;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Switches the hosts of nodes off.
@@ -80,5 +81,23 @@ public interface FencingDevice {
    */
   default FencingResult monitor(FencingTarget target) throws Exception {
     return monitor(target.timeout());
+  }
+
+  /**
+   * Returns the host that this device always switches, if it ignores the target of a call: its
+   * address or outlet, or an empty text if it has none. Such a device is refused unless its
+   * definition names one node, or gives all its nodes this port. By default nothing: the device
+   * switches the target.
+   */
+  default Optional<String> fixedHost() {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns whether this device switches nothing, and only decides whether the other devices of its
+   * level may. A level that has only such devices fails. By default false.
+   */
+  default boolean isHeuristic() {
+    return false;
   }
 }

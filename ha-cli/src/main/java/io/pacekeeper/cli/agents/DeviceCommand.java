@@ -172,6 +172,11 @@ public final class DeviceCommand extends CommandGroup {
                     id + " is not for " + node + ": add the node to its pcmk_host_list");
               }
             }
+            for (List<String> level : wanted) {
+              if (FencingSetup.areHeuristics(level, known)) {
+                throw new HaException(FencingSetup.switchesNothing(level));
+              }
+            }
             edit.fencing(
                 (devices, topologies) -> {
                   topologies.removeIf(one -> one.target().equals(node));

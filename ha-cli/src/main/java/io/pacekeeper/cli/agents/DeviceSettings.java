@@ -7,10 +7,9 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.core.cib.AttributeValue;
-import java.util.HashSet;
+import io.pacekeeper.runtime.fencing.DeviceCheck;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -92,13 +91,6 @@ final class DeviceSettings {
   static void check(FencingDeviceDefinition device) {
     AgentDefinition agent = Objects.requireNonNull(device.agent());
     AgentAdvice.check(agent);
-    Set<String> nodes = new HashSet<>(device.hosts());
-    nodes.addAll(device.ports().keySet());
-    if (nodes.size() != 1
-        && AgentCatalog.ofHost().metadata(agent.name()).targetParameter(agent) == null) {
-      throw new HaException(
-          device.id()
-              + " always switches the same host: name that one node with pcmk_host_list=NODE");
-    }
+    DeviceCheck.require(device, new FenceProgram(AgentCatalog.ofHost(), agent));
   }
 }

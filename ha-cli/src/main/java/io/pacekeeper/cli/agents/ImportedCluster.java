@@ -55,6 +55,7 @@ record ImportedCluster(
     }
     cib.unsupported().addAll(EffectiveResources.of(edit.config()).warnings());
     cib.unsupported().addAll(FencingSetup.of(edit.config()).warnings());
+    cib.differences().addAll(FencingSetup.of(edit.config()).unusedHeuristics());
     if (edit.config().administered().fencing().devices().isEmpty()) {
       cib.differences()
           .add(

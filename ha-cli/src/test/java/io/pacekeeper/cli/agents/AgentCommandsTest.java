@@ -198,6 +198,42 @@ class AgentCommandsTest {
     done("fence device delete broken");
   }
 
+  @Tag("thorough")
+  @Test
+  void aDeviceThatWasStoredWithoutACheckIsReportedAndAHeuristicIsNoLevel() throws Exception {
+    done("fence device create fixed fence_dummy --force status_file=" + folder.resolve("fixed"));
+    done("fence device create ping fence_heuristics_ping ping_targets=127.0.0.1");
+
+    eventually(
+        () ->
+            assertThat(pk("status").out())
+                .contains("fixed always switches the same host", "ping switches nothing"));
+    assertThat(pk("fence device level node1 ping").err()).contains("cannot switch a host off");
+    done("fence device delete fixed");
+    done("fence device delete ping");
+  }
+
+  @Test
+  void agentsThatTakeTheNodesNameOrSwitchNothingAreImported() throws Exception {
+    Path cib = folder.resolve("devices.xml");
+    Files.writeString(
+        cib,
+        """
+        <cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0">
+        <configuration><crm_config/><nodes><node id="1" uname="a"/><node id="2" uname="b"/></nodes>
+        <resources>
+          <primitive id="dump" class="stonith" type="fence_kdump"/>
+          <primitive id="ping" class="stonith" type="fence_heuristics_ping">
+            <instance_attributes id="i"><nvpair id="t" name="ping_targets" value="127.0.0.1"/></instance_attributes>
+          </primitive>
+        </resources><constraints/></configuration><status/></cib>
+        """);
+
+    assertThat(done("cluster import --cluster devices " + cib)).contains("ping switches nothing");
+    assertThat(done("resource config --cluster devices"))
+        .contains("fence_kdump", "fence_heuristics_ping");
+  }
+
   @Test
   void anAgentThatSaysNotConfiguredRunsNowhere() throws Exception {
     done("resource create nowhere symlink --force");

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.fencing;
 
+import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingTopology;
 import io.pacekeeper.api.fencing.FencingTopology.Match;
@@ -68,6 +69,40 @@ public record FencingSetup(
     return new FencingSetup(config.options().fencing(), devices, topologies, warnings);
   }
 
+  /** Returns whether an agent switches nothing. Only its name tells; its metadata does not. */
+  public static boolean isHeuristic(AgentDefinition agent) {
+    return agent.name().startsWith("fence_heuristics_");
+  }
+
+  /** Returns whether all devices of a level are heuristics that administrators have made. */
+  public static boolean areHeuristics(
+      List<String> level, Map<String, FencingDeviceDefinition> devices) {
+    return level.stream().map(devices::get).allMatch(one -> one != null && isHeuristic(one));
+  }
+
+  /** Says why a level of heuristics cannot be used. */
+  public static String switchesNothing(List<String> level) {
+    return String.join(" and ", level)
+        + " cannot switch a host off: a heuristic needs a device in its level that does";
+  }
+
+  /** Returns a warning for each heuristic that is in no level, and so is never asked. */
+  public List<String> unusedHeuristics() {
+    Set<String> used =
+        topologies.stream()
+            .flatMap(one -> one.levels().stream())
+            .flatMap(List::stream)
+            .collect(Collectors.toSet());
+    return devices.values().stream()
+        .filter(device -> isHeuristic(device) && !used.contains(device.id()))
+        .map(
+            device ->
+                "fencing device "
+                    + device.id()
+                    + " switches nothing, so it is not used until it shares a level with a device that does")
+        .toList();
+  }
+
   /** Returns whether any device can fence a node. */
   public boolean canFence(String node) {
     return levels(node).stream().anyMatch(level -> level.problem() == null);
@@ -98,7 +133,7 @@ public record FencingSetup(
   /**
    * Returns the levels that are tried for a node, in order: those of its own topology, or else of
    * the first topology whose pattern matches. Without a topology, each device for the node is a
-   * level of its own, ordered by id.
+   * level of its own, ordered by id, unless it is a heuristic.
    */
   List<FencingLevel> levels(String node) {
     for (Match match : Match.values()) {
@@ -110,7 +145,7 @@ public record FencingSetup(
     }
     List<FencingLevel> levels = new ArrayList<>();
     for (FencingDeviceDefinition device : devices.values()) {
-      if (device.fences(node)) {
+      if (device.fences(node) && !isHeuristic(device)) {
         levels.add(
             new FencingLevel(levels.size() + 1, List.of(device.id()), List.of(device), null));
       }
@@ -132,9 +167,17 @@ public record FencingSetup(
         }
         known.add(device);
       }
+      if (problem == null && areHeuristics(ids, devices)) {
+        problem = switchesNothing(ids);
+      }
       levels.add(new FencingLevel(number, ids, problem == null ? known : List.of(), problem));
     }
     return levels;
+  }
+
+  private static boolean isHeuristic(FencingDeviceDefinition device) {
+    AgentDefinition agent = device.agent();
+    return agent != null && isHeuristic(agent);
   }
 
   private static boolean isFirst(
@@ -153,6 +196,13 @@ public record FencingSetup(
       SortedMap<String, FencingDeviceDefinition> devices,
       List<String> warnings) {
     for (List<String> level : topology.levels()) {
+      if (areHeuristics(level, devices)) {
+        warnings.add(
+            "the fencing topology of "
+                + topology.target()
+                + " has a level in which "
+                + switchesNothing(level));
+      }
       for (String id : level) {
         FencingDeviceDefinition device = devices.get(id);
         if (device == null) {

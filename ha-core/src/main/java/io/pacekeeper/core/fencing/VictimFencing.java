@@ -210,7 +210,8 @@ final class VictimFencing {
             victim.node(),
             victim.incarnation(),
             current.device().port(victim.node()),
-            Duration.ofNanos(until - nowNanos));
+            Duration.ofNanos(until - nowNanos),
+            levels.get(level).ids());
     attempt++;
     call = begun;
     callUntilNanos = until + GRACE.toNanos();

@@ -19,6 +19,7 @@ record DeviceWarnings(DocumentSet documents, Collection<NodeState> nodes) {
   List<String> of(ConfigDocument config) {
     FencingSetup setup = FencingSetup.of(config);
     List<String> warnings = new ArrayList<>(setup.warnings());
+    warnings.addAll(setup.unusedHeuristics());
     setup.devices().keySet().forEach(device -> add(device, warnings));
     return warnings;
   }

@@ -2,6 +2,7 @@ package io.pacekeeper.core.fencing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingTopology;
@@ -43,6 +44,29 @@ class FencingSetupTest {
     declare("shop", List.of(IPMI, PDU));
     assertThat(levels("n1")).containsExactly(List.of("a-pdu"), List.of("ipmi"));
     assertThat(levels("n3")).containsExactly(List.of("a-pdu"));
+  }
+
+  @Test
+  void aHeuristicIsUsedOnlyInALevelWithADeviceThatSwitches() {
+    FencingDeviceDefinition ping =
+        FencingDeviceDefinition.builder("ping")
+            .build()
+            .withAgent(new AgentDefinition("fence_heuristics_ping"));
+    declare("shop", List.of(IPMI, ping));
+    assertThat(levels("n1")).containsExactly(List.of("ipmi"));
+    assertThat(setup().canFence("n3")).isFalse();
+    assertThat(setup().unusedHeuristics()).singleElement().asString().contains("ping");
+
+    declare(
+        "shop",
+        List.of(IPMI, ping),
+        FencingTopology.forNode("n1").level("ping").level("ping", "ipmi"));
+    assertThat(setup().means("n1")).isEqualTo("ping and ipmi");
+    assertThat(setup().warnings())
+        .singleElement()
+        .asString()
+        .contains("ping cannot switch a host off");
+    assertThat(setup().unusedHeuristics()).isEmpty();
   }
 
   @Test

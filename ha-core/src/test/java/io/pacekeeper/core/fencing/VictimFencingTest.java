@@ -84,6 +84,7 @@ class VictimFencingTest {
     bench.fence("n1").fail().succeed();
     assertThat(bench.confirmed).isEmpty();
     assertThat(bench.calls()).containsExactly("pdu-b OFF n1");
+    assertThat(bench.onlyCall().level()).containsExactly("pdu-a", "pdu-b");
     bench.fail();
     assertThat(bench.confirmed).as("half of a level is nothing").isEmpty();
     bench.passUntilCalled();

@@ -12,7 +12,6 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -157,17 +156,25 @@ public final class DeviceMonitors {
   /** One call of a device, and what its problems begin with. */
   private record Check(String prefix, DeviceCalls.Body body) {}
 
-  /** Returns the calls that check a device: one, or one for each other host that it can fence. */
+  /**
+   * Returns the calls that check a device: its definition, then the device or each other host's.
+   */
   private Deque<Check> checks(Monitored monitored) {
     FencingDeviceDefinition definition = monitored.definition;
     Duration timeout = timeout(definition);
     Deque<Check> checks = new ArrayDeque<>();
+    checks.add(
+        new Check(
+            "",
+            () -> {
+              String problem = DeviceCheck.problem(definition, monitored.device);
+              return problem == null ? FencingResult.succeeded() : FencingResult.failed(problem);
+            }));
     if (!monitored.device.monitorsEachHost()) {
       checks.add(new Check("", () -> monitored.device.monitor(timeout)));
       return checks;
     }
-    Set<String> hosts = new TreeSet<>(definition.hosts());
-    hosts.addAll(definition.ports().keySet());
+    Set<String> hosts = DeviceCheck.nodes(definition);
     hosts.remove(node); // A host may be unable to reach its own management board.
     for (String host : hosts) {
       FencingTarget target = new FencingTarget(host, definition.port(host), timeout);

@@ -8,10 +8,12 @@ import io.pacekeeper.api.fencing.FencingTarget;
 import io.pacekeeper.api.fencing.PowerState;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.fencing.FencingCall;
+import io.pacekeeper.core.fencing.FencingSetup;
 import io.pacekeeper.runtime.external.AgentHost;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -22,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  * lease against the clock, so that a DC that was paused for too long does not fence other nodes.
  */
 public final class ThreadedFencer implements Fencer {
-  private final Map<String, FencingDevice> devices;
+  /** The code of a device, and the definition that this node got with it. */
+  private record Device(FencingDeviceDefinition definition, FencingDevice code) {}
+
+  private final Map<String, Device> devices = new ConcurrentHashMap<>();
   private final DeviceCalls calls;
   private final DeviceMonitors monitors;
   private final BooleanSupplier mayBegin;
@@ -36,15 +41,24 @@ public final class ThreadedFencer implements Fencer {
   /**
    * Creates a fencer.
    *
-   * @param devices the code of the devices, by id
+   * @param settings the devices that the application has declared
    * @param mayBegin returns whether this node's lease allows a call
    */
   public ThreadedFencer(
-      Map<String, FencingDevice> devices,
+      FencingSettings settings,
       DeviceCalls calls,
       DeviceMonitors monitors,
       BooleanSupplier mayBegin) {
-    this.devices = new ConcurrentHashMap<>(devices);
+    settings
+        .definition()
+        .devices()
+        .forEach(
+            (id, definition) -> {
+              FencingDevice code = settings.devices().get(id);
+              if (code != null) {
+                devices.put(id, new Device(definition, code));
+              }
+            });
     this.calls = calls;
     this.monitors = monitors;
     this.mayBegin = mayBegin;
@@ -68,7 +82,7 @@ public final class ThreadedFencer implements Fencer {
       AgentDefinition agent = definition.agent();
       if (agents != null && agent != null && !administered.contains(definition)) {
         FencingDevice device = agents.device(agent);
-        devices.put(definition.id(), device);
+        devices.put(definition.id(), new Device(definition, device));
         monitors.add(definition, device);
       }
     }
@@ -77,7 +91,7 @@ public final class ThreadedFencer implements Fencer {
 
   @Override
   public void fence(FencingCall call, Consumer<? super Input> mailbox) {
-    FencingDevice device = devices.get(call.device());
+    Device device = devices.get(call.device());
     if (device == null) {
       FencingResult none = FencingResult.failed("this node does not have this device");
       mailbox.accept(new Input.Fenced(call, none));
@@ -110,10 +124,31 @@ public final class ThreadedFencer implements Fencer {
     }
   }
 
-  private FencingResult perform(FencingDevice device, FencingCall call) throws Exception {
+  private FencingResult perform(Device device, FencingCall call) throws Exception {
+    String problem = problem(device, call);
+    if (problem != null) {
+      return FencingResult.failed(problem);
+    }
     return mayBegin.getAsBoolean()
-        ? ask(device, call)
+        ? ask(device.code(), call)
         : FencingResult.failed("this node's lease has expired");
+  }
+
+  /** Returns why the success of a call would not prove that its node is dead, or null. */
+  private @Nullable String problem(Device device, FencingCall call) {
+    if (call.level().stream()
+        .map(devices::get)
+        .allMatch(one -> one != null && one.code().isHeuristic())) {
+      return FencingSetup.switchesNothing(call.level());
+    }
+    // The cluster's definition may come from another node, which has other code under this id.
+    Set<String> nodes = DeviceCheck.nodes(device.definition());
+    if (!device.definition().fences(call.node())
+        && (nodes.size() == 1 || device.code().fixedHost().isPresent())) {
+      return "this node has declared %s only for %s: declare the same devices on every node"
+          .formatted(call.device(), String.join(" and ", nodes));
+    }
+    return DeviceCheck.problem(device.definition(), device.code());
   }
 
   /** Calls the method of a device that a call is for. */

@@ -56,7 +56,7 @@ class ThreadedFencerTest {
 
   private ThreadedFencer fencer(FencingDevice device) {
     FencingSettings settings = settings(device, Duration.ZERO);
-    return new ThreadedFencer(settings.devices(), calls, monitors(settings), mayBegin::get);
+    return new ThreadedFencer(settings, calls, monitors(settings), mayBegin::get);
   }
 
   private FencingResult answer(FencingCall call) throws InterruptedException {
@@ -290,7 +290,7 @@ class ThreadedFencerTest {
         };
     FencingSettings settings = settings(device, Duration.ofMillis(100));
     DeviceMonitors monitors = monitors(settings);
-    ThreadedFencer fencer = new ThreadedFencer(settings.devices(), calls, monitors, mayBegin::get);
+    ThreadedFencer fencer = new ThreadedFencer(settings, calls, monitors, mayBegin::get);
     monitors.begin();
     monitoring.await();
 

@@ -10,10 +10,12 @@ import io.pacekeeper.api.fencing.FencingTarget;
 import io.pacekeeper.api.fencing.PowerState;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * A fencing device that runs a fence agent. Immutable. The agent gets the port of a node as {@code
- * plug}, or as {@code ip} if each host has a device of its own.
+ * plug}, or as {@code ip} if each host has a device of its own. If you set that parameter yourself,
+ * the device always switches the same host, and its definition must name that one node.
  *
  * <pre>{@code
  * FencingDevice ipmi =
@@ -97,6 +99,16 @@ public final class FenceAgent implements FencingDevice {
   @Override
   public boolean monitorsEachHost() {
     return program().monitorsEachHost();
+  }
+
+  @Override
+  public Optional<String> fixedHost() {
+    return program().fixedHost();
+  }
+
+  @Override
+  public boolean isHeuristic() {
+    return program().isHeuristic();
   }
 
   private FenceProgram program() {

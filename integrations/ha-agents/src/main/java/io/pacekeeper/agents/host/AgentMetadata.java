@@ -116,14 +116,14 @@ public record AgentMetadata(
   }
 
   /**
-   * Returns the parameter that tells a fence agent which host to fence, or null if it always fences
-   * the same one.
+   * Returns the parameter that gives a fence agent the port of a node, or null if it has none, or
+   * if the definition already names a host.
    */
   public @Nullable String targetParameter(AgentDefinition agent) {
-    if (sets(agent, "plug") || sets(agent, "port")) {
+    if (sets(agent, "plug") || sets(agent, "port") || sets(agent, "uuid")) {
       return null;
     }
-    if (takes("port_as_ip")) {
+    if (isForBoards()) {
       return sets(agent, "ip") || sets(agent, "ipaddr") ? null : "ip";
     }
     return takes("plug") ? "plug" : takes("port") ? "port" : null;
@@ -142,6 +142,12 @@ public record AgentMetadata(
     return !one.equals(other)
         ? null
         : can("reload-agent") ? "reload-agent" : can("reload") ? "reload" : null;
+  }
+
+  /** Returns whether the address of a fence agent is that of one host's management board. */
+  boolean isForBoards() {
+    // These two offer port_as_ip, too, but their address is a server's.
+    return takes("port_as_ip") && !Set.of("fence_powerman", "fence_vmware").contains(name);
   }
 
   private boolean isFenceAgent() {

@@ -5,33 +5,37 @@ import io.pacekeeper.api.fencing.FencingDevice;
 import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.api.fencing.FencingTarget;
 import io.pacekeeper.api.fencing.PowerState;
+import io.pacekeeper.core.fencing.FencingSetup;
 import io.pacekeeper.runtime.external.AgentFailure;
+import io.pacekeeper.runtime.fencing.DeviceCheck;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Calls a fence agent. Its parameters go through its standard input, where no one can see them. */
 public record FenceProgram(AgentCatalog catalog, AgentDefinition agent) implements FencingDevice {
   private static final int SWITCHED_OFF = 2;
 
+  /** Without this, an agent gives up after timeouts of its own, such as 20 s for the power. */
+  private static final Map<String, String> ENVIRONMENT = Map.of("PCMK_service", "pacemaker-fenced");
+
   @Override
   public FencingResult off(FencingTarget target) throws Exception {
-    return result(call("off", target, target.timeout()));
+    return run("off", target);
   }
 
   @Override
   public FencingResult reboot(FencingTarget target) throws Exception {
-    return metadata().can("reboot")
-        ? result(call("reboot", target, target.timeout()))
-        : off(target);
+    return run(metadata().can("reboot") ? "reboot" : "off", target);
   }
 
   @Override
   public FencingResult on(FencingTarget target) throws Exception {
-    return result(call("on", target, target.timeout()));
+    return run("on", target);
   }
 
   @Override
@@ -63,11 +67,50 @@ public record FenceProgram(AgentCatalog catalog, AgentDefinition agent) implemen
 
   @Override
   public FencingResult monitor(FencingTarget target) throws Exception {
-    return result(call("monitor", target, target.timeout()));
+    return run("monitor", target);
+  }
+
+  @Override
+  public Optional<String> fixedHost() {
+    if (!catalog.has(agent.name())) {
+      return Optional.empty(); // The monitor reports that.
+    }
+    AgentMetadata metadata = metadata();
+    if (isHeuristic() || metadata.targetParameter(agent) != null) {
+      return Optional.empty();
+    }
+    List<String> selectors =
+        metadata.isForBoards()
+            ? List.of("ip", "ipaddr", "plug", "port")
+            : List.of("plug", "port", "uuid", "nodename");
+    for (String name : selectors) {
+      if (agent.parameters().containsKey(name + AgentDefinition.FROM_FILE)) {
+        return Optional.of("");
+      }
+      if (agent.parameters().containsKey(name)) {
+        return Optional.of(agent.parameters().get(name));
+      }
+    }
+    return metadata.takes("nodename") ? Optional.empty() : Optional.of("");
+  }
+
+  @Override
+  public boolean isHeuristic() {
+    return FencingSetup.isHeuristic(agent);
   }
 
   private AgentMetadata metadata() {
     return catalog.metadata(agent.name());
+  }
+
+  private FencingResult run(String action, FencingTarget target)
+      throws AgentFailure, IOException, InterruptedException {
+    String wrongHost =
+        DeviceCheck.contradiction(
+            agent.name(), fixedHost().orElse(""), target.node(), target.port());
+    return wrongHost == null
+        ? result(call(action, target, target.timeout()))
+        : FencingResult.failed(wrongHost);
   }
 
   private ProgramRun.Result call(String action, @Nullable FencingTarget target, Duration timeout)
@@ -77,8 +120,11 @@ public record FenceProgram(AgentCatalog catalog, AgentDefinition agent) implemen
     Map<String, String> all = new LinkedHashMap<>(values.all());
     all.put("action", action);
     if (target != null) {
-      all.put("nodename", target.node());
       String parameter = metadata().targetParameter(agent);
+      // A definition may fix this name only for a device that serves one host.
+      if (parameter != null || !all.containsKey("nodename")) {
+        all.put("nodename", target.node());
+      }
       if (parameter != null) {
         all.put(parameter, target.port());
       }
@@ -90,7 +136,7 @@ public record FenceProgram(AgentCatalog catalog, AgentDefinition agent) implemen
     ProgramRun.Result result =
         new ProgramRun(
                 List.of(catalog.program(agent.name()).toString()),
-                Map.of(),
+                ENVIRONMENT,
                 input.toString(),
                 timeout)
             .run();

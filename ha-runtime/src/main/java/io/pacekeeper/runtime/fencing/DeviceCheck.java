@@ -1,0 +1,76 @@
+package io.pacekeeper.runtime.fencing;
+
+import io.pacekeeper.api.fencing.FencingDevice;
+import io.pacekeeper.api.fencing.FencingDeviceDefinition;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refuses a device that would switch off one host and confirm the death of a node on another. The
+ * builder, {@code pk} and the import check a new device. Monitors and calls check it again, because
+ * it may have been stored without a check.
+ */
+public final class DeviceCheck {
+  private static final Pattern OUTLET = Pattern.compile("0|[1-9]\\d*");
+  private static final Pattern ADDRESS = Pattern.compile("\\d+(\\.\\d+){3}");
+
+  private DeviceCheck() {}
+
+  /**
+   * Checks that a device can fence the nodes of its definition. May run the device's program.
+   *
+   * @throws IllegalArgumentException if it cannot
+   */
+  public static void require(FencingDeviceDefinition definition, FencingDevice device) {
+    String problem = problem(definition, device);
+    if (problem != null) {
+      throw new IllegalArgumentException(problem);
+    }
+  }
+
+  /** Returns why a device cannot fence the nodes of its definition, or null if it can. */
+  static @Nullable String problem(FencingDeviceDefinition definition, FencingDevice device) {
+    String fixed = device.fixedHost().orElse(null);
+    if (fixed == null) {
+      return null;
+    }
+    Set<String> nodes = nodes(definition);
+    boolean oneHost =
+        nodes.size() == 1
+            || (!nodes.isEmpty() && nodes.stream().map(definition::port).allMatch(fixed::equals));
+    if (!oneHost) {
+      return definition.id()
+          + " always switches the same host: name that one node with "
+          + (definition.agent() == null ? "hosts(NODE)" : "pcmk_host_list=NODE")
+          + (fixed.isEmpty() ? "" : ", or remove " + fixed + " and give each node its own port");
+    }
+    String node = nodes.iterator().next();
+    return contradiction(definition.id(), fixed, node, definition.port(node));
+  }
+
+  /**
+   * Returns a sentence if the port of a node is certainly not the host that a device always
+   * switches, and otherwise null. Names prove nothing, because a host can have several.
+   */
+  public static @Nullable String contradiction(
+      String device, String fixed, String node, String port) {
+    boolean comparable =
+        !port.equals(node)
+            && Stream.of(OUTLET, ADDRESS)
+                .anyMatch(kind -> kind.matcher(fixed).matches() && kind.matcher(port).matches());
+    return comparable && !fixed.equals(port)
+        ? "%s always switches %s, but %s is at %s: remove the one that is wrong"
+            .formatted(device, fixed, node, port)
+        : null;
+  }
+
+  /** Returns the nodes that a definition names; none means every node. */
+  static Set<String> nodes(FencingDeviceDefinition definition) {
+    Set<String> nodes = new TreeSet<>(definition.hosts());
+    nodes.addAll(definition.ports().keySet());
+    return nodes;
+  }
+}
