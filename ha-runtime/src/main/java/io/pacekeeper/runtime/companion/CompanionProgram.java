@@ -46,13 +46,21 @@ public final class CompanionProgram {
     int status = 1;
     try {
       ignoreSignals();
-      JarCopies.holdAndDelete();
+      JarCopies.hold();
       serve(new PipeFeed(System.in, STANDARD_INPUT, CompanionProgram::fail), records);
       status = 0;
-    } catch (IOException | RuntimeException | LinkageError e) {
+    } catch (IOException | RuntimeException | Error e) {
       fail(e);
     } finally {
+      end(status);
+    }
+  }
+
+  private static void end(int status) {
+    try {
       System.out.flush();
+      JarCopies.deleteOwn();
+    } finally {
       Runtime.getRuntime().halt(status);
     }
   }
@@ -60,8 +68,7 @@ public final class CompanionProgram {
   /** Ends a companion that cannot work, so that the JVM starts another one. */
   private static void fail(Throwable e) {
     System.out.println(PipeProtocol.WARN + " " + e);
-    System.out.flush();
-    Runtime.getRuntime().halt(1);
+    end(1);
   }
 
   private static void serve(
@@ -171,6 +178,7 @@ public final class CompanionProgram {
 
     void last(String sentence) {
       warn(sentence);
+      JarCopies.deleteOwn();
       close();
     }
 

@@ -19,6 +19,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * long as it runs, so a companion could not report a death after a deployment has overwritten them.
  * Jars inside another jar, as in Spring Boot, have to be copied in any case.
  *
- * <p>The copies have names only until the companion has opened them, so the kernel frees them
+ * <p>The copies have names only while the companion starts. After that the kernel frees them
  * whichever process is killed. The node's JVM keeps them open, too, and makes the copies for the
  * next companion from them. Only one thread uses an instance.
  */
@@ -42,7 +44,10 @@ final class JarCopies implements AutoCloseable {
   /** The largest jar that is copied if temporary files are kept in memory. */
   private static final long LARGEST_IN_MEMORY = 32L << 20;
 
-  /** A folder of this age belongs to a JVM that was killed while it was copying. */
+  /** Classes are read from the open file, but a service loader opens a jar again by its name. */
+  private static final Duration NAMED = Duration.ofSeconds(30);
+
+  /** A folder of this age belongs to a companion that was killed with its JVM while it started. */
   private static final Duration ABANDONED = Duration.ofMinutes(10);
 
   private final List<String> entries;
@@ -170,12 +175,20 @@ final class JarCopies implements AutoCloseable {
     held.clear();
   }
 
-  /** Opens all jars of this JVM, the companion's, and deletes the copies among them. */
-  static void holdAndDelete() throws IOException {
-    String folder = System.getProperty(FOLDER);
-    if (folder != null) {
+  /** Opens all jars of this JVM, the companion's, and deletes the copies when it has started. */
+  static void hold() throws IOException {
+    if (System.getProperty(FOLDER) != null) {
       // Looking for what no jar has opens each of them, and the class loader keeps them open.
       JarCopies.class.getClassLoader().getResources(FOLDER).hasMoreElements();
+      CompletableFuture.delayedExecutor(NAMED.toSeconds(), TimeUnit.SECONDS, Runnable::run)
+          .execute(JarCopies::deleteOwn);
+    }
+  }
+
+  /** Deletes the copies that this JVM, the companion's, runs from. */
+  static void deleteOwn() {
+    String folder = System.getProperty(FOLDER);
+    if (folder != null) {
       delete(Path.of(folder));
     }
   }

@@ -5,12 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -158,7 +160,16 @@ class CompanionEndTest {
     }
 
     @Override
-    public void open(Voice voice) {}
+    public void open(Voice voice) {
+      // A service loader, such as that of the agents, reads a file of a jar in this way.
+      try {
+        Objects.requireNonNull(Reporter.class.getResource("DeathRecord.class"))
+            .openStream()
+            .close();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
 
     @Override
     public String confirm(String incarnation, long giveUpAtNanos) {

@@ -17,6 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -162,10 +163,23 @@ class CompanionProcessTest {
     companion.watch(watched(true));
     companion.start();
     assertThat(companion.awaitArmed(PATIENCE)).isTrue();
-    assertThat(unpacked(process().orElseThrow())).doesNotExist();
+    Path first = unpacked(process().orElseThrow());
     process().orElseThrow().destroyForcibly();
     await().atMost(PATIENCE).until(() -> guards.get() == 2);
-    assertThat(unpacked(process().orElseThrow())).doesNotExist();
+    assertThat(first).doesNotExist();
+    Path second = unpacked(process().orElseThrow());
+    companion.close();
+    assertThat(second).doesNotExist();
+  }
+
+  @Test
+  @Tag("thorough")
+  void itDeletesTheCopiesOfItsJarsOnceItHasStarted() throws Exception {
+    companion.start();
+    await().atMost(PATIENCE).until(() -> guards.get() == 1);
+    Path copies = unpacked(process().orElseThrow());
+    await().atMost(PATIENCE).until(() -> !Files.exists(copies));
+    assertThat(guards).hasValue(1);
   }
 
   private static Path unpacked(ProcessHandle process) throws IOException {
