@@ -24,6 +24,34 @@
   </properties>
 
   <dependencies>
+    <!-- First, because Tomcat needs its own, newer servlet API and not the one that Jetty brings. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-web</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-actuator</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.pacekeeper</groupId>
+      <artifactId>ha-spring-boot</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.pacekeeper</groupId>
+      <artifactId>ha-agents</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.pacekeeper</groupId>
+      <artifactId>ha-web</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.pacekeeper</groupId>
       <artifactId>ha-zookeeper</artifactId>

@@ -7,12 +7,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 
 /**
- * The released versions that this one is compatible with; every test here runs for each of them.
+ * The released versions that this one is compatible with; a test runs for each that has its
+ * subject.
  */
 public enum Release {
-  V0_1_0("0.1.0");
+  V0_1_0("0.1.0"),
+  V0_2_0("0.2.0");
 
   /** Names the folder into which this version is recorded; says whether it is. */
   public static final String RECORD = "compatibility.record";
@@ -23,9 +26,19 @@ public enum Release {
     this.version = version;
   }
 
+  /** Returns whether this release is that one or a later one. */
+  public boolean isAtLeast(Release other) {
+    return compareTo(other) >= 0;
+  }
+
   /** Returns the lines of a file that was recorded with this release. */
   public List<String> lines(String file) throws IOException {
     return text(file).lines().toList();
+  }
+
+  /** Returns the lines of a recorded file that are not among those of today. */
+  public List<String> missing(String file, Set<String> today) throws IOException {
+    return lines(file).stream().filter(line -> !today.contains(line)).toList();
   }
 
   /** Returns a file that was recorded with this release. */

@@ -1,16 +1,22 @@
 package io.pacekeeper.compatibility.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pacekeeper.agents.OcfAgent;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.Resource;
 import io.pacekeeper.compatibility.Release;
+import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -27,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfSystemProperty(named = Release.RECORD, matches = ".+")
 class ClusterRecordingTest {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Release NEWEST = Collections.max(List.of(Release.values()));
 
   @TempDir private Path folder;
 
@@ -35,7 +42,7 @@ class ClusterRecordingTest {
     private Third() {}
 
     public static void main(String[] args) {
-      try (HaNode node = Shop.node(args[0], Shop.CHROOT, "node3").start()) {
+      try (HaNode node = Shop.node(NEWEST, args[0], Shop.CHROOT, "node3").start()) {
         node.whenClosed().toCompletableFuture().join();
       }
     }
@@ -53,6 +60,13 @@ class ClusterRecordingTest {
         setUp(pk);
         await().atMost(PATIENCE).until(() -> node1.status().toText().contains("fragile monitor"));
         administer(pk);
+        addTicketsAndAgents(pk);
+        await()
+            .atMost(PATIENCE)
+            .until(
+                () ->
+                    StoredClusterTest.started(node1.status())
+                        .containsAll(List.of("till", "printer", "scanner")));
         third.destroyForcibly();
         await().atMost(PATIENCE).until(() -> pk.run("fence", "history").contains("node3"));
         save(servers);
@@ -62,11 +76,52 @@ class ClusterRecordingTest {
     }
   }
 
-  private HaNode start(String servers, String name) {
-    return Shop.node(servers, Shop.CHROOT, name)
-        .companion(Companion.PREFERRED)
-        .schedulerInputs(folder.resolve("inputs"))
-        .start();
+  @Test
+  void recordsTheDocumentsOfALargeCluster() throws Exception {
+    try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
+      zooKeeper.start();
+      String servers = zooKeeper.connectString();
+      try (HaNode node1 =
+              Shop.largeNode(servers, Shop.CHROOT, "node1").companion(Companion.PREFERRED).join();
+          HaNode node2 =
+              Shop.largeNode(servers, Shop.CHROOT, "node2").companion(Companion.PREFERRED).join()) {
+        await()
+            .atMost(PATIENCE)
+            .until(() -> StoredClusterTest.started(node1.status()).size() == Shop.MANY_STARTED);
+        disableMany(new Pk(servers, Shop.CHROOT));
+        List<String> documents = documentsAtRest(servers);
+        assertThat(String.join("\n", documents))
+            .contains("/config/chunk-", "/directives/part-", "/code/node1", "/plans/node1");
+        Files.write(Release.recorded(LargeStoredClusterTest.FILE), documents);
+      }
+    }
+  }
+
+  private static void disableMany(Pk pk) throws ReflectiveOperationException {
+    List<String> words = new ArrayList<>(List.of("resource", "disable", "--owner", "ann"));
+    words.addAll(List.of("--reason", "stocktaking ".repeat(15).strip()));
+    for (int i = 0; i < Shop.MANY_DISABLED; i++) {
+      words.add("shelf-" + (Shop.MANY_STARTED + i));
+    }
+    pk.run(words.toArray(String[]::new));
+  }
+
+  /** Only the recording runs agents: the nodes of a test that joins the cluster run no program. */
+  private HaNode start(String servers, String name) throws IOException {
+    ZooKeeperNode.Builder node =
+        Shop.node(NEWEST, servers, Shop.CHROOT, name)
+            .companion(Companion.PREFERRED)
+            .schedulerInputs(folder.resolve("inputs"));
+    if (name.equals("node2")) {
+      OcfAgent printer =
+          OcfAgent.of("ocf:pacemaker:Dummy")
+              .parameter("state", folder.resolve("printer").toString())
+              .secretFile("passwd", Files.writeString(folder.resolve("printer-pin"), "1234"));
+      node.hostAgents(true)
+          .agentFolder(folder.resolve("agents"))
+          .resource(Resource.of("printer", printer).build());
+    }
+    return node.start();
   }
 
   private Process startThird(String servers) throws IOException {
@@ -94,7 +149,7 @@ class ClusterRecordingTest {
     pk.run("resource", "meta", "mail", "resource-stickiness=7", "migration-threshold=4");
     pk.run("resource", "utilization", "mail", "memory=3");
     pk.run("resource", "disable", "search", "--owner", "ann", "--reason", "new index");
-    pk.run("resource", "maintenance", "cache", "--reason", "looking around");
+    pk.run("resource", "maintenance", "cache", "--owner", "alice", "--reason", "looking around");
     pk.run("node", "attribute", "node2", "zone=west");
     pk.run("node", "utilization", "node2", "memory=48");
     pk.run("node", "standby", "node3", "--owner", "backup", "--reason", "nightly copy");
@@ -105,7 +160,28 @@ class ClusterRecordingTest {
     pk.run("resource", "cleanup", "ledger");
   }
 
-  private void save(String servers) throws Exception {
+  /** Needs the agents {@code ocf:pacemaker:Dummy} and {@code fence_dummy}. */
+  private void addTicketsAndAgents(Pk pk) throws ReflectiveOperationException {
+    pk.run("ticket", "grant", "site");
+    pk.run("ticket", "grant", "other-site");
+    pk.run("ticket", "standby", "other-site");
+    pk.run("constraint", "order", "ledger", "then", "till", "id=till-after-ledger");
+    pk.run(
+        "constraint", "colocation", "add", "basket", "with", "till", "50", "id=basket-with-till");
+    pk.run("resource", "defaults", "resource-stickiness=3");
+    pk.run(
+        "resource",
+        "create",
+        "scanner",
+        "ocf:pacemaker:Dummy",
+        "state=" + folder.resolve("scanner"),
+        "op",
+        "monitor",
+        "interval=30s");
+    pk.run("fence", "device", "create", "switch", "fence_dummy", "pcmk_host_list=node3");
+  }
+
+  private static List<String> documentsAtRest(String servers) throws Exception {
     AtomicReference<List<String>> documents = new AtomicReference<>(List.of());
     ZooKeeper client = Shop.connect(servers);
     try {
@@ -121,10 +197,15 @@ class ClusterRecordingTest {
     } finally {
       client.close();
     }
-    Files.write(Release.recorded("documents.txt"), documents.get());
+    return documents.get();
+  }
+
+  private void save(String servers) throws Exception {
+    List<String> documents = documentsAtRest(servers);
+    Files.write(Release.recorded("documents.txt"), documents);
     Path input = Release.recorded("scheduler-input.json");
     Files.copy(lastInput(), input, StandardCopyOption.REPLACE_EXISTING);
-    try (StoredCluster cluster = new StoredCluster(servers, documents.get())) {
+    try (StoredCluster cluster = new StoredCluster(servers, documents)) {
       for (StoredCluster.Shown shown : StoredCluster.Shown.values()) {
         String json = cluster.show(shown, input).toPrettyString();
         Files.writeString(Release.recorded(shown.file), json + "\n");

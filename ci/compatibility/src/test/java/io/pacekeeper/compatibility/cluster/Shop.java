@@ -4,8 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.Companion;
+import io.pacekeeper.api.LossPolicy;
+import io.pacekeeper.api.MultipleActive;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
+import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.annotation.HaResource;
 import io.pacekeeper.api.annotation.Location;
 import io.pacekeeper.api.annotation.Monitor;
@@ -15,6 +18,7 @@ import io.pacekeeper.api.fencing.FencingDevice;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.api.fencing.FencingTopology;
+import io.pacekeeper.compatibility.Release;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,6 +30,10 @@ public final class Shop {
   static final String CHROOT = "/pacekeeper";
   static final String USER = "shop";
   static final String PASSWORD = "a-password-for-tests-only";
+
+  static final int MANY = 1_001;
+  static final int MANY_STARTED = 20;
+  static final int MANY_DISABLED = 300;
 
   private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -39,18 +47,48 @@ public final class Shop {
   }
 
   /** Builds a node that has the code of everything and waits to be told to take part. */
-  static ZooKeeperNode.Builder node(String zooKeeper, String chroot, String name) {
-    FencingDevice device =
-        target ->
-            target.node().equals("node3")
-                ? FencingResult.succeeded("outlet " + target.port())
-                : FencingResult.failed("no such outlet");
+  static ZooKeeperNode.Builder node(Release release, String zooKeeper, String chroot, String name) {
+    ZooKeeperNode.Builder node = firstShop(plainNode(zooKeeper, chroot, name));
+    if (release.isAtLeast(Release.V0_2_0)) {
+      node.clusterProperty("batch-limit", "40")
+          .resource(service("till").ticket("site", LossPolicy.FREEZE).build())
+          .resource(service("branch").ticket("other-site", LossPolicy.STOP).build())
+          .resource(
+              service("basket")
+                  .migratable(SECOND, SECOND)
+                  .multipleActive(MultipleActive.BLOCK)
+                  .build())
+          .resource(service("peers").cloned(clone -> clone.max(2)).notifications(SECOND).build());
+    }
+    return node;
+  }
+
+  /** Builds a node with so many services that its documents need parts, chunks and a code list. */
+  static ZooKeeperNode.Builder largeNode(String zooKeeper, String chroot, String name) {
+    ZooKeeperNode.Builder node = plainNode(zooKeeper, chroot, name);
+    for (int i = 0; i < MANY; i++) {
+      String id = "shelf-" + i;
+      node.resource(
+          Resource.of(id, () -> new Service(id))
+              .prefers("node1", 10)
+              .prefersWhere("rack eq east", 5)
+              .avoids("warehouse")
+              .priority(1)
+              .migrationThreshold(3)
+              .failureTimeout(Duration.ofHours(1))
+              .monitor(Duration.ofMinutes(1), Duration.ofSeconds(5))
+              .targetRole(i < MANY_STARTED ? TargetRole.STARTED : TargetRole.STOPPED)
+              .build());
+    }
+    return node;
+  }
+
+  private static ZooKeeperNode.Builder plainNode(String zooKeeper, String chroot, String name) {
     return ZooKeeperNode.builder(zooKeeper)
         .chroot(chroot)
         .cluster(CLUSTER)
         .node(name)
         .credentials(USER, PASSWORD.toCharArray())
-        .awaitSetup(true)
         .application("shop", 7)
         .attribute("rack", name.equals("node1") ? "east" : "west")
         .capacity("memory", 64)
@@ -59,7 +97,16 @@ public final class Shop {
         .startupDelay(Duration.ZERO)
         .drainTimeout(Duration.ofSeconds(2))
         .companion(Companion.OFF)
-        .shutdownHook(false)
+        .shutdownHook(false);
+  }
+
+  private static ZooKeeperNode.Builder firstShop(ZooKeeperNode.Builder node) {
+    FencingDevice device =
+        target ->
+            target.node().equals("node3")
+                ? FencingResult.succeeded("outlet " + target.port())
+                : FencingResult.failed("no such outlet");
+    return node.awaitSetup(true)
         .fencingDevice(
             FencingDeviceDefinition.builder("pdu")
                 .host("node3", "7")
@@ -113,6 +160,8 @@ public final class Shop {
     public void start(Activation activation) {
       if (name.equals("store")) {
         activation.promotionScore(5);
+      } else if (name.equals("till")) {
+        activation.publish("address", "till.example.com:8080");
       }
     }
 

@@ -2,6 +2,8 @@ package io.pacekeeper.compatibility.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.pacekeeper.compatibility.Release;
+import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,7 +30,9 @@ final class StoredCluster implements AutoCloseable {
     HISTORY("history.json", 0, "history --json"),
     EXPLANATION("explain.json", 0, "resource explain ledger --json"),
     CONFIGURATION("config.json", 0, "config show"),
-    SIMULATION("simulate.json", 0, "simulate INPUT --json");
+    SIMULATION("simulate.json", 0, "simulate INPUT --json"),
+    CONSTRAINTS("constraints.json", 0, "constraint list --json"),
+    RESOURCES("resources.json", 0, "resource config --json");
 
     final String file;
     private final int status;
@@ -38,6 +42,10 @@ final class StoredCluster implements AutoCloseable {
       this.file = file;
       this.status = status;
       this.command = command;
+    }
+
+    boolean isIn(Release release) {
+      return release.isAtLeast(Release.V0_2_0) || (this != CONSTRAINTS && this != RESOURCES);
     }
   }
 
@@ -54,8 +62,19 @@ final class StoredCluster implements AutoCloseable {
     return new Pk(servers, chroot);
   }
 
-  ZooKeeperNode.Builder node(String name) {
-    return Shop.node(servers, chroot, name);
+  ZooKeeperNode.Builder node(Release release, String name) {
+    return Shop.node(release, servers, chroot, name);
+  }
+
+  ZooKeeperNode.Builder largeNode(String name) {
+    return Shop.largeNode(servers, chroot, name);
+  }
+
+  ZooKeeperClusterClient client() {
+    return ZooKeeperClusterClient.builder(servers)
+        .chroot(chroot)
+        .credentials(Shop.USER, Shop.PASSWORD.toCharArray())
+        .connect();
   }
 
   /**

@@ -1,12 +1,15 @@
 package io.pacekeeper.compatibility.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.JoinException;
 import io.pacekeeper.compatibility.Release;
 import io.pacekeeper.compatibility.cluster.StoredCluster.Shown;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
@@ -20,12 +23,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A cluster whose documents a released version wrote is shown, administered and joined. */
+@Execution(ExecutionMode.CONCURRENT) // Each has a cluster of its own, and some wait for leases.
 @ParameterizedClass
 @EnumSource
 class StoredClusterTest {
@@ -67,7 +73,8 @@ class StoredClusterTest {
   @ParameterizedTest
   @EnumSource
   void pkShowsWhatTheReleaseShowed(Shown shown) throws Exception {
-    Path input = folder.resolve("input.json");
+    assumeTrue(shown.isIn(release), "the release did not have this command");
+    Path input = Files.createTempFile(folder, "input", ".json");
     Files.writeString(input, release.text("scheduler-input.json"));
     JsonNode released = JSON.readTree(release.text(shown.file));
     assertThat(JsonComparison.missing(released, cluster.show(shown, input))).isEmpty();
@@ -101,13 +108,26 @@ class StoredClusterTest {
     assertThat(pk.run("cluster", "status")).contains("node1", "node2", "node3");
   }
 
+  @Test
+  void pkAdministersItsTicketsAndAgents() throws Exception {
+    assumeTrue(release.isAtLeast(Release.V0_2_0), "the release had neither");
+    Pk pk = cluster.pk();
+    assertThat(pk.run("ticket", "list")).contains("site", "other-site");
+    assertThat(pk.run("resource", "config"))
+        .contains("printer-pin", "scanner", "ocf:pacemaker:Dummy", "fence_dummy");
+    pk.run("constraint", "remove", "till-after-ledger");
+    assertThat(pk.run("constraint", "list", "--full"))
+        .contains("basket-with-till")
+        .doesNotContain("till-after-ledger");
+  }
+
   /** The nodes that wrote the documents end; their leases have to be waited out. */
   @Test
   void newNodesJoinItAndRunItsServices() throws Exception {
     cluster.close();
     Pk pk = cluster.pk();
-    try (HaNode node1 = cluster.node("node1").join();
-        HaNode node2 = cluster.node("node2").join()) {
+    try (HaNode node1 = cluster.node(release, "node1").join();
+        HaNode node2 = joinNode2()) {
       await()
           .atMost(PATIENCE)
           .untilAsserted(
@@ -125,6 +145,16 @@ class StoredClusterTest {
               .get(0)
               .fencingToken();
       assertThat(token >> 32).as("term of the ledger's token").isGreaterThan(101);
+      if (release.isAtLeast(Release.V0_2_0)) {
+        await()
+            .atMost(PATIENCE)
+            .untilAsserted(
+                () ->
+                    assertThat(started(node1.status()))
+                        .as("only the ticket of the till is granted")
+                        .contains("till", "basket", "peers")
+                        .doesNotContain("branch"));
+      }
       pk.run("resource", "unmaintenance", "cache", "--owner", "alice");
       pk.run("resource", "enable", "search", "--owner", "ann");
       await()
@@ -133,7 +163,18 @@ class StoredClusterTest {
     }
   }
 
-  private static List<String> started(ClusterStatus status) {
+  /** Since 0.2.0 the recorded node2 ran agents, which this one cannot probe. */
+  private HaNode joinNode2() throws ReflectiveOperationException {
+    if (release.isAtLeast(Release.V0_2_0)) {
+      assertThatThrownBy(() -> cluster.node(release, "node2").join().close())
+          .isInstanceOf(JoinException.class)
+          .hasMessageContainingAll("printer", "scanner");
+      cluster.pk().run("fence", "confirm", "node2", "--force");
+    }
+    return cluster.node(release, "node2").join();
+  }
+
+  static List<String> started(ClusterStatus status) {
     return status.resources().stream()
         .filter(
             resource ->

@@ -3,6 +3,8 @@ package io.pacekeeper.compatibility.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -14,10 +16,11 @@ import org.apache.zookeeper.data.Stat;
 
 /**
  * Znodes as text, two lines each: the path with {@code ephemeral} where it is and the access list,
- * then the data.
+ * then the data. Compressed data is written in Base64.
  */
 final class ZooKeeperTree {
   private static final String EPHEMERAL = "ephemeral";
+  private static final String BASE64 = "base64:";
 
   private ZooKeeperTree() {}
 
@@ -37,7 +40,7 @@ final class ZooKeeperTree {
       head.append(':').append(id.getId());
     }
     lines.add(head.toString());
-    lines.add(data == null ? "" : new String(data, UTF_8));
+    lines.add(data == null ? "" : text(data));
     for (String child : client.getChildren(path, false).stream().sorted().toList()) {
       lines.addAll(save(client, path + "/" + child));
     }
@@ -67,6 +70,19 @@ final class ZooKeeperTree {
       create(client, parent, "", ZooDefs.Ids.OPEN_ACL_UNSAFE, false);
     }
     CreateMode mode = ephemeral ? CreateMode.EPHEMERAL : CreateMode.PERSISTENT;
-    client.create(path, data.getBytes(UTF_8), access, mode);
+    client.create(path, bytes(data), access, mode);
+  }
+
+  private static String text(byte[] data) {
+    String text = new String(data, UTF_8);
+    return Arrays.equals(data, text.getBytes(UTF_8))
+        ? text
+        : BASE64 + Base64.getEncoder().encodeToString(data);
+  }
+
+  private static byte[] bytes(String text) {
+    return text.startsWith(BASE64)
+        ? Base64.getDecoder().decode(text.substring(BASE64.length()))
+        : text.getBytes(UTF_8);
   }
 }

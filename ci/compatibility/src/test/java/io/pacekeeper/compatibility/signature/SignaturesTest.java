@@ -32,15 +32,37 @@ class SignaturesTest {
         broken.add(released.name() + ": gone");
       }
     }
-    broken.removeIf(line -> EXCEPTIONS.keySet().stream().anyMatch(line::contains));
+    broken.removeIf(SignaturesTest::isExcepted);
     assertThat(broken).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theListForTheNextReleaseHasEveryTypeOfThisOne(Release release) throws Exception {
+    var listed = PromisedTypes.listed();
+    assertThat(SignatureRecord.read(release.lines("signatures.txt")))
+        .extracting(TypeSignature::name)
+        .filteredOn(name -> !listed.containsKey(name) && !isExcepted(name))
+        .isEmpty();
   }
 
   @Test
   @EnabledIfSystemProperty(named = Release.RECORD, matches = ".+")
   void recordsThisVersion() throws Exception {
-    var types = PromisedTypes.ofThisVersion().values().stream().map(TypeSignature::of).toList();
+    var listed = PromisedTypes.listed();
+    assertThat(PromisedTypes.offeredByTheJavadoc())
+        .filteredOn(name -> !listed.containsKey(name))
+        .as("add these types to types.txt, or mark them with @ToolApi")
+        .isEmpty();
+    var types =
+        listed.values().stream()
+            .map(type -> TypeSignature.of(type).within(listed.keySet()))
+            .toList();
     Files.writeString(Release.recorded("signatures.txt"), SignatureRecord.write(types));
     assertThat(types).isNotEmpty();
+  }
+
+  private static boolean isExcepted(String text) {
+    return EXCEPTIONS.keySet().stream().anyMatch(text::contains);
   }
 }

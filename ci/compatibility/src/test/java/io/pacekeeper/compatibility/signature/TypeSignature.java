@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * What a program can use of a public type, one member a line.
@@ -26,6 +27,7 @@ record TypeSignature(String name, String kind, Set<String> lines) {
 
   private static final String ABSTRACT = "abstract ";
   private static final String FINAL = "final ";
+  private static final Pattern OUR_TYPE = Pattern.compile("io\\.pacekeeper(\\.[\\w$]+)+");
 
   /** Their members are the same in every release. */
   private static final Set<Class<?>> OF_JAVA =
@@ -58,6 +60,22 @@ record TypeSignature(String name, String kind, Set<String> lines) {
       }
     }
     return new TypeSignature(type.getName(), kind(type, extensible), lines);
+  }
+
+  /**
+   * Returns this signature without the members that name an internal type, so that such a type does
+   * not become a promise. Abstract methods stay, because implementations have them.
+   */
+  TypeSignature within(Set<String> promised) {
+    var kept = new TreeSet<>(lines);
+    kept.removeIf(
+        line ->
+            !line.startsWith(ABSTRACT)
+                && OUR_TYPE
+                    .matcher(line)
+                    .results()
+                    .anyMatch(type -> !promised.contains(type.group())));
+    return new TypeSignature(name, kind, kept);
   }
 
   /** What a program that was written against this type would miss in the one of today. */

@@ -1,0 +1,196 @@
+package io.pacekeeper.compatibility.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.LocalStatus;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.compatibility.Release;
+import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/**
+ * A Spring Boot application keeps its properties, and the routes of its actuator and its page. It
+ * is run once, and each test looks at what was noted then.
+ */
+class SpringApplicationTest {
+  private static final String PROPERTIES = "properties.txt";
+  private static final String ROUTES = "routes.txt";
+  private static final String ENDPOINT = "/actuator/pacekeeper";
+  private static final String PAGE = "/actuator/pacekeeper-page";
+  private static final String PASSWORD = "a-password-for-tests-only";
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  private static final SortedSet<String> properties = new TreeSet<>();
+  private static final SortedSet<String> routes = new TreeSet<>();
+
+  @Configuration(proxyBeanMethods = false)
+  @EnableAutoConfiguration
+  static class Shop {
+    @Bean
+    Resource ledger() {
+      return Resource.whileOpen("ledger", activation -> () -> {}).prefers("node1", 10).build();
+    }
+  }
+
+  @BeforeAll
+  static void runTheApplication(@TempDir Path folder) throws Exception {
+    AskedProperties asked = new AskedProperties();
+    try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder)) {
+      server.start();
+      try (ConfigurableApplicationContext context = start(server.connectString(), asked)) {
+        HaNode node = context.getBean(HaNode.class);
+        HttpAnswers answers =
+            new HttpAnswers(
+                context.getEnvironment().getRequiredProperty("local.server.port", Integer.class));
+        await().atMost(PATIENCE).ignoreExceptions().until(() -> isStarted(node.status()));
+        readTheActuator(answers);
+        useThePage(answers);
+        changeByTheActuator(answers, node);
+        routes.addAll(answers.lines());
+      }
+    }
+    asked.getSource().forEach(name -> properties.add(name + ": is read"));
+    addMetadata();
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V0_1_0")
+  void everyPropertyIsStillReadAndKeepsItsTypeAndDefault(Release release) throws IOException {
+    assertThat(release.missing(PROPERTIES, properties)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V0_1_0")
+  void everyRouteStillAnswersWithItsFields(Release release) throws IOException {
+    assertThat(release.missing(ROUTES, routes)).isEmpty();
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = Release.RECORD, matches = ".+")
+  void recordsThisVersion() throws IOException {
+    Files.write(Release.recorded(PROPERTIES), properties);
+    Files.write(Release.recorded(ROUTES), routes);
+  }
+
+  private static ConfigurableApplicationContext start(String servers, AskedProperties asked) {
+    return new SpringApplicationBuilder(Shop.class)
+        .registerShutdownHook(false)
+        .initializers(context -> putBeforeTheDefaults(context, asked))
+        .properties(
+            "spring.main.banner-mode=off",
+            "server.address=127.0.0.1",
+            "server.port=0",
+            "pacekeeper.servers=" + servers,
+            "pacekeeper.cluster=shop",
+            "pacekeeper.node=node1",
+            "pacekeeper.user=shop",
+            "pacekeeper.password=" + PASSWORD,
+            "pacekeeper.companion=off",
+            "pacekeeper.startup-delay=0s",
+            "management.endpoints.web.exposure.include=health,pacekeeper",
+            "management.endpoint.health.show-details=always",
+            "management.endpoint.pacekeeper.access=unrestricted",
+            "management.pacekeeper.page.enabled=true",
+            "management.pacekeeper.page.allow-changes=true")
+        .run();
+  }
+
+  private static void putBeforeTheDefaults(
+      ConfigurableApplicationContext context, AskedProperties asked) {
+    context.getEnvironment().getPropertySources().addBefore("defaultProperties", asked);
+  }
+
+  private static boolean isStarted(ClusterStatus status) {
+    return status.resources().stream()
+        .flatMap(resource -> resource.active().stream())
+        .anyMatch(active -> active.confirmed() && active.phase() == ClusterStatus.Phase.STARTED);
+  }
+
+  private static void readTheActuator(HttpAnswers answers) throws Exception {
+    answers.ask("GET", ENDPOINT);
+    answers.ask("GET", ENDPOINT + "/ledger");
+    answers.ask("GET", ENDPOINT + "/unknown");
+    answers.ask("GET", "/actuator/health/pacekeeper");
+  }
+
+  private static void useThePage(HttpAnswers answers) throws Exception {
+    answers.ask("GET", PAGE);
+    answers.ask("GET", PAGE + "/");
+    answers.ask("POST", PAGE + "/login", Map.of("user", "shop", "password", PASSWORD));
+    answers.ask("GET", PAGE + "/session");
+    answers.ask("GET", PAGE + "/explain?resource=ledger");
+    answers.ask("GET", PAGE + "/events");
+    for (String verb : List.of("ban", "clear", "disable", "cleanup", "standby")) {
+      answers.ask("POST", PAGE + "/preview", action(verb));
+    }
+    // The ledger is there already, so the cluster stays at rest and the preview stays valid.
+    Map<String, String> move = action("move");
+    move.put("digest", answers.ask("POST", PAGE + "/preview", move).path("digest").asText());
+    answers.ask("POST", PAGE + "/change", move);
+    answers.ask("POST", PAGE + "/logout");
+  }
+
+  private static Map<String, String> action(String verb) {
+    return new HashMap<>(Map.of("verb", verb, "resource", "ledger", "node", "node1"));
+  }
+
+  private static void changeByTheActuator(HttpAnswers answers, HaNode node) throws Exception {
+    answers.ask("DELETE", ENDPOINT + "/ledger");
+    answers.ask("DELETE", ENDPOINT);
+    awaitState(node, LocalStatus.State.OFFLINE, "DELETE " + ENDPOINT);
+    answers.ask("POST", ENDPOINT);
+    awaitState(node, LocalStatus.State.ONLINE, "POST " + ENDPOINT);
+  }
+
+  private static void awaitState(HaNode node, LocalStatus.State state, String request) {
+    await("the effect of " + request)
+        .atMost(PATIENCE)
+        .until(() -> node.localStatus().state() == state);
+  }
+
+  /** Adds the types and defaults that the metadata for editors gives. */
+  private static void addMetadata() throws IOException {
+    ClassLoader loader = SpringApplicationTest.class.getClassLoader();
+    for (URL file :
+        Collections.list(loader.getResources("META-INF/spring-configuration-metadata.json"))) {
+      try (InputStream content = file.openStream()) {
+        for (JsonNode property : new ObjectMapper().readTree(content).path("properties")) {
+          String name = property.path("name").asText();
+          if (name.contains("pacekeeper")) {
+            properties.add(name + ": type " + property.path("type").asText());
+            if (property.has("defaultValue")) {
+              properties.add(name + ": default " + property.path("defaultValue").asText());
+            }
+          }
+        }
+      }
+    }
+  }
+}
