@@ -1,0 +1,123 @@
+package io.pacekeeper.cli;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code pk-guard} in an image that has a shell and no other program in its {@code PATH}. */
+@EnabledOnOs(OS.LINUX)
+@ParameterizedClass
+@ValueSource(strings = {"/bin/dash", "/bin/bash --posix", "/bin/busybox sh"})
+class PkGuardTest {
+  private static final Path GUARD = Path.of("..", "pk-guard").toAbsolutePath().normalize();
+  private static final List<String> CONTAINER =
+      List.of("unshare", "--pid", "--fork", "--mount-proc", "--kill-child");
+  private static final String COMPANION = "io.pacekeeper.zookeeper.CompanionMain";
+  private static final int TERM = 15;
+
+  @Parameter String shell;
+  @TempDir Path folder;
+  private final List<Process> started = new ArrayList<>();
+
+  @BeforeEach
+  void requireTheShell() {
+    assumeThat(Path.of(shell.split(" ")[0])).isExecutable();
+  }
+
+  @AfterEach
+  void endWhatIsLeft() {
+    for (Process process : started) {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly();
+    }
+  }
+
+  @Test
+  void afterASignalItWaitsForItsCommandAndEndsWithThatStatus() throws Exception {
+    String drainsUntilInputEnds =
+        "trap ': >draining; read line; exit 7' TERM; : >begun; while :; do /bin/sleep 0.05; done";
+    Process guard = guard(List.of(), "60", drainsUntilInputEnds);
+    await().until(() -> Files.exists(folder.resolve("begun")) && catchesTerm(guard));
+
+    guard.toHandle().destroy();
+
+    await().until(() -> Files.exists(folder.resolve("draining")));
+    assertThat(guard.waitFor(200, MILLISECONDS)).as("ended before its command").isFalse();
+    guard.getOutputStream().close();
+    assertEndsSilently(guard, 7);
+  }
+
+  @Test
+  void asProcessOneItLetsTheCompanionFinish() throws Exception {
+    // A number with a leading zero is not an octal one.
+    Process guard = guard(container(), "090", "(/bin/sleep 0.3; : >reported) & exit 7");
+
+    assertEndsSilently(guard, 7);
+    assertThat(folder.resolve("reported")).exists();
+  }
+
+  @Test
+  void itGivesUpOnACompanionWhenItsPatienceEnds() throws Exception {
+    List<String> container = container();
+    long begun = System.nanoTime();
+    Process guard = guard(container, "1", "(/bin/sleep 600; :) & exit 7");
+
+    assertEndsSilently(guard, 7);
+    assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofMillis(900));
+  }
+
+  /** Runs a script whose subshells look like companions, because they have its command line. */
+  private Process guard(List<String> container, String patience, String script) throws IOException {
+    List<String> command = new ArrayList<>(container);
+    command.addAll(List.of("env", "PATH=", "PK_GUARD_PATIENCE=" + patience));
+    command.addAll(List.of(shell.split(" ")));
+    command.addAll(List.of(GUARD.toString(), "--", "/bin/sh", "-c", script, COMPANION));
+    Process process =
+        new ProcessBuilder(command)
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(folder.resolve("output").toFile())
+            .start();
+    started.add(process);
+    return process;
+  }
+
+  private void assertEndsSilently(Process guard, int status) throws InterruptedException {
+    assertThat(guard.waitFor(20, SECONDS)).as("ended").isTrue();
+    assertThat(folder.resolve("output")).content().isEmpty();
+    assertThat(guard.exitValue()).isEqualTo(status);
+  }
+
+  private static List<String> container() throws IOException, InterruptedException {
+    String trial = String.join(" ", CONTAINER) + " true";
+    assumeThat(new ProcessBuilder("sh", "-c", trial).start().waitFor())
+        .as("a pid namespace can be made here")
+        .isZero();
+    return CONTAINER;
+  }
+
+  private static boolean catchesTerm(Process process) throws IOException {
+    return Files.readAllLines(Path.of("/proc/" + process.pid() + "/status")).stream()
+        .filter(line -> line.startsWith("SigCgt:"))
+        .map(line -> Long.parseUnsignedLong(line.substring("SigCgt:".length()).strip(), 16))
+        .anyMatch(mask -> (mask >> (TERM - 1) & 1) != 0);
+  }
+}
