@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script at the root, with a java and a mvn that only write down how they were called. */
 class PkScriptTest {
@@ -147,6 +148,57 @@ class PkScriptTest {
 
     assertThat(run.status()).isZero();
     assertThat(run.out()).contains(root + "/ha-cli/target/lib/*");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+  void aRealJvmStartsWhateverOptionsTheApplicationHas(String variable) throws Exception {
+    environment.put("JAVA_HOME", System.getProperty("java.home"));
+    // This makes the JVM start and end before it looks for the classes, which this tree lacks.
+    environment.put("PACEKEEPER_JAVA_OPTS", "--version");
+    environment.put(
+        variable, "-XX:+UseG1GC -javaagent:/app/agent.jar -Djava.system.class.loader=app.Loader");
+
+    Run run = pk("status");
+
+    assertThat(run.status()).as(run.out() + run.err()).isZero();
+    assertThat(run.err()).doesNotContain("Picked up");
+  }
+
+  @Test
+  void propertiesForConnectionsAreKeptAndStayOffTheCommandLine() throws Exception {
+    program(folder.resolve("jdk/bin/java"), "printf '%s\\n' \"$JAVA_TOOL_OPTIONS\" \"$*\"");
+    String password = "-Dzookeeper.ssl.keyStore.password='a \"b\" * $HOME'";
+    String store = "\"-Djavax.net.ssl.trustStore=/my keys\"";
+    environment.put(
+        "JAVA_TOOL_OPTIONS",
+        String.join(" ", " -Xmx8g\n", password, "-Dnote='x -Dzookeeper.a=b'", store, "-Dopen='"));
+
+    List<String> lines = pk("status").out().lines().toList();
+
+    assertThat(lines.get(0)).isEqualTo(password + " " + store);
+    assertThat(lines.get(1)).doesNotContain("password");
+  }
+
+  @Test
+  void theVersionOfAJavaWithoutAReleaseFileIsFoundBelowItsNotes() throws Exception {
+    Files.delete(folder.resolve("jdk/release"));
+    program(
+        folder.resolve("jdk/bin/java"),
+        "echo 'Picked up JAVA_TOOL_OPTIONS: -Dzookeeper.a=\"1\"' >&2",
+        "echo 'openjdk version \"21.0.1\" 2023-10-17' >&2");
+
+    assertThat(pk("status").status()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+  void theCommandOfGuardGetsTheOptionsOfTheApplication(String variable) throws Exception {
+    environment.put(variable, "-XX:+UseG1GC  -Dname='a b'");
+
+    Run run = run(SCRIPT, "guard", "--", "printenv", variable);
+
+    assertThat(run.out()).isEqualTo("-XX:+UseG1GC  -Dname='a b'\n");
   }
 
   @Test

@@ -44,13 +44,15 @@ final class NodeProcess {
             node));
     command.addAll(arguments);
     Path log = folder.resolve(node + ".log");
-    Process process =
+    ProcessBuilder builder =
         new ProcessBuilder(command)
             .directory(folder.toFile())
             .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-            .start();
-    return new NodeProcess(node, log, process);
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+    // They are meant for another JVM, and may name a second collector or a port that is taken.
+    List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
+        .forEach(builder.environment()::remove);
+    return new NodeProcess(node, log, builder.start());
   }
 
   /** The children run in another folder, so what is relative here would be lost there. */

@@ -131,11 +131,13 @@ class DemoTest {
                 Pk.class.getName(),
                 "demo"));
     command.addAll(List.of(options));
-    demo =
+    ProcessBuilder builder =
         new ProcessBuilder(command)
             .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("output").toFile())
-            .start();
+            .redirectOutput(folder.resolve("output").toFile());
+    // As in an application's container. A node that got this would have two collectors.
+    builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:+UseParallelGC");
+    demo = builder.start();
   }
 
   private String output() throws IOException {
