@@ -7,6 +7,7 @@ import io.pacekeeper.core.document.ResourceLocation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 
 /** The location constraints behind moves and bans. Every tool gives them the same ids. */
@@ -40,7 +41,7 @@ public final class Moves {
   public static DirectivesDocument with(
       DirectivesDocument directives, ResourceLocation location, ChangeNote note) {
     List<ResourceLocation> all = new ArrayList<>(directives.locations());
-    all.removeIf(other -> other.id().equals(location.id()));
+    all.removeIf(other -> other.id().equals(location.id()) && !areTwoBans(location, other));
     all.add(location);
     if (all.size() > MOST) {
       throw new HaException(
@@ -48,5 +49,11 @@ public final class Moves {
               .formatted(MOST));
     }
     return directives.withLocations(all, note);
+  }
+
+  /** The ban of "a" from "b-on-c" has the same id as that of "a-on-b" from "c". */
+  private static boolean areTwoBans(ResourceLocation one, ResourceLocation other) {
+    return one.location().score() < 0
+        && !Objects.equals(one.location().node(), other.location().node());
   }
 }
