@@ -2,11 +2,7 @@ package io.pacekeeper.core.scheduler;
 
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
-import io.pacekeeper.api.TargetRole;
-import io.pacekeeper.core.document.ClusterOptions;
-import io.pacekeeper.core.document.HealthStrategy;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingResource;
@@ -24,7 +20,8 @@ import java.util.Set;
 /**
  * Places resources without the policy engine if they are tied to no other resource, have not
  * failed, and either stay where they are or only have to start. In a large cluster these are nearly
- * all, so the engine's work grows with what has changed.
+ * all, so the engine's work grows with what has changed. {@link ShortcutTerms} lists the settings
+ * that such a resource and its cluster may have.
  *
  * <p>The decision is the same. Such a resource affects others only through the number of resources
  * on its node, so it is counted there at the turn that the engine would give it.
@@ -59,16 +56,7 @@ final class IndependentResources {
 
   static IndependentResources of(Roster roster, NodeStatus status, History history) {
     IndependentResources found = none(roster, status, history);
-    ClusterOptions options = roster.options;
-    boolean plain =
-        options.symmetricCluster()
-            && !options.stopAllResources()
-            && roster.lackOfMembers == null
-            && !options.placement().countsCapacity()
-            && options.placement().health().strategy() == HealthStrategy.NONE
-            && options.transition().batchLimit() == 0
-            && options.transition().nodeActionLimit() == 0;
-    if (plain) {
+    if (roster.lackOfMembers == null && ShortcutTerms.allow(roster.options)) {
       found.choose();
     }
     return found;
@@ -84,7 +72,7 @@ final class IndependentResources {
     }
     for (int r = 0; r < places.length && !roster.isOrphan(r); r++) {
       ResourceDefinition one = roster.resources.get(r);
-      if (isPlain(one) && !tied.contains(one.id()) && needsNoStop(r)) {
+      if (ShortcutTerms.allow(one) && !tied.contains(one.id()) && needsNoStop(r)) {
         chosen.set(r);
         turns.add(r);
       }
@@ -96,26 +84,13 @@ final class IndependentResources {
     return !one.constraints().orders().isEmpty() || !one.constraints().colocations().isEmpty();
   }
 
-  private static boolean isPlain(ResourceDefinition one) {
-    for (LocationConstraint location : one.locations()) {
-      if (location.role() != Role.STARTED) {
-        return false;
-      }
-    }
-    return !hasTies(one)
-        && one.group() == null
-        && one.cloning() == null
-        && one.constraints().tickets().isEmpty()
-        && one.targetRole() == TargetRole.STARTED;
-  }
-
   /**
    * Notes the node of a resource that stays, and {@link Decision#NOWHERE} for one that is inactive.
    */
   private boolean needsNoStop(int r) {
     ResourceStatus known = history.of(r);
     ResourceStatus.Hold hold = known.hold();
-    if (!known.failures().isEmpty() || known.stopped() != null || known.lock() != null) {
+    if (!ShortcutTerms.allow(known)) {
       return false;
     }
     if (known.active().isEmpty()) {
