@@ -166,8 +166,9 @@ final class EngineInput {
       ClonePolicy cloning = roster.resources.get(r).cloning();
       if (roster.groupOf(r) == null && !independent.contains(r)) {
         PrimitiveDefinition primitive = primitive(r);
+        // A group may have the same name, and then comes first.
         byName.put(
-            primitive.id(), cloning == null ? primitive : clone(cloning, meta(r), primitive));
+            primitive.id() + ' ', cloning == null ? primitive : clone(cloning, meta(r), primitive));
       }
     }
     return new ArrayList<>(byName.values());

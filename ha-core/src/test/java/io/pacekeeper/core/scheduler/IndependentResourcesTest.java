@@ -43,6 +43,19 @@ class IndependentResourcesTest {
   }
 
   @Test
+  void randomClustersWithAwkwardNamesGetTheDecisionOfTheEngine() {
+    for (int seed = 0; seed < CLUSTERS; seed++) {
+      List<String> plain = RandomCluster.withTies(seed);
+      List<String> lines = plain.stream().map(new AwkwardNames(plain, seed)::in).toList();
+      Cib cib = cib(lines);
+
+      assertThat(Scheduler.schedule(cib, Scenario.NOW))
+          .as("seed %d: %s", seed, lines)
+          .isEqualTo(Scheduler.inspect(cib, Scenario.NOW).transition());
+    }
+  }
+
+  @Test
   void theEngineSeesOnlyTheResourceThatHasFailed() {
     List<String> lines =
         new ArrayList<>(

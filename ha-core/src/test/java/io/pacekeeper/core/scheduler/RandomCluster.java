@@ -38,6 +38,45 @@ final class RandomCluster {
     return cluster.lines;
   }
 
+  /** Draws a cluster with groups, clones, orders and colocations, too. */
+  static List<String> withTies(long seed) {
+    RandomCluster cluster = new RandomCluster(seed);
+    cluster.draw();
+    cluster.addEverything();
+    cluster.addTies();
+    return cluster.lines;
+  }
+
+  private void addTies() {
+    List<String> earlier = new ArrayList<>();
+    List<String> ties = new ArrayList<>();
+    String open = "";
+    for (int i = 0; i < lines.size(); i++) {
+      String line = lines.get(i);
+      if (!line.startsWith("resource ")) {
+        continue;
+      }
+      String id = line.split(" ", -1)[1];
+      if (!open.isEmpty() && oneIn(2)) {
+        lines.set(i, line + open + i);
+        continue;
+      }
+      String cloning = oneOf("", "", "", " cloned", " cloned=2 interleave", " promotable");
+      boolean grouped = oneIn(3);
+      open = grouped ? cloning + " group=" + id + "g:" : "";
+      lines.set(i, line + (grouped ? open + i : cloning));
+      if (!earlier.isEmpty() && oneIn(2)) {
+        ties.add("after " + id + " " + earlier.get(random.nextInt(earlier.size())));
+      }
+      if (!earlier.isEmpty() && oneIn(4)) {
+        String with = earlier.get(random.nextInt(earlier.size()));
+        ties.add("colocate " + id + " " + with + " " + oneOf("INFINITY", "50", "-INFINITY"));
+      }
+      earlier.add(grouped && oneIn(2) ? id + "g" : id);
+    }
+    lines.addAll(ties);
+  }
+
   private void addPlacement() {
     // What is active on an unclean node is assigned first there; here it is away with its node.
     unclean.forEach(node -> lines.removeIf(line -> line.matches("state \\w+ " + node + " .*")));

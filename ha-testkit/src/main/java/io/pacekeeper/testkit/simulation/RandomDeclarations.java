@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  * clones and cloned groups, with preferences, capacities and constraints between them.
  */
 public final class RandomDeclarations {
+  /** Endings of names that look like patterns, or like parts of Pacemaker's keys. */
+  private static final List<String> ENDINGS =
+      List.of("", ".notify", "_monitor_0", "-clone", "_notify_start_0", ".a", "");
+
   private static final List<Integer> SCORES =
       List.of(1, 5, 50, 100, 100, -5, -100, Score.INFINITY, -Score.INFINITY);
   private static final List<Integer> ABSURD =
@@ -71,15 +75,15 @@ public final class RandomDeclarations {
     // The order of the names decides where nothing else does, so it is not that of the constraints.
     List<Integer> numbers = new ArrayList<>(List.of(1, 2, 3, 4, 5, 6, 7));
     for (int units = 1 + random.below(6); units > 0; units--) {
-      int number = numbers.remove(random.below(numbers.size()));
+      int index = numbers.remove(random.below(numbers.size()));
+      String stem = index + ENDINGS.get(index - 1);
       switch (random.below(8)) {
-        case 0, 1 -> drawGroup(number, false);
-        case 2 -> drawGroup(number, true);
-        case 3 -> drawClone("c" + number, false);
-        case 4 -> drawClone("u" + number, true);
-        case 5 -> drawPromotable("p" + number);
-        default ->
-            declare(constrain(begin("r" + number), "r" + number, Role.STARTED), "r" + number);
+        case 0, 1 -> drawGroup(stem, false);
+        case 2 -> drawGroup(stem, true);
+        case 3 -> drawClone("c" + stem, false);
+        case 4 -> drawClone("u" + stem, true);
+        case 5 -> drawPromotable("p" + stem);
+        default -> declare(constrain(begin("r" + stem), "r" + stem, Role.STARTED), "r" + stem);
       }
     }
     return List.copyOf(drawn);
@@ -90,8 +94,8 @@ public final class RandomDeclarations {
     names.add(name);
   }
 
-  private void drawGroup(int number, boolean cloned) {
-    String group = "g" + number;
+  private void drawGroup(String stem, boolean cloned) {
+    String group = "g" + stem;
     int max = random.pick(List.of(0, 0, 1, 2));
     boolean interleave = random.chance(0.5);
     List<String> members = new ArrayList<>();

@@ -89,7 +89,7 @@ final class Waits {
       return null;
     }
     String reason = action.reason();
-    if (reason != null && reason.contains("quorum")) {
+    if ("no quorum".equals(reason) || "quorum freeze".equals(reason)) {
       return new Cause("for quorum", "start more nodes");
     }
     WorkingResource held = heldUpBy(action, new HashSet<>());
@@ -110,7 +110,9 @@ final class Waits {
   }
 
   private static String verb(@Nullable String reason) {
-    return reason != null && reason.endsWith(Task.PROMOTE) ? "be promoted" : "start";
+    return reason != null && !reason.startsWith(COLOCATION) && reason.endsWith(Task.PROMOTE)
+        ? "be promoted"
+        : "start";
   }
 
   private @Nullable WorkingResource heldUpBy(Action action, Set<Action> seen) {

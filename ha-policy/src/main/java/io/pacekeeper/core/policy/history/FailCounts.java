@@ -2,6 +2,7 @@ package io.pacekeeper.core.policy.history;
 
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.policy.model.OperationRecord;
+import io.pacekeeper.core.policy.model.PacemakerMistake;
 import io.pacekeeper.core.policy.operation.ConfiguredOperation;
 import io.pacekeeper.core.policy.operation.Operations;
 import io.pacekeeper.core.policy.working.Action;
@@ -76,7 +77,10 @@ public final class FailCounts {
     }
     boolean unique = primitive.has(ResourceFlag.UNIQUE);
     String name = primitive.historyName() == null ? primitive.id() : primitive.historyName();
-    return attributes.tally(unique ? name : withoutNumber(name), unique);
+    return attributes.tally(
+        unique ? name : withoutNumber(name),
+        unique,
+        working.makes(PacemakerMistake.INTERPRETED_NAMES));
   }
 
   /** Returns a name without its instance number. */

@@ -71,9 +71,13 @@ final class FailureAttributes {
     return entries.isEmpty();
   }
 
-  /** Returns the fail count of a resource. Like Pacemaker, it uses the name as a pattern. */
-  Tally tally(String resource, boolean unique) {
-    if (PLAIN.matcher(resource).matches()) {
+  /**
+   * Returns the fail count of a resource.
+   *
+   * @param asPattern whether the name is a regular expression, as in Pacemaker
+   */
+  Tally tally(String resource, boolean unique, boolean asPattern) {
+    if (!asPattern || PLAIN.matcher(resource).matches()) {
       return (unique ? exact : anyInstance).getOrDefault(resource, Tally.NONE);
     }
     Tally tally = Tally.NONE;

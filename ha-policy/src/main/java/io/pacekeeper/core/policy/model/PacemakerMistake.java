@@ -10,5 +10,12 @@ public enum PacemakerMistake {
    * A resource that has colocations of its own gets only the first one of the group or clone that
    * it is in, as many times as the group or clone has colocations.
    */
-  REPEATED_COLOCATION
+  REPEATED_COLOCATION,
+
+  /**
+   * A name is more than text. An id is a regular expression when its fail count is looked up, and
+   * {@code notify} in an id makes its actions count as notifications, so that nothing waits for
+   * such a group or clone. Nodes whose names differ only in case are one node.
+   */
+  INTERPRETED_NAMES
 }

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.policy.order;
 
+import io.pacekeeper.core.policy.model.PacemakerMistake;
 import io.pacekeeper.core.policy.working.Action;
 import io.pacekeeper.core.policy.working.ActionFlag;
 import io.pacekeeper.core.policy.working.Actions;
@@ -20,9 +21,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Edges {
   private final WorkingSet working;
+  private final boolean interpretsNames;
 
   Edges(WorkingSet working) {
     this.working = working;
+    this.interpretsNames = working.makes(PacemakerMistake.INTERPRETED_NAMES);
   }
 
   void create() {
@@ -63,8 +66,7 @@ final class Edges {
     }
   }
 
-  private static void createBetween(
-      Action action, @Nullable WorkingResource then, Ordering ordering) {
+  private void createBetween(Action action, @Nullable WorkingResource then, Ordering ordering) {
     if (then != null) {
       createBefore(action, then, ordering);
     } else if (ordering.thenAction() != null) {
@@ -72,8 +74,7 @@ final class Edges {
     }
   }
 
-  private static void createBefore(
-      @Nullable Action first, WorkingResource then, Ordering ordering) {
+  private void createBefore(@Nullable Action first, WorkingResource then, Ordering ordering) {
     int flags = ordering.flags();
     if (first != null && first.resource() == then && first.has(ActionFlag.DANGLE)) {
       flags &= ~OrderingFlags.IMPLIES_THEN;
@@ -98,12 +99,12 @@ final class Edges {
    * Returns the actions with a key. If the key names another resource, it stands for the same task
    * of this one.
    */
-  private static List<Action> ofTask(WorkingResource resource, String key) {
+  private List<Action> ofTask(WorkingResource resource, String key) {
     List<Action> found = Actions.ofKey(resource, key, null);
-    if (!found.isEmpty() || key.startsWith(resource.id() + '_')) {
+    if (!found.isEmpty() || (interpretsNames && key.startsWith(resource.id() + '_'))) {
       return found;
     }
-    Key parsed = Key.parse(key);
+    Key parsed = Key.parse(key, interpretsNames);
     return parsed == null
         ? found
         : Actions.ofKey(resource, Task.key(resource.id(), parsed.task(), parsed.interval()), null);
@@ -114,7 +115,7 @@ final class Edges {
    * either. Returns null if its result already holds.
    */
   private @Nullable Action missing(WorkingResource first, String key) {
-    Key parsed = Key.parse(key);
+    Key parsed = Key.parse(key, interpretsNames);
     if (parsed == null) {
       return null;
     }
@@ -128,7 +129,8 @@ final class Edges {
 
   /** An action key, parsed from its end, because a resource name may contain anything. */
   private record Key(String task, long interval) {
-    static @Nullable Key parse(String key) {
+    /** Parses a key. A live cluster has no notifications among its actions. */
+    static @Nullable Key parse(String key, boolean notifications) {
       int last = key.lastIndexOf('_');
       if (last < 0) {
         return null;
@@ -148,7 +150,7 @@ final class Edges {
           return new Key(task, interval);
         }
       }
-      int notify = rest.lastIndexOf("_notify_");
+      int notify = notifications ? rest.lastIndexOf("_notify_") : -1;
       if (notify >= 0) {
         return new Key(rest.substring(notify + 1), interval);
       }

@@ -1,6 +1,7 @@
 package io.pacekeeper.core.policy.order;
 
 import io.pacekeeper.core.policy.assign.Assignment;
+import io.pacekeeper.core.policy.model.PacemakerMistake;
 import io.pacekeeper.core.policy.working.Action;
 import io.pacekeeper.core.policy.working.ActionEdge;
 import io.pacekeeper.core.policy.working.ActionFlag;
@@ -44,10 +45,12 @@ final class Propagation {
   private final Assignment assignment;
   private final ColocationBlocks blocks;
   private final Deque<Action> deferred = new ArrayDeque<>();
+  private final boolean interpretsNames;
   private int depth;
 
   Propagation(WorkingSet working, Assignment assignment) {
     this.working = working;
+    this.interpretsNames = working.makes(PacemakerMistake.INTERPRETED_NAMES);
     this.assignment = assignment;
     this.blocks = new ColocationBlocks(this, assignment.lists());
   }
@@ -169,10 +172,10 @@ final class Propagation {
    * Returns the action that marks the whole group or clone as done, because what is ordered after
    * the whole waits for that.
    */
-  private static Action reached(Action action, WorkingResource resource) {
+  private Action reached(Action action, WorkingResource resource) {
     if (resource instanceof WorkingPrimitive
         || action.interval() > 0
-        || action.key().contains("notify")) {
+        || (interpretsNames ? action.key() : action.task()).contains(Task.NOTIFY)) {
       return action;
     }
     String task = Views.reached(action.task());

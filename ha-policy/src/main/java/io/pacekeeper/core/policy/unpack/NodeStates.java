@@ -51,7 +51,7 @@ final class NodeStates {
    * @throws IllegalArgumentException if the node is not defined
    */
   static WorkingNode apply(WorkingSet working, KnownNode known) {
-    WorkingNode node = working.nodeByName(known.name());
+    WorkingNode node = working.node(known.name(), known.name());
     if (node == null) {
       throw new IllegalArgumentException("unknown node " + known.name() + ": define it");
     }

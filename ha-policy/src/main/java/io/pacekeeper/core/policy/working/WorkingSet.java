@@ -27,6 +27,7 @@ public final class WorkingSet {
   private final List<WorkingNode> nodes;
   private final Map<String, WorkingNode> nodesById = new HashMap<>();
   private final Map<String, WorkingNode> nodesByName = new HashMap<>();
+  private final Map<String, WorkingNode> nodesByExactName = new HashMap<>();
   private final List<WorkingResource> resources = new ArrayList<>();
   private final List<WorkingResource> everyResource = new ArrayList<>();
   private final Map<String, WorkingResource> resourcesById = new HashMap<>();
@@ -59,6 +60,7 @@ public final class WorkingSet {
     this.nodes = List.copyOf(nodes);
     for (WorkingNode node : nodes) {
       nodesById.putIfAbsent(node.id(), node);
+      nodesByExactName.putIfAbsent(node.name(), node);
       nodesByName.putIfAbsent(node.name().toLowerCase(Locale.ROOT), node);
     }
     for (Tag tag : input.tags()) {
@@ -97,8 +99,11 @@ public final class WorkingSet {
     return nodesById.get(id);
   }
 
-  /** Returns the node of a name, whatever the case of its letters. */
+  /** Returns the node of a name. Only in a live cluster does the case of its letters count. */
   public @Nullable WorkingNode nodeByName(@Nullable String name) {
+    if (!makes(PacemakerMistake.INTERPRETED_NAMES)) {
+      return nodesByExactName.get(name);
+    }
     return name == null ? null : nodesByName.get(name.toLowerCase(Locale.ROOT));
   }
 
