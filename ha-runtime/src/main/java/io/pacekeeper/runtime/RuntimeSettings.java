@@ -63,7 +63,8 @@ record RuntimeSettings(
         resources.stream().map(Resource::definition).toList(),
         fencing.definition(),
         options,
-        agents.everything());
+        agents.everything(),
+        MachineFiles.read(Path.of("/")));
   }
 
   /** Returns where the node notes what its external agents have started. */

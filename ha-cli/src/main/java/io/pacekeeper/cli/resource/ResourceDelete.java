@@ -1,5 +1,6 @@
 package io.pacekeeper.cli.resource;
 
+import io.pacekeeper.api.ClusterStatus.Phase;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.agents.ResourceGroups;
 import io.pacekeeper.cli.shared.CommandAuthor;
@@ -8,6 +9,8 @@ import io.pacekeeper.cli.shared.ConfigChecks;
 import io.pacekeeper.cli.shared.ConfigEdit;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.ResourceTarget;
+import io.pacekeeper.core.cib.FailedProbes;
+import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.status.ClusterView;
@@ -71,10 +74,7 @@ final class ResourceDelete implements Callable<Integer> {
           });
       ResourceProgress progress = new ResourceProgress(client, spec.commandLine().getOut());
       progress.begin(view, ids);
-      if (!progress.await(
-          ids,
-          limit,
-          now -> ids.stream().allMatch(id -> ResourceProgress.activities(now, id).isEmpty()))) {
+      if (!progress.await(ids, limit, now -> ids.stream().allMatch(id -> isEnded(now, id)))) {
         throw new HaException(
             names + " did not stop within " + wait + ", so nothing was deleted: see pk status");
       }
@@ -87,6 +87,18 @@ final class ResourceDelete implements Callable<Integer> {
       }
     }
     return ExitStatus.DONE;
+  }
+
+  /** A probe that fails may do so for ever, and deleting a resource is one way to end that. */
+  private static boolean isEnded(ClusterView view, String id) {
+    return ResourceProgress.activities(view, id).stream()
+        .allMatch(
+            activity -> {
+              NodeState node = view.cib().nodes().get(activity.node());
+              return activity.phase() == Phase.UNKNOWN
+                  && node != null
+                  && FailedProbes.find(node.resources(), id) != null;
+            });
   }
 
   private static void delete(ConfigEdit edit, ClusterView view, List<String> ids) {

@@ -235,6 +235,17 @@ class AgentCommandsTest {
   }
 
   @Test
+  void aResourceWhoseFileIsMissingIsBlockedUntilThatIsCorrected() throws Exception {
+    done("resource create typo ocf:heartbeat:Dummy fake@file=" + folder.resolve("absent"));
+
+    eventually(() -> assertThat(pk("status").out()).contains("typo is blocked, because node2"));
+    assertThat(done("resource explain typo")).contains("fake cannot be read");
+    done("resource update typo fake@file=" + Files.writeString(folder.resolve("present"), "x"));
+    eventually(() -> assertThat(token("typo")).isPositive());
+    done("resource delete typo");
+  }
+
+  @Test
   void anAgentThatSaysNotConfiguredRunsNowhere() throws Exception {
     done("resource create nowhere symlink --force");
 

@@ -23,7 +23,9 @@ public record AgentResult(Found found, Recovery recovery) {
     /** It is promoted. */
     PROMOTED,
     /** It is active with former parameters, and has to restart to use the new ones. */
-    OUTDATED;
+    OUTDATED,
+    /** The node has started it or found it running before, and now its probe fails. */
+    FAILED;
 
     /** Returns whether the resource is or could be active. */
     public boolean isPossiblyActive() {

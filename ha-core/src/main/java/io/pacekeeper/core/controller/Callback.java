@@ -34,8 +34,17 @@ public sealed interface Callback {
     }
   }
 
-  /** Looks whether a resource with an external agent already runs, in place of a monitor. */
-  record Probe() implements Callback {
+  /**
+   * Looks whether a resource with an external agent already runs, in place of a monitor.
+   *
+   * @param stops whether it stops the resource instead, because looking has failed
+   */
+  record Probe(boolean stops) implements Callback {
+    /** Creates a probe that only looks. */
+    public Probe() {
+      this(false);
+    }
+
     @Override
     public String name() {
       return "probe";

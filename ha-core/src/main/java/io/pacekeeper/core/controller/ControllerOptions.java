@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller;
 import io.pacekeeper.api.Names;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.fencing.FencingDefinition;
+import io.pacekeeper.core.document.ReportDocument.Machine;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -19,6 +20,7 @@ import java.util.function.Supplier;
  * @param settings the settings that the application chooses
  * @param hostAgents whether the node also runs the external agents that its application does not
  *     declare
+ * @param machine where the external agents run
  */
 public record ControllerOptions(
     String node,
@@ -29,11 +31,36 @@ public record ControllerOptions(
     List<ResourceDefinition> resources,
     FencingDefinition fencing,
     NodeOptions settings,
-    boolean hostAgents) {
+    boolean hostAgents,
+    Machine machine) {
 
   public ControllerOptions {
     Names.requireValid("node", node);
     resources = List.copyOf(resources);
+  }
+
+  /** Creates the options of a node that does not know its machine. */
+  public ControllerOptions(
+      String node,
+      String host,
+      long pid,
+      String version,
+      Supplier<String> incarnations,
+      List<ResourceDefinition> resources,
+      FencingDefinition fencing,
+      NodeOptions settings,
+      boolean hostAgents) {
+    this(
+        node,
+        host,
+        pid,
+        version,
+        incarnations,
+        resources,
+        fencing,
+        settings,
+        hostAgents,
+        Machine.UNKNOWN);
   }
 
   /** Creates the options of a node that runs only what its application declares. */
@@ -47,6 +74,12 @@ public record ControllerOptions(
       FencingDefinition fencing,
       NodeOptions settings) {
     this(node, host, pid, version, incarnations, resources, fencing, settings, false);
+  }
+
+  /** Returns the same options for a node on this machine. */
+  public ControllerOptions on(Machine other) {
+    return new ControllerOptions(
+        node, host, pid, version, incarnations, resources, fencing, settings, hostAgents, other);
   }
 
   /** Returns the node's lease. */

@@ -66,13 +66,61 @@ public record ReportDocument(
    * @param host the name of its host; empty if it looks after none
    * @param everything whether it also looks after those that its application does not declare
    * @param results the resources, by id
+   * @param machine where it runs
+   * @param leftRunning the instances that an earlier JVM may have left running, until a probe has
+   *     told their state
+   * @param unprobed the numbered instances whose state no probe has told yet. They have to be
+   *     probed even if their clone shrinks
    */
-  public record Probes(String host, boolean everything, SortedMap<String, Probe> results) {
+  public record Probes(
+      String host,
+      boolean everything,
+      SortedMap<String, Probe> results,
+      Machine machine,
+      SortedSet<String> leftRunning,
+      SortedSet<String> unprobed) {
     /** Of a node that runs only Java code. */
     public static final Probes NONE = new Probes("", false, ImmutableSortedMap.of());
 
     public Probes {
       results = ImmutableSortedMap.copyOfSorted(results);
+      leftRunning = ImmutableSortedSet.copyOfSorted(leftRunning);
+      unprobed = ImmutableSortedSet.copyOfSorted(unprobed);
+    }
+
+    /** Creates probes that say nothing of the machine and of instances. */
+    public Probes(String host, boolean everything, SortedMap<String, Probe> results) {
+      this(
+          host,
+          everything,
+          results,
+          Machine.UNKNOWN,
+          ImmutableSortedSet.of(),
+          ImmutableSortedSet.of());
+    }
+  }
+
+  /**
+   * The place where a node's agents start addresses and daemons. Each part is empty if unknown.
+   *
+   * @param hardware identifies the physical or virtual machine, also after a reboot
+   * @param boot identifies the running kernel
+   * @param namespaces identifies the addresses and processes that the node can see in that kernel
+   */
+  public record Machine(String hardware, String boot, String namespaces) {
+    /** Of a node that cannot tell, or whose version does not. */
+    public static final Machine UNKNOWN = new Machine("", "", "");
+
+    /** Returns whether this is the former machine after a reboot, which has ended all it ran. */
+    public boolean isRebootOf(Machine former) {
+      return !hardware.isEmpty() && hardware.equals(former.hardware) && !boot.equals(former.boot);
+    }
+
+    /** Returns whether a probe here finds whatever may still run on the former machine. */
+    public boolean canCheck(Machine former) {
+      return former.equals(UNKNOWN)
+          || isRebootOf(former)
+          || (boot.equals(former.boot) && namespaces.equals(former.namespaces));
     }
   }
 

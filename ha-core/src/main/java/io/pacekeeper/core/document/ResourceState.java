@@ -1,5 +1,6 @@
 package io.pacekeeper.core.document;
 
+import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.document.PromotionState.Stage;
 import java.time.Instant;
@@ -137,6 +138,20 @@ public record ResourceState(
 
   private ResourceState in(Phase next, Stage stage) {
     return new ResourceState(next, 0, failcount, failure, null, promotion.with(stage));
+  }
+
+  /** Returns whether it could be active only because nobody has looked, and not by an order. */
+  public boolean isUnprobed() {
+    return phase == Phase.UNKNOWN && token == 0;
+  }
+
+  /** Returns the failure of a probe that could not tell whether it runs, or null. */
+  public @Nullable Failure failedProbe() {
+    boolean blocks =
+        failure != null
+            && failure.operation() == Operation.MONITOR
+            && failure.onFail() == OnFail.BLOCK;
+    return blocks && (phase == Phase.STOPPED || isUnprobed()) ? failure : null;
   }
 
   /** Returns whether it is or could be promoted. */

@@ -6,9 +6,11 @@ import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
+import io.pacekeeper.core.cib.FailedProbes;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.LeaseDocument.Host;
 import io.pacekeeper.core.document.MemberDocument;
@@ -20,6 +22,7 @@ import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -28,14 +31,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What the documents of a node say of its resources with external agents, which outlive its JVM.
  */
 public final class ExternalStates {
-  private static final ResourceState UNKNOWN = ResourceState.STOPPED.with(Phase.UNKNOWN);
-
   /** How long a companion may take besides the stops themselves. */
   private static final Duration GRACE = Duration.ofSeconds(5);
 
@@ -56,7 +58,9 @@ public final class ExternalStates {
       ResourceState known = states.getOrDefault(id, ResourceState.STOPPED);
       if (probes.results().getOrDefault(id, absent) == Probe.PENDING
           && !known.phase().isPossiblyActive()) {
-        states.put(id, UNKNOWN);
+        Failure failure = known.failedProbe();
+        int failcount = failure == null ? 0 : known.failcount();
+        states.put(id, new ResourceState(Phase.UNKNOWN, 0, failcount, failure));
       }
     }
     MemberDocument member = facts.member();
@@ -113,6 +117,33 @@ public final class ExternalStates {
               });
     }
     return left;
+  }
+
+  /**
+   * Returns whether a host is spared although these resources could be active there: its node has
+   * left in order, or its companion has stopped all but those whose probes fail. The cause may be a
+   * typing error, which must not fence a host.
+   */
+  public static boolean isSpared(Documents documents, String node, Set<String> leftovers) {
+    LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
+    ReportDocument report = documents.get(DocumentKey.report(node), ReportDocument.class);
+    if (lease == null || report == null) {
+      return false;
+    }
+    return lease.state() == LeaseDocument.State.RELEASED
+        || (lease.host() == Host.STOPPED
+            && leftovers.stream()
+                .allMatch(id -> FailedProbes.find(report.resources(), id) != null));
+  }
+
+  /** Returns the names under which a node could run a resource. */
+  public static List<String> instances(ResourceDefinition definition) {
+    ClonePolicy clone = definition.cloning();
+    return clone == null || !clone.globallyUnique()
+        ? List.of(definition.id())
+        : IntStream.range(0, clone.max())
+            .mapToObj(number -> InstanceName.of(definition.id(), number))
+            .toList();
   }
 
   /** Returns how long a companion may take to stop these resources, one after the other. */

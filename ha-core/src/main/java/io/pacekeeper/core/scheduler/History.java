@@ -2,6 +2,8 @@ package io.pacekeeper.core.scheduler;
 
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.core.cib.FailedProbes;
 import io.pacekeeper.core.cib.FailureTimeout;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
@@ -217,6 +219,18 @@ final class History {
           phase == Phase.UNKNOWN || state.promotion().stage() == PromotionState.Stage.UNKNOWN;
       boolean pending = node.membership() == Membership.PENDING;
       boolean unprobed = unknown && state.token() == 0 && roster.resources.get(r).agent() != null;
+      Failure probe = unprobed ? FailedProbes.find(node.resources(), name) : null;
+      if (probe != null && isWantedNowhere(roster.resources.get(r))) {
+        return; // Nothing starts it, so it need not be held, and can stop where it is known to run.
+      }
+      if (probe != null) {
+        note.unsure =
+            new Hold(
+                n,
+                "could be active on " + node.name() + ", which cannot tell: " + probe.reason(),
+                FailedProbes.remedy(name, node.name()),
+                true);
+      }
       if (unprobed || ((unknown || pending) && !isOneByItself(r, name, pending))) {
         if (note.unsure == null) {
           note.unsure =
@@ -251,6 +265,12 @@ final class History {
               ? Certainty.KNOWN
               : pending && phase == Phase.UNKNOWN ? Certainty.NONE : Certainty.UNANSWERED;
       note.active.add(new Place(name, n, phase, failure, state.promotion(), certainty));
+    }
+
+    private boolean isWantedNowhere(ResourceDefinition definition) {
+      return definition.targetRole() == TargetRole.STOPPED
+          || roster.options.stopAllResources()
+          || Tickets.missing(definition, roster.tickets) != null;
     }
 
     private boolean isCloned(int r) {

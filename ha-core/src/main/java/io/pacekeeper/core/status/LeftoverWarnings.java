@@ -1,14 +1,17 @@
 package io.pacekeeper.core.status;
 
+import io.pacekeeper.core.cib.FailedProbes;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.node.ExternalStates;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Names the hosts that may still run resources although their JVM is gone. */
+/** Names the hosts that may still run resources although their JVM is gone, or cannot tell. */
 final class LeftoverWarnings {
   private LeftoverWarnings() {}
 
@@ -17,16 +20,34 @@ final class LeftoverWarnings {
     for (NodeState node : nodes) {
       LeaseDocument lease = documents.get(DocumentKey.lease(node.name()), LeaseDocument.class);
       if (node.membership() == Membership.UNCLEAN && lease != null && lease.state().isOver()) {
+        boolean spared = ExternalStates.isSpared(documents, node.name(), node.resources().keySet());
         String remedy =
             lease.host() == LeaseDocument.Host.STOPPING
                 ? "its companion is stopping that"
-                : "unless a device fences it, start its node again, or switch it off and run pk fence confirm "
+                : (spared ? "" : "unless a device fences it, ")
+                    + "start its node again, or switch it off and run pk fence confirm "
                     + node.name();
         warnings.add(
             "the host of %s may still run %s: %s"
                 .formatted(node.name(), String.join(", ", node.resources().keySet()), remedy));
+      } else if (node.membership() == Membership.ONLINE) {
+        addFailedProbes(node, warnings);
       }
     }
     return warnings;
+  }
+
+  private static void addFailedProbes(NodeState node, List<String> warnings) {
+    node.resources()
+        .forEach(
+            (id, state) -> {
+              Failure probe = state.isUnprobed() ? FailedProbes.find(node.resources(), id) : null;
+              if (probe != null) {
+                warnings.add(
+                    "%s is blocked, because %s cannot tell whether it runs there: %s: %s"
+                        .formatted(
+                            id, node.name(), probe.reason(), FailedProbes.remedy(id, node.name())));
+              }
+            });
   }
 }

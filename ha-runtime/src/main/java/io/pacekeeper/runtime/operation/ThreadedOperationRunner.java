@@ -240,9 +240,9 @@ public final class ThreadedOperationRunner implements OperationRunner {
     Found found =
         answer instanceof Input.OperationReturned result ? result.agent().found() : Found.STOPPED;
     ActiveResource probed = active.get(probe.resource());
-    if (probed == null || !found.isPossiblyActive()) {
+    if (probed == null || !found.isPossiblyActive() || found == Found.UNKNOWN) {
       active.remove(probe.resource());
-    } else if (found != Found.UNKNOWN) {
+    } else if (found != Found.FAILED) {
       shown.started(probe.resource(), probed.activation);
       if (found == Found.PROMOTED) {
         Effect.Right right = new Effect.Right(Role.PROMOTED, probe.token(), true);

@@ -14,6 +14,7 @@ import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ReportDocument.Confirmed;
 import io.pacekeeper.core.document.ReportDocument.Handover;
+import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.ReportDocument.Probe;
 import io.pacekeeper.core.document.ReportDocument.Probes;
 import io.pacekeeper.core.document.ResourceState;
@@ -186,10 +187,22 @@ public final class OperationFormats {
   private static JsonWriter probes(Probes probes) {
     JsonWriter results = JsonWriter.empty();
     probes.results().forEach(results::word);
-    return JsonWriter.empty()
-        .text("host", probes.host())
-        .flag("everything", probes.everything(), false)
-        .object("results", results);
+    JsonWriter out =
+        JsonWriter.empty()
+            .text("host", probes.host())
+            .flag("everything", probes.everything(), false)
+            .object("results", results)
+            .textArray("leftRunning", probes.leftRunning())
+            .textArray("unprobed", probes.unprobed());
+    Machine machine = probes.machine();
+    return machine.equals(Machine.UNKNOWN)
+        ? out
+        : out.object(
+            "machine",
+            JsonWriter.empty()
+                .text("hardware", machine.hardware())
+                .text("boot", machine.boot())
+                .text("namespaces", machine.namespaces()));
   }
 
   private static Probes probes(@Nullable JsonReader fields) {
@@ -200,7 +213,17 @@ public final class OperationFormats {
     fields
         .texts("results")
         .forEach((id, word) -> results.put(id, JsonReader.wordOf(Probe.class, word)));
-    return new Probes(fields.text("host"), fields.flag("everything", false), results);
+    JsonReader machine = fields.objectOrNull("machine");
+    return new Probes(
+        fields.text("host"),
+        fields.flag("everything", false),
+        results,
+        machine == null
+            ? Machine.UNKNOWN
+            : new Machine(
+                machine.text("hardware"), machine.text("boot"), machine.text("namespaces")),
+        new TreeSet<>(fields.textArray("leftRunning")),
+        new TreeSet<>(fields.textArray("unprobed")));
   }
 
   /** Writes what a node has released, unless that is nothing. */

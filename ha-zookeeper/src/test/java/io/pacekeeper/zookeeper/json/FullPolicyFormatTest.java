@@ -81,13 +81,21 @@ class FullPolicyFormatTest {
             new TreeMap<>(Map.of("store", view)));
     Document report =
         new ReportDocument(
-            "i",
-            number,
-            false,
-            new TreeMap<>(),
-            new TreeMap<>(),
-            new TreeMap<>(Map.of("cart", new ReportDocument.Handover(5, "Kg=="))),
-            new TreeSet<>(Set.of("store")));
+                "i",
+                number,
+                false,
+                new TreeMap<>(),
+                new TreeMap<>(),
+                new TreeMap<>(Map.of("cart", new ReportDocument.Handover(5, "Kg=="))),
+                new TreeSet<>(Set.of("store")))
+            .with(
+                new ReportDocument.Probes(
+                    "host1",
+                    true,
+                    new TreeMap<>(Map.of("shard", ReportDocument.Probe.PENDING)),
+                    new ReportDocument.Machine("", "boot", "net:[1]"),
+                    new TreeSet<>(Set.of("shard:1")),
+                    new TreeSet<>(Set.of("shard:2"))));
     for (Document document : List.of(CONFIG, orders, report)) {
       assertThat(
               DocumentFormat.read(

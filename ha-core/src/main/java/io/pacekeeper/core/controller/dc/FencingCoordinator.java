@@ -257,6 +257,9 @@ final class FencingCoordinator {
       return null; // No confirmation could name the right incarnation.
     }
     Set<String> left = entry.reading().leftovers();
+    if (ExternalStates.isSpared(self.documents, node, left)) {
+      return null;
+    }
     if (lease.host() == LeaseDocument.Host.STOPPING) {
       long until =
           observations.observe(node, now).sinceNanos()

@@ -1,23 +1,33 @@
 package io.pacekeeper.core.controller.membership;
 
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.resources.ExternalResources;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ReportDocument.Probe;
 import io.pacekeeper.core.document.ReportDocument.Probes;
+import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.lease.LeaseObservation;
 import io.pacekeeper.core.node.EarlierReadings;
 import io.pacekeeper.core.node.ExternalStates;
 import io.pacekeeper.core.node.NodeReading;
+import io.pacekeeper.core.protocol.InstanceName;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a node may join although its former incarnation may have left resources running.
- * Joining replaces the report that names them. So the node must be on the same host, and probe all
- * of them.
+ * Joining replaces the report that names them. So the node must be on the same machine, and probe
+ * all of them.
  */
 final class HostTakeover {
   private final NodeContext self;
@@ -28,8 +38,12 @@ final class HostTakeover {
     this.self = self;
   }
 
-  /** Returns why the node has to wait, or null if it may join with these probes. */
-  @Nullable String obstacle(@Nullable Stored stored, Probes own, Moment now) {
+  /**
+   * Has the node's resources take over what the former report leaves open.
+   *
+   * @return why the node has to wait, or null if it may join
+   */
+  @Nullable String attempt(@Nullable Stored stored, ExternalResources external, Moment now) {
     SortedSet<String> left =
         NodeReading.of(
                 self.documents,
@@ -39,6 +53,13 @@ final class HostTakeover {
                 EarlierReadings.NONE)
             .revoked(self.documents, self.node(), self.config())
             .leftovers();
+    ReportDocument former = self.documents.get(self.reportKey, ReportDocument.class);
+    Probes before = former == null ? external.probes() : former.probes();
+    Set<String> open = self.options.machine().isRebootOf(before.machine()) ? Set.of() : left;
+    external.inherit(
+        only(open, Sets.union(before.leftRunning(), former == null ? Set.of() : started(former))),
+        only(open, before.unprobed()));
+    external.follow(self);
     if (left.isEmpty()) {
       return null;
     }
@@ -53,15 +74,51 @@ final class HostTakeover {
         return "the companion of its former JVM is stopping " + names;
       }
     }
-    ReportDocument former = self.documents.get(self.reportKey, ReportDocument.class);
-    boolean sameHost =
+    Probes own = external.probes();
+    boolean sameName = former != null && former.probes().host().equals(self.options.host());
+    boolean sameMachine =
         (lease != null && self.lived.contains(lease.incarnation()))
-            || (former != null && former.probes().host().equals(own.host()));
-    return sameHost && left.stream().allMatch(id -> own.results().get(id) == Probe.PENDING)
-        ? null
-        : "its former JVM may have left %s running%s, and this JVM cannot check that: stop it there, then run pk fence confirm %s"
-            .formatted(
-                names, former == null ? "" : " on host " + former.probes().host(), self.node());
+            || (former != null
+                && sameName
+                && self.options.machine().canCheck(former.probes().machine()));
+    if (sameMachine && left.stream().allMatch(id -> own.results().get(id) == Probe.PENDING)) {
+      return null;
+    }
+    String where =
+        sameName && !sameMachine ? " on another machine or container named " : " on host ";
+    return "its former JVM may have left %s running%s, and this JVM cannot check that: stop it there, then run pk fence confirm %s"
+        .formatted(names, former == null ? "" : where + former.probes().host(), self.node());
+  }
+
+  /** Returns the instances that the former JVM has started, found running, or was told to start. */
+  private Set<String> started(ReportDocument former) {
+    OrdersDocument orders = self.documents.get(self.ordersKey, OrdersDocument.class);
+    boolean unreported =
+        orders != null
+            && orders.incarnation().equals(former.incarnation())
+            && orders.number().compareTo(former.consumed()) > 0;
+    Map<String, ResourceState> states =
+        orders != null && unreported ? orders.unreported(former.resources()) : former.resources();
+    Set<String> started =
+        new HashSet<>(Maps.filterValues(states, one -> one.phase().isPossiblyActive()).keySet());
+    if (orders == null || (unreported && orders.sync())) {
+      // Lost orders may have started whatever it could run.
+      former
+          .probes()
+          .results()
+          .forEach(
+              (id, result) -> {
+                if (result == Probe.INSTALLED) {
+                  started.addAll(ExternalStates.instances(self.definition(id)));
+                }
+              });
+    }
+    return started;
+  }
+
+  private static SortedSet<String> only(Set<String> resources, Set<String> instances) {
+    return ImmutableSortedSet.copyOf(
+        Sets.filter(instances, name -> resources.contains(InstanceName.resource(name))));
   }
 
   void forgetWait() {

@@ -274,8 +274,7 @@ public final class Joining {
   }
 
   private void join(@Nullable Stored stored, @Nullable LeaseDocument ended, Moment now) {
-    services.external().follow(self);
-    String obstacle = takeover.obstacle(stored, services.external().probes(), now);
+    String obstacle = takeover.attempt(stored, services.external(), now);
     if (obstacle != null) {
       waitsForConfirmation = true;
       delayed(obstacle);

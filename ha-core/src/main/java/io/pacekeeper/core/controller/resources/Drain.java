@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.resources;
 
+import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.resources.Services.Conditions;
@@ -53,6 +54,9 @@ public record Drain(
   }
 
   private static boolean isLeftAlone(Service service, Conditions given) {
+    if (service.run != null && service.run.callback() instanceof Callback.Probe) {
+      return false; // A stop would interrupt the probe, and the node would leave without a proof.
+    }
     ResourceDefinition definition = given.definition(service);
     boolean blocked =
         service.phase == Phase.FAILED

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.resources;
 
+import io.pacekeeper.core.document.ReportDocument.Machine;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.ResourceDefinition;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ExternalDuties(
     String host,
+    Machine machine,
     boolean everything,
     SortedMap<String, ResourceDefinition> resources,
     Map<String, Probe> others,
@@ -33,7 +35,7 @@ record ExternalDuties(
     @Nullable EffectiveResources effective,
     long declarations) {
   static final ExternalDuties NONE =
-      new ExternalDuties("", false, ImmutableSortedMap.of(), Map.of(), Map.of(), null, 0);
+      new ExternalDuties("", Machine.UNKNOWN, false, ImmutableSortedMap.of(), Map.of(), Map.of(), null, 0);
 
   // The resources are made anew after each change, so the same object says that nothing changed.
   @SuppressWarnings("ReferenceEquality")
@@ -67,6 +69,7 @@ record ExternalDuties(
     }
     return new ExternalDuties(
         self.options.host(),
+        self.options.machine(),
         everything,
         resources,
         others,

@@ -1,5 +1,18 @@
 package io.pacekeeper.core.controller.resources;
 
+import io.pacekeeper.core.controller.AgentResult;
+import io.pacekeeper.core.controller.AgentResult.Recovery;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.resources.FailedProbe.Stop;
+import io.pacekeeper.core.controller.state.WakeTimes;
+import io.pacekeeper.core.document.Failure;
+import io.pacekeeper.core.node.ExternalStates;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.MonitorDefinition;
@@ -30,16 +43,25 @@ import org.jspecify.annotations.Nullable;
  * The resources of this node that external agents run. They outlive the JVM, so the node probes
  * each before the cluster may start it anywhere, and takes over what it finds. If parameters
  * change, it has the resource reloaded or restarted.
+ *
+ * <p>A probe that cannot tell proves nothing, so the report goes on saying that the resource is not
+ * probed. That blocks the resource and ends no node. The node probes again until it knows.
  */
 public final class ExternalResources {
   /** The token of what was found running. Every ordered token is larger. */
   private static final long FOUND = 1;
 
+  private static final Duration PROBE_AGAIN = Duration.ofSeconds(10);
+  private static final String IN_PROBE = " (in its probe)";
+
   private final ServiceTable table;
   private final FailureCounter failures;
   private ExternalDuties duties = ExternalDuties.NONE;
   private SortedMap<String, Probe> results = new TreeMap<>();
+  private SortedSet<String> leftRunning = new TreeSet<>();
+  private SortedSet<String> unprobed = new TreeSet<>();
   private boolean probing;
+  private long wakeAtNanos = Long.MAX_VALUE;
 
   ExternalResources(ServiceTable table, FailureCounter failures) {
     this.table = table;
@@ -49,6 +71,7 @@ public final class ExternalResources {
   /** Takes in which resources this node looks after. */
   public void follow(NodeContext self) {
     duties = duties.updated(self);
+    wakeAtNanos = Long.MAX_VALUE;
     table.stopRanks = duties.stopRanks();
     if (!duties.resources().isEmpty()) {
       table.members = self.documents.all(DocumentKey.Kind.MEMBER).size();
@@ -56,15 +79,31 @@ public final class ExternalResources {
     summarize();
   }
 
+  /**
+   * Takes over the instances that the former report leaves open, before the node joins.
+   *
+   * @param running those that its JVM may have left running
+   * @param unknown those that it had not probed
+   */
+  public void inherit(SortedSet<String> running, SortedSet<String> unknown) {
+    leftRunning = new TreeSet<>(running);
+    unprobed = new TreeSet<>(unknown);
+  }
+
   /** Returns what the report says. */
   public Probes probes() {
     return results.isEmpty() && !duties.everything()
         ? Probes.NONE
-        : new Probes(duties.host(), duties.everything(), results);
+        : new Probes(duties.host(), duties.everything(), results, duties.machine(), leftRunning, unprobed);
   }
 
   boolean isProbing() {
     return probing;
+  }
+
+  /** Returns when a failed probe is repeated; MAX_VALUE for never. */
+  long wakeAtNanos() {
+    return wakeAtNanos;
   }
 
   void advance(Moment now, Conditions given) {
@@ -90,17 +129,25 @@ public final class ExternalResources {
         && !before.monitors().equals(definition.monitors())) {
       table.scheduleMonitors(service, definition, now);
     }
-    if (Objects.equals(service.probed, definition.agent())
-        || !given.mayBegin()
-        || !table.hasRoomFor(Operation.MONITOR)) {
+    if (service.phase != Phase.STOPPED) {
+      proven(service); // An order from before a probe may have started it.
+    }
+    if (!given.mayBegin() || !table.hasRoomFor(Operation.MONITOR)) {
       return;
     }
-    if (service.phase == Phase.STOPPED) {
+    if (Objects.equals(service.probed, definition.agent())) {
+      probeAgain(service, definition, now, given);
+    } else if (service.phase == Phase.STOPPED) {
+      if (service.probed != null) {
+        // As in Pacemaker, failures with other parameters do not count.
+        forgetFailures(service);
+      }
+      service.probed = null;
+      service.failedProbe = null;
       probe(service, definition, now, given);
     } else if (service.phase == Phase.STARTED
         && !service.isToEnd()
-        && definition.managed()
-        && !given.leftAlone().apply(definition)) {
+        && isManaged(definition, given)) {
       table.run(
           service,
           new Callback.Reload(),
@@ -111,43 +158,141 @@ public final class ExternalResources {
     }
   }
 
-  private void probe(Service service, ResourceDefinition definition, Moment now, Conditions given) {
-    if (service.probed != null) {
-      // As in Pacemaker, failures with other parameters do not count.
-      service.failcount = 0;
-      service.failure = null;
+  private static boolean isManaged(ResourceDefinition definition, Conditions given) {
+    return definition.managed() && !given.leftAlone().apply(definition);
+  }
+
+  private void probeAgain(
+      Service service, ResourceDefinition definition, Moment now, Conditions given) {
+    FailedProbe failed = service.failedProbe;
+    if (failed == null) {
+      return;
     }
-    service.token = Math.max(service.token, FOUND);
+    if (failed.stop() == Stop.DUE) {
+      service.failedProbe = failed.with(Stop.UNTRIED);
+      if (isManaged(definition, given) && !isNeeded(definition, given)) {
+        Duration timeout = ExternalStates.stopTime(Set.of(definition.id()), id -> definition);
+        run(service, new Callback.Probe(true), timeout, now, given);
+        return;
+      }
+    }
+    if (now.nanos() - failed.againAtNanos() >= 0) {
+      probe(service, definition, now, given);
+    } else {
+      wakeAtNanos = WakeTimes.earlier(wakeAtNanos, failed.againAtNanos());
+    }
+  }
+
+  /** Returns whether something on this node would have to stop before the resource. */
+  private boolean isNeeded(ResourceDefinition definition, Conditions given) {
+    Map<String, ResourceDefinition> active = new HashMap<>();
+    for (Service other : table.services.values()) {
+      if (other.isPossiblyActive()) {
+        active.put(other.resource, given.definition(other));
+      }
+    }
+    return new StopOrder(active.values(), active.keySet()).waits(definition);
+  }
+
+  private void probe(Service service, ResourceDefinition definition, Moment now, Conditions given) {
     Duration timeout =
         definition.monitors().stream()
             .map(MonitorDefinition::timeout)
             .reduce(OperationDefinition.DEFAULT_TIMEOUT, BinaryOperator.maxBy(Duration::compareTo));
-    table.run(
-        service,
-        new Callback.Probe(),
-        timeout,
-        OperationStarter.right(service, given, false),
-        "it was found running",
-        now);
+    run(service, new Callback.Probe(), timeout, now, given);
+  }
+
+  private void run(
+      Service service, Callback.Probe probe, Duration timeout, Moment now, Conditions given) {
+    service.token = Math.max(service.token, FOUND);
+    Effect.Right right = OperationStarter.right(service, given, false);
+    table.run(service, probe, timeout, right, "it was found running", now);
     table.count(service, false);
   }
 
-  /** A probe has returned. If it could not tell, the resource counts as active and failed. */
+  /** A probe has returned. */
   void probed(
-      Service service, Found found, @Nullable String failure, Moment now, Conditions given) {
+      Service service,
+      Callback.Probe probe,
+      AgentResult result,
+      @Nullable String failure,
+      Moment now,
+      Conditions given) {
     ResourceDefinition definition = Objects.requireNonNull(service.external, "definition");
-    table.changed();
+    Found found = result.found();
     service.probed = definition.agent();
+    if (found == Found.MISSING && leftRunning.contains(service.id)) {
+      String reason = "not installed, but an earlier JVM may have left it running";
+      couldNotTell(service, probe, reason, false, now, given);
+    } else if (found == Found.UNKNOWN) {
+      // An agent that rejects its parameters or lacks a right cannot be trusted with a stop.
+      boolean broken = failure != null && result.recovery() == Recovery.HERE;
+      couldNotTell(service, probe, failure == null ? "interrupted" : failure, broken, now, given);
+    } else {
+      Failure stopped = probe.stops() ? service.failure : null;
+      proven(service);
+      if (stopped != null) {
+        failures.recovered(service, stopped);
+      }
+      found(service, definition, found, failure, now, given);
+    }
+  }
+
+  private void couldNotTell(
+      Service service,
+      Callback.Probe probe,
+      String reason,
+      boolean broken,
+      Moment now,
+      Conditions given) {
+    FailedProbe before = service.failedProbe;
+    boolean tried = probe.stops() || (before != null && before.stop() == Stop.TRIED);
+    service.failedProbe =
+        new FailedProbe(
+            now.nanos() + PROBE_AGAIN.toNanos(),
+            tried ? Stop.TRIED : broken ? Stop.DUE : Stop.UNTRIED);
+    Failure last = before == null ? null : service.failure;
+    if (last == null || !(probe.stops() || last.reason().equals(reason + IN_PROBE))) {
+      forgetFailures(service);
+      failures.failed(service, Operation.MONITOR, OnFail.BLOCK, reason + IN_PROBE, now, given);
+    }
+  }
+
+  /** The node knows the state of an instance now. */
+  private void proven(Service service) {
+    leftRunning.remove(service.id);
+    unprobed.remove(service.id);
+    Failure failure = service.failure;
+    if (service.failedProbe != null && failure != null && failure.reason().endsWith(IN_PROBE)) {
+      forgetFailures(service);
+    }
+    service.failedProbe = null;
+  }
+
+  private void forgetFailures(Service service) {
+    service.failcount = 0;
+    service.failure = null;
+    service.soonFailed = 0;
+    table.changed();
+  }
+
+  private void found(
+      Service service,
+      ResourceDefinition definition,
+      Found found,
+      @Nullable String failure,
+      Moment now,
+      Conditions given) {
+    table.changed();
     service.installed = found != Found.MISSING;
     if (found.isPossiblyActive()) {
-      service.phase = failure == null && found != Found.UNKNOWN ? Phase.STARTED : Phase.FAILED;
+      service.phase = failure == null && found != Found.FAILED ? Phase.STARTED : Phase.FAILED;
       service.promoted = definition.isPromotable() && found != Found.STARTED;
       service.promotionToken = service.promoted ? service.token : 0;
       service.lockedSince = null;
     }
     if (failure != null) {
-      failures.failed(
-          service, Operation.MONITOR, OnFail.RESTART, failure + " (in its probe)", now, given);
+      failures.failed(service, Operation.MONITOR, OnFail.RESTART, failure + IN_PROBE, now, given);
     } else if (service.phase == Phase.STARTED) {
       service.since = now.wall();
       table.scheduleMonitors(service, definition, now);
@@ -176,8 +321,14 @@ public final class ExternalResources {
   /** Updates the results, and returns whether probes are open. */
   private boolean summarize() {
     SortedMap<String, Probe> next = new TreeMap<>();
-    duties.resources().forEach((id, definition) -> next.put(id, result(definition)));
-    boolean open = next.containsValue(Probe.PENDING);
+    boolean open = false;
+    for (ResourceDefinition definition : duties.resources().values()) {
+      List<Service> instances = instances(definition);
+      List<Service> due = instances.stream().filter(one -> isDue(one, definition)).toList();
+      due.stream().map(one -> one.id).filter(InstanceName::isNumbered).forEach(unprobed::add);
+      open |= !due.isEmpty();
+      next.put(definition.id(), due.isEmpty() ? result(instances) : Probe.PENDING);
+    }
     if (open) {
       // All results come together, so that the placement does not depend on which probe is fastest.
       next.replaceAll((id, result) -> results.get(id) == Probe.PENDING ? Probe.PENDING : result);
@@ -186,6 +337,12 @@ public final class ExternalResources {
     if (!duties.resources().keySet().containsAll(results.keySet())) {
       keepUntilStopped(next);
     }
+    // What an earlier JVM has left stays open even if this one no longer looks after it.
+    leftRunning.stream()
+        .map(InstanceName::resource)
+        .filter(id -> !duties.resources().containsKey(id))
+        .forEach(id -> next.put(id, Probe.PENDING));
+    unprobed.removeIf(name -> !next.containsKey(InstanceName.resource(name)));
     if (!next.equals(results)) {
       results = next;
       table.changed();
@@ -206,28 +363,32 @@ public final class ExternalResources {
       } else {
         service.external = null;
         service.probed = null;
-        service.failcount = 0;
-        service.failure = null;
+        service.failedProbe = null;
+        forgetFailures(service);
       }
     }
   }
 
-  private Probe result(ResourceDefinition definition) {
-    List<Service> instances = instances(definition);
-    if (instances.stream()
-        .anyMatch(
-            one -> one.phase == Phase.STOPPED && !Objects.equals(one.probed, definition.agent()))) {
+  private static boolean isDue(Service service, ResourceDefinition definition) {
+    return service.phase == Phase.STOPPED && !Objects.equals(service.probed, definition.agent());
+  }
+
+  private static Probe result(List<Service> instances) {
+    if (instances.stream().anyMatch(one -> one.failedProbe != null)) {
       return Probe.PENDING;
     }
     return instances.stream().allMatch(one -> one.installed) ? Probe.INSTALLED : Probe.MISSING;
   }
 
+  /** Returns the instances that a resource has now, and those from before that are still open. */
   private List<Service> instances(ResourceDefinition definition) {
-    ClonePolicy clone = definition.cloning();
-    return clone == null || !clone.globallyUnique()
-        ? List.of(table.service(definition.id()))
-        : IntStream.range(0, clone.max())
-            .mapToObj(number -> table.service(InstanceName.of(definition.id(), number)))
-            .toList();
+    Stream<String> names = ExternalStates.instances(definition).stream();
+    if (!leftRunning.isEmpty() || !unprobed.isEmpty()) {
+      Stream<String> open =
+          Stream.concat(leftRunning.stream(), unprobed.stream())
+              .filter(name -> InstanceName.resource(name).equals(definition.id()));
+      names = Stream.concat(names, open).distinct();
+    }
+    return names.map(table::service).toList();
   }
 }

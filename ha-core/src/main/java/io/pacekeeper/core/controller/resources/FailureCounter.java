@@ -104,6 +104,13 @@ final class FailureCounter {
     table.changed();
   }
 
+  /** A stop has ended a failure that blocked the resource. It still counts once. */
+  void recovered(Service service, Failure last) {
+    service.failcount = 1;
+    service.failure =
+        new Failure(last.operation(), OnFail.RESTART, last.timedOut(), last.reason(), last.at());
+  }
+
   /** Counts how often the resource has failed soon, and returns the delay of its next start. */
   private long delay(Service service, Moment now) {
     boolean soon = now.nanos() - service.begunNanos < SOON.toNanos();

@@ -87,10 +87,10 @@ final class OperationResults {
       }
       case DEMOTE -> demoted(service, run, refused ? "was not started" : failure, now, given);
       case MONITOR -> {
-        if (run.callback() instanceof Callback.Probe) {
+        if (run.callback() instanceof Callback.Probe probe) {
           if (!refused) {
             external.probed(
-                service, result.agent().found(), interrupted ? null : failure, now, given);
+                service, probe, result.agent(), interrupted ? null : failure, now, given);
           }
         } else if (run.callback() instanceof Callback.Reload) {
           if (!refused) {

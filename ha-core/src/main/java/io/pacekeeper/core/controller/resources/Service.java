@@ -168,6 +168,9 @@ public final class Service {
   /** Whether the last probe found the agent and what it needs. */
   boolean installed;
 
+  /** The last probe if it could not tell whether the resource runs, and otherwise null. */
+  @Nullable FailedProbe failedProbe;
+
   public Service(String id) {
     this.id = id;
     this.resource = InstanceName.resource(id);

@@ -490,6 +490,7 @@ public final class Services {
   /** Returns when the next timeout or monitor is due; MAX_VALUE for never. */
   public long wakeAtNanos(Conditions given) {
     long wake = WakeTimes.earlier(table.wakeAtNanos(given), failures.wakeAtNanos(given));
+    wake = WakeTimes.earlier(wake, external.wakeAtNanos());
     return WakeTimes.earlier(wake, releases.wakeAtNanos());
   }
 }

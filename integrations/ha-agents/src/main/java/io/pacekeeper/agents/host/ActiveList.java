@@ -59,8 +59,16 @@ final class ActiveList {
   }
 
   synchronized void remove(String name) throws IOException {
-    instances.remove(name);
-    write(instances.values());
+    if (instances.remove(name) != null) {
+      write(instances.values());
+    }
+  }
+
+  /** Writes the file if it is missing. An empty list tells the companion that nothing runs. */
+  synchronized void create() throws IOException {
+    if (!Files.exists(file)) {
+      write(instances.values());
+    }
   }
 
   private void write(Collection<Instance> all) throws IOException {

@@ -48,12 +48,16 @@ final class AgentOperations {
       throws AgentFailure, IOException, InterruptedException {
     Instance wanted = Instance.of(operation.resource(), call);
     Duration timeout = call.timeout();
-    if (operation.callback() instanceof Callback.Probe) {
-      return probe(wanted, timeout);
-    }
     Instance known = active.get(wanted.name());
     // Until it is reloaded, an instance keeps the parameters that it was started with.
     Instance running = known == null ? wanted : wanted.with(known.agent());
+    if (operation.callback() instanceof Callback.Probe probe) {
+      if (probe.stops()) {
+        stop(running);
+        return Found.STOPPED;
+      }
+      return known == null ? probeUnlisted(wanted, timeout) : probeListed(known, wanted, timeout);
+    }
     if (operation.callback() instanceof Callback.Reload) {
       return reload(running, wanted, timeout);
     }
@@ -85,32 +89,44 @@ final class AgentOperations {
     }
   }
 
-  private Found probe(Instance wanted, Duration timeout)
+  /**
+   * What the probe cannot see is not listed: the companion's stop would fail, and fence the host.
+   */
+  private Found probeUnlisted(Instance instance, Duration timeout)
       throws AgentFailure, IOException, InterruptedException {
-    Instance known = active.get(wanted.name());
-    if (known != null && !known.agent().equals(wanted.agent())) {
+    active.create();
+    OcfStatus status = act(instance, "monitor", timeout);
+    if (status.code() == OcfStatus.NOT_INSTALLED) {
+      LOG.info("{} cannot run on this host: {}", instance.name(), status.describe());
+      return Found.MISSING;
+    }
+    return found(instance, status, Found.UNKNOWN);
+  }
+
+  private Found probeListed(Instance known, Instance wanted, Duration timeout)
+      throws AgentFailure, IOException, InterruptedException {
+    if (known.agent().equals(wanted.agent())) {
+      return found(wanted, act(wanted, "monitor", timeout), Found.FAILED);
+    }
+    try {
       // An earlier JVM has started it with other parameters, which the probe would not see.
       stop(known);
+    } catch (AgentFailure e) {
+      throw new AgentFailure(e.reason(), e.result().recovery(), Found.FAILED);
     }
-    boolean suspected = wanted.agent().equals(known == null ? null : known.agent());
-    active.put(wanted);
-    OcfStatus status = act(wanted, "monitor", timeout);
-    if (status.isSuccess() || (status.isPromoted() && wanted.isPromotable())) {
+    return probeUnlisted(wanted, timeout);
+  }
+
+  private Found found(Instance instance, OcfStatus status, Found otherwise)
+      throws AgentFailure, IOException {
+    if (status.isSuccess() || (status.isPromoted() && instance.isPromotable())) {
+      active.put(instance);
       return status.isSuccess() ? Found.STARTED : Found.PROMOTED;
     }
-    if (status.code() != OcfStatus.NOT_RUNNING
-        && (suspected || status.recovery() == Recovery.HERE)) {
-      throw status.failure();
+    if (status.code() != OcfStatus.NOT_RUNNING) {
+      throw new AgentFailure(status.describe(), status.recovery(), otherwise);
     }
-    // What cannot run here is not running. Its stop would fail, and a typing error would fence
-    // hosts.
-    active.remove(wanted.name());
-    if (status.code() == OcfStatus.NOT_INSTALLED) {
-      LOG.info("{} cannot run on this host: {}", wanted.name(), status.describe());
-      return Found.MISSING;
-    } else if (status.code() != OcfStatus.NOT_RUNNING) {
-      throw new AgentFailure(status.describe(), status.recovery(), Found.STOPPED);
-    }
+    active.remove(instance.name());
     return Found.STOPPED;
   }
 
@@ -195,13 +211,30 @@ final class AgentOperations {
       return agent.startsWith(SystemdActions.PREFIX)
           ? systemd.run(instance, action, timeout)
           : ocf.run(
-              instance.with(notified.getOrDefault(instance.name(), Map.of())),
+              callable(instance, action).with(notified.getOrDefault(instance.name(), Map.of())),
               action,
               timeout,
               interval);
     } catch (AgentFailure e) {
       return new OcfStatus(OcfStatus.INVALID_HERE, e.reason());
     }
+  }
+
+  /**
+   * As in Pacemaker, what runs is ended even if a file with a password has gone. That does not hold
+   * for an instance that is not known to run: the missing value may be the one that names it.
+   */
+  private Instance callable(Instance instance, String action) {
+    boolean ends = action.equals("stop") || action.equals("demote");
+    if (!ends || active.get(instance.name()) == null || rejected.containsKey(instance.name())) {
+      return instance;
+    }
+    return instance.with(
+        ParameterValues.readable(
+            instance.agent(),
+            problem ->
+                LOG.warn(
+                    "the {} of {} goes on without a value: {}", action, instance.name(), problem)));
   }
 
   private static void require(OcfStatus status) throws AgentFailure {

@@ -78,11 +78,9 @@ public final class LocalAgentHost implements AgentHost {
     try {
       folder = AgentFolder.open(root, timeout);
     } catch (FileSystemException e) {
-      // Without its folder, this node cannot have started anything.
       throw new AgentFailure(
           "the folder " + root + " cannot be written to: allow that, or set another agent folder",
-          Recovery.ELSEWHERE,
-          Files.exists(root.resolve("lock")) ? Found.UNKNOWN : Found.STOPPED);
+          Recovery.ELSEWHERE);
     }
     try {
       folder.prepare();

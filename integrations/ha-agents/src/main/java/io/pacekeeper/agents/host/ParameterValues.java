@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** The parameters of an agent with the contents of their files, for one call. */
 final class ParameterValues {
@@ -33,6 +35,23 @@ final class ParameterValues {
     }
     // One password can be a part of another.
     secrets.sort(Comparator.comparingInt(String::length).reversed());
+  }
+
+  /** Returns the agent without the parameters whose files cannot be read, and tells of each. */
+  static AgentDefinition readable(AgentDefinition agent, Consumer<String> problems) {
+    SortedMap<String, String> kept = new TreeMap<>();
+    for (Map.Entry<String, String> parameter : agent.parameters().entrySet()) {
+      String name = AgentDefinition.plainName(parameter.getKey());
+      try {
+        if (!name.equals(parameter.getKey())) {
+          read(name, Path.of(parameter.getValue()));
+        }
+        kept.put(parameter.getKey(), parameter.getValue());
+      } catch (AgentFailure e) {
+        problems.accept(e.reason());
+      }
+    }
+    return new AgentDefinition(agent.name(), kept);
   }
 
   private static String read(String name, Path file) throws AgentFailure {

@@ -103,7 +103,79 @@ class OcfContractTest {
 
     assertThatThrownBy(() -> host.run(web("exit 5"), PROBE))
         .isInstanceOfSatisfying(
-            AgentFailure.class, e -> assertThat(e.result().found()).isEqualTo(Found.UNKNOWN));
+            AgentFailure.class, e -> assertThat(e.result().found()).isEqualTo(Found.FAILED));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1", "2", "3", "4", "6", "9"})
+  void aProbeThatFailsProvesNothingAndLeavesTheCompanionNothingToFailAt(int code) throws Exception {
+    assertCannotTell(web("exit " + code), PROBE);
+    host.close();
+
+    assertThat(host.anotherProcess().hasList()).isTrue();
+    host.anotherProcess().stopAll(line -> {});
+  }
+
+  @Test
+  void aProbeWithoutItsFolderProvesNothing() throws Exception {
+    Files.createFile(folder.resolve("node1"));
+
+    assertCannotTell(web("exit 7"), PROBE);
+  }
+
+  @Test
+  void neitherAProbeNorItsStopGuessesTheValueOfAMissingFile() throws Exception {
+    Resource.Builder web = withKey("[ $1 = stop ] || exit 7");
+
+    assertCannotTell(web, PROBE);
+    assertCannotTell(web, new Callback.Probe(true));
+  }
+
+  @Test
+  void theStopOfAProbeIsAProofOnlyIfItSucceeds() throws Exception {
+    assertCannotTell(web("exit 1"), new Callback.Probe(true));
+    assertThat(host.run(web(""), new Callback.Probe(true))).isEqualTo(Found.STOPPED);
+    assertThat(host.lines("calls")).containsExactly("stop web", "stop web");
+  }
+
+  @Test
+  void theCompanionStopsWhatAProbeHasFound() throws Exception {
+    host.run(web(""), PROBE);
+    host.close();
+
+    host.anotherProcess().stopAll(line -> {});
+
+    assertThat(host.lines("calls")).containsExactly("monitor web", "stop web");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"node", "companion"})
+  void aResourceIsDemotedAndStoppedWithoutAFileThatHasGone(String by) throws Exception {
+    Path key = Files.writeString(folder.resolve("key"), "s3cret");
+    Resource.Builder web = withKey("echo $1 ${OCF_RESKEY_key-unset} >>got").promotable(clone -> {});
+    host.run(web, Operation.START);
+    Files.delete(key);
+
+    assertThatThrownBy(() -> host.run(web, Operation.MONITOR))
+        .hasMessageContaining("cannot be read");
+    if (by.equals("node")) {
+      host.run(web, Operation.STOP);
+    } else {
+      host.close();
+      host.anotherProcess().stopAll(line -> {});
+    }
+
+    assertThat(host.lines("got")).containsExactly("start s3cret", "demote unset", "stop unset");
+  }
+
+  @Test
+  void aStartThatLackedAFileHasStartedNothing() throws Exception {
+    Resource.Builder web = withKey("exit 6");
+
+    assertThatThrownBy(() -> host.run(web, Operation.START)).hasMessageContaining("cannot be read");
+    host.run(web, Operation.STOP);
+
+    assertThat(folder.resolve("calls")).doesNotExist();
   }
 
   @Test
@@ -250,6 +322,17 @@ class OcfContractTest {
 
   private Resource.Builder web(String script) throws IOException {
     return Resource.of("web", host.install(AGENT, script));
+  }
+
+  private Resource.Builder withKey(String script) throws IOException {
+    return Resource.of(
+        "web", host.install(AGENT, script).with("key@file", folder.resolve("key").toString()));
+  }
+
+  private void assertCannotTell(Resource.Builder resource, Callback probe) {
+    assertThatThrownBy(() -> host.run(resource, probe))
+        .isInstanceOfSatisfying(
+            AgentFailure.class, e -> assertThat(e.result().found()).isEqualTo(Found.UNKNOWN));
   }
 
   private boolean isChildGone() throws IOException {

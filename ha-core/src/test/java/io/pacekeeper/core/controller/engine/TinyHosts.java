@@ -1,0 +1,184 @@
+package io.pacekeeper.core.controller.engine;
+
+import io.pacekeeper.api.Explanation;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.fencing.FencingDefinition;
+import io.pacekeeper.api.fencing.FencingDeviceDefinition;
+import io.pacekeeper.core.controller.AgentResult;
+import io.pacekeeper.core.controller.AgentResult.Found;
+import io.pacekeeper.core.controller.AgentResult.Recovery;
+import io.pacekeeper.core.controller.Callback;
+import io.pacekeeper.core.controller.ControllerOptions;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.LeaseOptions;
+import io.pacekeeper.core.controller.NodeOptions;
+import io.pacekeeper.core.controller.engine.TinyCluster.Node;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.ReportDocument.Machine;
+import io.pacekeeper.core.status.ClusterView;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** A {@link TinyCluster} with external agents, and a fencing device that never answers. */
+final class TinyHosts {
+  /** How an agent fails. */
+  enum Trouble {
+    /** Every action says "permission denied". */
+    DENIED,
+    /** Every action says "error". */
+    BROKEN,
+    /** Only its probe says "error". */
+    STALE,
+    /** It is not installed. */
+    MISSING,
+    /** Its probe does not return until the trouble is over. */
+    SLOW
+  }
+
+  static final Machine MACHINE = new Machine("board", "boot", "net");
+
+  final TinyCluster cluster = new TinyCluster();
+
+  /** What runs, as "instance@node". It stays when a node is killed. */
+  final Set<String> running = new TreeSet<>();
+
+  /** The troubles, by "instance@node". */
+  final Map<String, Trouble> troubles = new HashMap<>();
+
+  /** The starts and stops, as "start instance@node". */
+  final List<String> calls = new ArrayList<>();
+
+  private List<Resource.Builder> resources = List.of();
+  private long version;
+  private int lives;
+
+  /** Sets what the nodes declare that start from now on. */
+  void declare(Resource.Builder... declared) {
+    resources = List.of(declared);
+    version++;
+  }
+
+  void start(String... names) {
+    Stream.of(names).forEach(name -> start(name, MACHINE));
+  }
+
+  void start(String name, Machine machine) {
+    Node node =
+        cluster
+        .new Node(
+            new ControllerOptions(
+                    name,
+                    name + ".example",
+                    1,
+                    "test",
+                    () -> name + "-" + ++lives,
+                    resources.stream().map(one -> one.build().definition()).toList(),
+                    FencingDefinition.of(
+                        List.of(FencingDeviceDefinition.builder("power").build()), List.of()),
+                    NodeOptions.DEFAULTS
+                        .withLease(LeaseOptions.ofLength(Duration.ofSeconds(8)))
+                        .withApplication("shop", version))
+                .on(machine));
+    node.holdsOperations = true;
+    cluster.nodes.put(name, node);
+    node.connect();
+    pass(3);
+  }
+
+  /** Kills a JVM, and writes what its companion says of the host. */
+  void kill(String name, LeaseDocument.Host host) {
+    cluster.node(name).kill();
+    cluster.node(name).expireSession();
+    cluster.write(DocumentKey.lease(name), cluster.lease(name).dead(host));
+  }
+
+  void leave(String name) {
+    cluster.node(name).tell(new Input.LeaveRequested("the test asks for it"));
+    pass(3);
+  }
+
+  void configure(UnaryOperator<ConfigDocument> change) {
+    cluster.write(
+        DocumentKey.CONFIG, change.apply(cluster.read(DocumentKey.CONFIG, ConfigDocument.class)));
+    pass(1);
+  }
+
+  List<String> warnings() {
+    return view().status().warnings();
+  }
+
+  Explanation explain(String resource) {
+    return view().explain(resource);
+  }
+
+  ClusterView view() {
+    return ClusterView.of(cluster.store.values(), cluster.now().wall());
+  }
+
+  /** Returns the nodes that have halted, have lost their lease, or that a device is to fence. */
+  Set<String> punished() {
+    Set<String> names = new TreeSet<>();
+    for (Node node : cluster.nodes.values()) {
+      node.fences.forEach(call -> names.add(call.node()));
+      if (node.halted != null
+          || node.events.stream().anyMatch(event -> event.describe().contains("taken away"))
+          || cluster.lease(node.name).state() == LeaseDocument.State.ENDING) {
+        names.add(node.name);
+      }
+    }
+    return names;
+  }
+
+  void pass(int seconds) {
+    for (int step = 0; step < seconds * 10; step++) {
+      cluster.pass(Duration.ofMillis(100));
+      for (Node node : cluster.nodes.values()) {
+        node.held.removeIf(run -> !node.dead && answer(node, run));
+      }
+    }
+    cluster.settle();
+  }
+
+  private boolean answer(Node node, Effect.RunOperation run) {
+    String place = run.resource() + "@" + node.name;
+    Trouble trouble = troubles.get(place);
+    if (trouble == Trouble.SLOW) {
+      return false;
+    }
+    boolean stops =
+        run.operation() == Operation.STOP || new Callback.Probe(true).equals(run.callback());
+    if (stops || run.operation() == Operation.START) {
+      calls.add((stops ? "stop " : "start ") + place);
+    }
+    String failure = null;
+    Found found = Found.UNKNOWN;
+    if (trouble == Trouble.MISSING) {
+      found = Found.MISSING;
+    } else if (trouble != null && !(trouble == Trouble.STALE && stops)) {
+      failure = trouble == Trouble.DENIED ? "permission denied" : "error";
+    } else {
+      if (stops) {
+        running.remove(place);
+        troubles.remove(place);
+      } else if (run.operation() == Operation.START) {
+        running.add(place);
+      }
+      found = running.contains(place) ? Found.STARTED : Found.STOPPED;
+    }
+    Recovery recovery = trouble == Trouble.DENIED ? Recovery.ELSEWHERE : Recovery.HERE;
+    node.tell(
+        new Input.OperationReturned(run.id(), failure, null, new AgentResult(found, recovery)));
+    return true;
+  }
+}
