@@ -82,6 +82,9 @@ public final class Tickets {
     if (definition == null || !state.phase().isPossiblyActive() || !cib.manages(definition)) {
       return null;
     }
+    if (definition.agent() != null && state.isUnprobed()) {
+      return null; // The node is fenced if its probe finds the resource.
+    }
     for (TicketConstraint needed : definition.constraints().tickets()) {
       if (applies(needed, LossPolicy.FENCE, state.promotion().stage().isPossiblyPromoted())
           && cib.tickets().get(needed.ticket()) == TicketStatus.REVOKED) {

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -246,7 +247,7 @@ final class OrderPlanner {
               incarnation,
               number,
               actions,
-              unconfirmed(entry, actions, Operation.START, state -> state.phase() == Phase.UNKNOWN),
+              unconfirmedStarts(entry, actions),
               unconfirmed(
                   entry,
                   actions,
@@ -296,6 +297,18 @@ final class OrderPlanner {
       }
     }
     return actions;
+  }
+
+  /** Leaves out what is unknown only because it is not probed: it would pass for ordered. */
+  private static SortedSet<String> unconfirmedStarts(
+      NodeTracker.Entry entry, List<OrderedAction> actions) {
+    SortedSet<String> starts =
+        unconfirmed(entry, actions, Operation.START, state -> state.phase() == Phase.UNKNOWN);
+    if (!starts.isEmpty() && !entry.reading().unknown()) {
+      OrdersDocument known = entry.orders();
+      starts.retainAll(known == null ? Set.of() : known.unreported(new TreeMap<>()).keySet());
+    }
+    return starts;
   }
 
   /**

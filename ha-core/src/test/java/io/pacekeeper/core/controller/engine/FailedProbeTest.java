@@ -1,0 +1,319 @@
+package io.pacekeeper.core.controller.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.LossPolicy;
+import io.pacekeeper.api.MultipleActive;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.Score;
+import io.pacekeeper.core.controller.engine.TinyHosts.Trouble;
+import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
+import io.pacekeeper.core.document.LeaseDocument.Host;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A probe that cannot tell, or has not answered yet, proves nothing and ends no node. */
+class FailedProbeTest {
+  private final TinyHosts hosts = new TinyHosts();
+
+  private static Resource.Builder agent(String id) {
+    return Resource.of(id, new AgentDefinition("ocf:test:Agent"));
+  }
+
+  private void addressFailsOnBothNodes(Trouble trouble) {
+    hosts.declare(agent("address"));
+    hosts.troubles.putAll(Map.of("address@n1", trouble, "address@n2", trouble));
+    hosts.start("n1", "n2");
+  }
+
+  private void override(String resource, String name, String value) {
+    hosts.configure(
+        config ->
+            config.withOverrides(
+                new TreeMap<>(Map.of(resource, new TreeMap<>(Map.of(name, value))))));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DENIED", "BROKEN"})
+  void aDaemonFromBeforeTheJoinStartsNowhereElseAndIsTakenOverLater(Trouble trouble) {
+    hosts.declare(agent("daemon").stickiness(1));
+    hosts.running.add("daemon@n1");
+    hosts.troubles.put("daemon@n1", trouble);
+    hosts.start("n1", "n2");
+    hosts.pass(30);
+    assertThat(hosts.running).containsExactly("daemon@n1");
+
+    hosts.troubles.clear();
+    hosts.pass(11);
+
+    assertThat(hosts.explain("daemon").summary()).isEqualTo("daemon is on n1 and stays there.");
+    assertThat(hosts.view().status().failures()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DENIED,permission denied,0", "BROKEN,error,2"})
+  void aTypingErrorBlocksTheResourceAndSaysWhy(Trouble trouble, String reason, int stops) {
+    addressFailsOnBothNodes(trouble);
+    hosts.pass(3);
+    int writes = hosts.cluster.writesBesidesRenewals().size();
+    hosts.pass(30);
+
+    assertThat(hosts.punished()).isEmpty();
+    assertThat(hosts.calls).hasSize(stops).allMatch(call -> call.startsWith("stop"));
+    assertThat(hosts.cluster.writesBesidesRenewals()).hasSize(writes);
+    assertThat(hosts.warnings())
+        .anyMatch(
+            line -> line.startsWith("address is blocked, because n1") && line.contains(reason));
+    assertThat(hosts.explain("address").summary()).contains("cannot tell: " + reason);
+    assertThat(hosts.explain("address").remedy()).contains("pk resource update address");
+  }
+
+  @Test
+  void theResourceStartsByItselfWhenTheCauseIsGone() {
+    addressFailsOnBothNodes(Trouble.DENIED);
+
+    hosts.troubles.clear();
+    hosts.pass(11);
+
+    assertThat(hosts.running).hasSize(1);
+    assertThat(hosts.view().status().failures()).isEmpty();
+  }
+
+  @Test
+  void aStopThatSucceedsIsAProof() {
+    hosts.declare(agent("daemon"));
+    hosts.troubles.put("daemon@n1", Trouble.STALE);
+
+    hosts.start("n1");
+
+    assertThat(hosts.calls).containsExactly("stop daemon@n1", "start daemon@n1");
+    assertThat(hosts.view().status().failures()).hasSize(1);
+  }
+
+  @Test
+  void thatStopWaitsUntilTheResourceIsManaged() {
+    hosts.declare(agent("daemon").managed(false));
+    hosts.troubles.put("daemon@n1", Trouble.STALE);
+    hosts.start("n1");
+    hosts.pass(20);
+    assertThat(hosts.calls).isEmpty();
+
+    override("daemon", "is-managed", "true");
+    hosts.pass(11);
+
+    assertThat(hosts.running).containsExactly("daemon@n1");
+  }
+
+  @Test
+  void thatStopTakesNothingAwayFromWhatRunsOnTheHost() {
+    hosts.declare(agent("volume"), agent("database").after("volume"));
+    hosts.running.add("database@n1");
+    hosts.troubles.put("volume@n1", Trouble.STALE);
+
+    hosts.start("n1");
+
+    assertThat(hosts.calls).isEmpty();
+  }
+
+  @Test
+  void whatNeedsABlockedResourceDoesNotStart() {
+    hosts.declare(agent("volume"), agent("database").after("volume"), agent("other"));
+    hosts.troubles.put("volume@n1", Trouble.DENIED);
+
+    hosts.start("n1");
+
+    assertThat(hosts.running).containsExactly("other@n1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"group", "colocation"})
+  void aBlockedNewResourceLeavesThoseAloneThatItWasAddedTo(String tie) {
+    Resource.Builder site = agent("site").prefers("n1", 5).stickiness(1);
+    Resource.Builder typo = agent("typo");
+    if (tie.equals("group")) {
+      site.group("web", 0);
+      typo.group("web", 1);
+    } else {
+      typo.colocate("site", Score.INFINITY);
+    }
+    hosts.declare(site);
+    hosts.start("n1", "n2", "n3");
+    hosts.leave("n3");
+    hosts.calls.clear();
+
+    hosts.declare(site, typo);
+    hosts.troubles.put("typo@n3", Trouble.DENIED);
+    hosts.start("n3");
+    hosts.pass(20);
+
+    assertThat(hosts.calls).isEmpty();
+  }
+
+  @Test
+  void notInstalledCountsAsStoppedWhereTheResourceNeverRan() {
+    hosts.declare(agent("address"));
+    hosts.troubles.put("address@n1", Trouble.MISSING);
+
+    hosts.start("n1", "n2");
+
+    assertThat(hosts.running).containsExactly("address@n2");
+  }
+
+  @Test
+  void aHostWithAFailedProbeIsNotFencedWhenItsNodeLeaves() {
+    addressFailsOnBothNodes(Trouble.DENIED);
+
+    hosts.leave("n2");
+    hosts.troubles.clear();
+    hosts.pass(20);
+
+    assertThat(hosts.punished()).isEmpty();
+    assertThat(hosts.running).isEmpty();
+    assertThat(hosts.warnings())
+        .anyMatch(line -> line.contains("may still run address: start its"));
+    hosts.start("n2");
+    assertThat(hosts.running).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"STOPPED,false", "UNKNOWN,true"})
+  void afterACrashItIsFencedOnlyIfItsCompanionHasNotCleanedUp(Host host, boolean fenced) {
+    addressFailsOnBothNodes(Trouble.DENIED);
+
+    hosts.kill("n2", host);
+    hosts.troubles.clear();
+    hosts.pass(20);
+
+    assertThat(hosts.punished().contains("n2")).isEqualTo(fenced);
+    assertThat(hosts.running).isEmpty();
+  }
+
+  @Test
+  void aLeavingNodeLetsItsProbeFinish() {
+    hosts.declare(agent("address").managed(false));
+    hosts.troubles.put("address@n2", Trouble.SLOW);
+    hosts.start("n1", "n2");
+
+    hosts.leave("n2");
+
+    assertThat(hosts.view().cib().nodes().get("n2").resources().values())
+        .allMatch(state -> state.isUnprobed());
+    hosts.troubles.clear();
+    hosts.pass(1);
+    assertThat(hosts.cluster.node("n2").finished).isNotNull();
+  }
+
+  @ParameterizedTest
+  @EnumSource(MultipleActive.class)
+  void aFailedProbeDoesNotMakeAResourceActiveTwice(MultipleActive response) {
+    hosts.declare(agent("address").multipleActive(response).stickiness(1));
+    hosts.troubles.putAll(Map.of("address@n2", Trouble.STALE, "address@n3", Trouble.DENIED));
+
+    hosts.start("n1", "n2", "n3");
+
+    assertThat(hosts.calls).containsExactly("start address@n1", "stop address@n2");
+  }
+
+  @Test
+  void aBlockedResourceStillStopsWhenItIsDisabled() {
+    hosts.declare(agent("address"));
+    hosts.troubles.put("address@n2", Trouble.DENIED);
+    hosts.start("n1", "n2");
+    assertThat(hosts.running).containsExactly("address@n1");
+
+    override("address", "target-role", "Stopped");
+
+    assertThat(hosts.running).isEmpty();
+  }
+
+  @Test
+  void aBlockedResourceStillStopsWhenItLosesItsTicket() {
+    hosts.declare(agent("address").ticket("site", LossPolicy.STOP));
+    hosts.start("n1");
+    hosts.configure(config -> config.withTicket("site", TicketStatus.GRANTED));
+    hosts.troubles.put("address@n2", Trouble.DENIED);
+    hosts.start("n2");
+    assertThat(hosts.running).containsExactly("address@n1");
+
+    hosts.configure(config -> config.withTicket("site", TicketStatus.REVOKED));
+
+    assertThat(hosts.running).isEmpty();
+  }
+
+  private void aPassiveSite() {
+    hosts.declare(agent("address").ticket("site", LossPolicy.FENCE));
+    hosts.start("n1");
+    hosts.configure(config -> config.withTicket("site", TicketStatus.REVOKED));
+  }
+
+  @ParameterizedTest
+  @EnumSource(Trouble.class)
+  void aRevokedTicketFencesNoNodeThatOnlyProbesItsResource(Trouble trouble) {
+    aPassiveSite();
+    hosts.troubles.put("address@n2", trouble);
+
+    hosts.start("n2");
+
+    assertThat(hosts.punished()).isEmpty();
+  }
+
+  @Test
+  void ordersThatANodeHasNotReadDoNotMakeAFailedProbeAStart() {
+    hosts.declare(
+        agent("address").ticket("site", LossPolicy.FENCE),
+        agent("a").prefers("n2", 1).managed(false),
+        agent("b").prefers("n2", 1).managed(false));
+    hosts.troubles.put("address@n2", Trouble.DENIED);
+    hosts.start("n1", "n2");
+    hosts.configure(config -> config.withTicket("site", TicketStatus.REVOKED));
+
+    hosts.cluster.node("n2").paused = true;
+    override("a", "is-managed", "true");
+    override("b", "is-managed", "true");
+
+    assertThat(hosts.punished()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"group", "colocation"})
+  void whatABlockedResourceWasAddedToFailsOverButAGroupOnlyOnceItIsDisabled(String tie) {
+    Resource.Builder site = agent("site").prefers("n2", 5);
+    Resource.Builder typo = agent("typo");
+    if (tie.equals("group")) {
+      site.group("web", 0);
+      typo.group("web", 1);
+    } else {
+      typo.colocate("site", Score.INFINITY);
+    }
+    hosts.declare(site, typo);
+    hosts.running.add("site@n2");
+    hosts.troubles.putAll(Map.of("typo@n1", Trouble.DENIED, "typo@n2", Trouble.DENIED));
+    hosts.start("n2", "n1");
+    assertThat(hosts.calls).isEmpty();
+
+    hosts.running.clear();
+    hosts.kill("n2", Host.OFF);
+    hosts.pass(3);
+    if (tie.equals("group")) {
+      assertThat(hosts.running).isEmpty();
+      override("typo", "target-role", "Stopped");
+    }
+
+    assertThat(hosts.running).containsExactly("site@n1");
+  }
+
+  @Test
+  void aRevokedTicketFencesANodeThatFindsItsResourceRunning() {
+    aPassiveSite();
+    hosts.running.add("address@n2");
+
+    hosts.start("n2");
+
+    assertThat(hosts.punished()).containsExactly("n2");
+  }
+}
