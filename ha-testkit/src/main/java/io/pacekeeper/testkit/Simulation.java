@@ -4,6 +4,7 @@ import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.testkit.chaos.Chaos;
 import io.pacekeeper.testkit.invariant.Invariant;
+import io.pacekeeper.testkit.invariant.NobodyIsFencedWithoutCause;
 import io.pacekeeper.testkit.simulation.SeededRandom;
 import io.pacekeeper.testkit.simulation.SimulatedCluster;
 import io.pacekeeper.testkit.simulation.SimulatedNode;
@@ -105,6 +106,7 @@ public final class Simulation {
     options = allFeatures ? options.withAllFeatures(random.fork()) : options;
     SimulatedCluster cluster = new SimulatedCluster(options, random);
     listeners.forEach(cluster.history()::listen);
+    cluster.history().keep(new NobodyIsFencedWithoutCause());
     invariants.forEach(cluster.history()::keep);
     try {
       if (race) {
@@ -134,8 +136,10 @@ public final class Simulation {
       cluster.scheduler().fail(random.pick(List.of(0.0, 0.05, 0.5)));
     }
     chaos.begin();
+    cluster.hosts().misbehave();
     cluster.runFor(Duration.ofMillis(random.between(20_000, 60_000)));
     chaos.end();
+    cluster.hosts().behave();
     cluster.scheduler().fail(0);
     long healed = cluster.queue().nanos();
     await(cluster, SERVES_WITHIN, Duration.ZERO);

@@ -165,7 +165,10 @@ public final class SimulatedCluster implements World {
   }
 
   ControllerOptions controller(String node, int process, Supplier<String> incarnations) {
-    ControllerOptions usual = options.controller(node, process, incarnations, hosts.definitions());
+    ControllerOptions usual =
+        options
+            .controller(node, process, incarnations, hosts.definitions())
+            .on(hosts.identity(node));
     List<ResourceDefinition> own = deployed.get(node);
     return own == null
         ? usual

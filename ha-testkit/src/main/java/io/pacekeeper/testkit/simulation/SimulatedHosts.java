@@ -1,44 +1,50 @@
 package io.pacekeeper.testkit.simulation;
 
-import com.google.common.collect.SetMultimap;
-import com.google.common.collect.Sets;
-import com.google.common.collect.TreeMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.MultimapBuilder;
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.core.controller.AgentResult;
-import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.testkit.invariant.Happening;
+import io.pacekeeper.testkit.simulation.SimulatedMachine.Trouble;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Addresses that external agents have added to the hosts. They stay when a JVM dies, until they are
- * stopped or the host is switched off. No address may ever be on two hosts.
+ * stopped or the host is switched off. No address may ever be on two hosts, even if probes cannot
+ * look, or a node comes back under its host name on another machine.
  */
 public final class SimulatedHosts {
+  private enum Fault {
+    NEW_AGENT,
+    NEW_FOLDER,
+    NEW_MACHINE,
+    REBOOT
+  }
+
   private final SimulatedCluster cluster;
   private final List<ResourceDefinition> definitions = new ArrayList<>();
 
-  /** The hosts of each address. */
-  private final SetMultimap<String, String> active = TreeMultimap.create();
+  /** The machines that each node has run on. The last one is its present one. */
+  private final ListMultimap<String, SimulatedMachine> machines =
+      MultimapBuilder.treeKeys().arrayListValues().build();
 
-  /** The process that has locked the agent folder of each host. */
-  private final Map<String, String> holders = new HashMap<>();
+  private boolean misbehaving;
 
   /** The hosts about which a device or an administrator has said something untrue. */
   private final Set<String> excused = new HashSet<>();
@@ -49,39 +55,108 @@ public final class SimulatedHosts {
 
   /** Has every node declare two addresses. Call this before the nodes start. */
   public void declareAddresses() {
+    declare("address1", address -> {});
+    declare("address2", address -> {});
+  }
+
+  void declare(String id, Consumer<Resource.Builder> settings) {
     Duration timeout = Duration.ofSeconds(2);
-    for (String id : List.of("address1", "address2")) {
-      definitions.add(
-          Resource.of(id, new AgentDefinition("ocf:heartbeat:IPaddr2"))
-              .start(timeout, OnFail.RESTART)
-              .stop(timeout, OnFail.FENCE)
-              .monitor(timeout, timeout)
-              .failureTimeout(Duration.ofSeconds(5))
-              .build()
-              .definition());
-    }
+    Resource.Builder address =
+        Resource.of(id, new AgentDefinition("ocf:heartbeat:IPaddr2"))
+            .start(timeout, OnFail.RESTART)
+            .stop(timeout, OnFail.FENCE)
+            .monitor(timeout, timeout)
+            .failureTimeout(Duration.ofSeconds(5));
+    settings.accept(address);
+    definitions.add(address.build().definition());
   }
 
   List<ResourceDefinition> definitions() {
     return definitions;
   }
 
+  SimulatedMachine machine(String node) {
+    List<SimulatedMachine> all = machines.get(node);
+    if (all.isEmpty()) {
+      all.add(new SimulatedMachine(node, 0));
+    }
+    return all.get(all.size() - 1);
+  }
+
+  Machine identity(String node) {
+    return machine(node).identity();
+  }
+
+  /** Has faults strike the hosts at random, if they have addresses. */
+  public void misbehave() {
+    if (!definitions.isEmpty()) {
+      misbehaving = true;
+      strikeLater();
+    }
+  }
+
+  /** Ends the faults. */
+  public void behave() {
+    misbehaving = false;
+    machines.values().forEach(machine -> machine.trouble = Trouble.NONE);
+  }
+
+  private void strikeLater() {
+    cluster
+        .queue()
+        .after(
+            cluster.random().between(0, Duration.ofSeconds(16).toNanos()),
+            () -> {
+              if (misbehaving) {
+                strike(cluster.random().pick(cluster.nodes()).name());
+                strikeLater();
+              }
+            });
+  }
+
+  /** Kills a node with its companion, as when their container is killed, and changes its host. */
+  private void strike(String node) {
+    SeededRandom random = cluster.random();
+    SimulatedMachine machine = machine(node);
+    Fault fault = random.pick(List.of(Fault.values()));
+    machine.trouble = random.pick(List.of(Trouble.values()));
+    cluster.happen(new Happening.Fault(fault + " of " + machine + ", agent " + machine.trouble));
+    if (fault == Fault.NEW_AGENT) {
+      return;
+    }
+    cluster.processes().stream()
+        .filter(process -> cluster.nodeOf(process.name()).equals(node))
+        .forEach(process -> process.end("killed"));
+    cluster.companions().stream()
+        .filter(companion -> cluster.nodeOf(companion.name()).equals(node))
+        .forEach(companion -> companion.end("killed"));
+    switch (fault) {
+      case REBOOT -> machine.reboot();
+      case NEW_MACHINE -> machines.put(node, new SimulatedMachine(node, machines.get(node).size()));
+      default -> machine.loseFolder();
+    }
+  }
+
   /** Begins an operation. Returns false if another process of the host has locked the folder. */
   boolean begin(String process, Effect.RunOperation operation) {
-    String host = cluster.nodeOf(process);
-    if (isLocked(host) && !process.equals(holders.get(host))) {
+    SimulatedMachine machine = machine(cluster.nodeOf(process));
+    if (isLocked(machine) && !process.equals(machine.holder)) {
       return false;
     }
-    holders.put(host, process);
+    machine.holder = process;
     if (operation.operation() == Operation.START) {
       cluster.happen(new Happening.Said(process, "adds " + operation.resource()));
-      Set<String> hosts = active.get(operation.resource());
-      hosts.add(host);
-      if (Sets.difference(hosts, excused).size() > 1) {
+      machine.add(operation.resource());
+      List<SimulatedMachine> hosts = hosts(operation.resource());
+      if (hosts.stream().filter(host -> !excused.contains(host.node)).count() > 1) {
         throw new AssertionError(operation.resource() + " is on the hosts " + hosts);
       }
     }
     return true;
+  }
+
+  private List<SimulatedMachine> hosts(String address) {
+    return machines.values().stream().filter(one -> one.addresses.contains(address)).toList();
   }
 
   /** Ends an operation, and returns what its agent says. */
@@ -90,35 +165,36 @@ public final class SimulatedHosts {
     if (failure != null) {
       return new Input.OperationReturned(operation.id(), failure);
     }
-    String host = cluster.nodeOf(process);
-    if (operation.operation() == Operation.STOP && active.remove(operation.resource(), host)) {
+    SimulatedMachine machine = machine(cluster.nodeOf(process));
+    boolean had = machine.addresses.contains(operation.resource());
+    Input.OperationReturned result = machine.end(operation);
+    if (had && !machine.addresses.contains(operation.resource())) {
       cluster.happen(new Happening.Said(process, "removes " + operation.resource()));
     }
-    Found found = active.containsEntry(operation.resource(), host) ? Found.STARTED : Found.STOPPED;
-    return new Input.OperationReturned(
-        operation.id(), null, null, new AgentResult(found, AgentResult.Recovery.HERE));
+    return result;
   }
 
   /** Returns whether a companion finds a list of what was started. */
   boolean hasList(String host) {
-    return holders.containsKey(host);
+    return machine(host).holder != null;
   }
 
   /** Has a companion stop everything, which sometimes fails. Returns whether it has succeeded. */
   boolean cleanUp(String host) {
-    if (isLocked(host) || cluster.random().chance(0.2)) {
+    if (isLocked(machine(host)) || cluster.random().chance(0.2)) {
       return false;
     }
-    switchOff(host);
+    machine(host).stopListed();
     return true;
   }
 
+  /** Switches off every machine that the node has run on. */
   void switchOff(String host) {
-    active.values().removeIf(host::equals);
+    machines.get(host).forEach(SimulatedMachine::reboot);
   }
 
-  private boolean isLocked(String host) {
-    String holder = holders.get(host);
+  private boolean isLocked(SimulatedMachine machine) {
+    String holder = machine.holder;
     return holder != null && !cluster.isGone(holder);
   }
 
@@ -166,8 +242,8 @@ public final class SimulatedHosts {
   @Nullable String unserved() {
     return definitions.stream()
         .map(ResourceDefinition::id)
-        .filter(id -> active.get(id).size() != 1)
-        .map(id -> id + " is on the hosts " + active.get(id))
+        .filter(id -> hosts(id).size() != 1)
+        .map(id -> id + " is on the hosts " + hosts(id))
         .findFirst()
         .orElse(null);
   }
