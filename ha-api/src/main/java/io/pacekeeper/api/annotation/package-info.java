@@ -18,6 +18,14 @@
  * <p>Pass an object of the class to the {@code resource} method of the node's builder. It throws an
  * {@link java.lang.IllegalArgumentException} that names the class and the member if an annotation
  * is wrong.
+ *
+ * <p>An annotated method returns when its work is done. It cannot return a future or a reactive
+ * type, or be a {@code suspend} function of Kotlin.
+ *
+ * <p>Annotations are also read from superclasses and interfaces. That of a subtype replaces that of
+ * its supertype, and that of a class replaces that of an interface. The constraints of interfaces
+ * add up, while a class hides its superclass's constraints of the same kind. The node logs a
+ * warning for an annotation that it does not apply.
  */
 @NullMarked
 package io.pacekeeper.api.annotation;

@@ -4,19 +4,19 @@ import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.Notification;
 import io.pacekeeper.api.ResourceAgent;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Calls the annotated methods of an object. All activations of the resource share the object. */
 final class AnnotatedAgent implements ResourceAgent {
-  private final Object target;
+  private final MethodCalls calls;
   private final AnnotatedMethods methods;
 
   /** The activation, after the start. Volatile because operations run on different threads. */
   private volatile @Nullable Activation current;
 
-  AnnotatedAgent(Object target, AnnotatedMethods methods) {
-    this.target = target;
+  AnnotatedAgent(MethodCalls calls, AnnotatedMethods methods) {
+    this.calls = calls;
     this.methods = methods;
   }
 
@@ -33,7 +33,7 @@ final class AnnotatedAgent implements ResourceAgent {
 
   @Override
   public void promote(Activation activation) throws Exception {
-    Method promote = methods.promote();
+    AnnotatedMethod promote = methods.promote();
     if (promote == null) {
       ResourceAgent.super.promote(activation);
     } else {
@@ -43,7 +43,7 @@ final class AnnotatedAgent implements ResourceAgent {
 
   @Override
   public void demote() throws Exception {
-    Method demote = methods.demote();
+    AnnotatedMethod demote = methods.demote();
     if (demote != null) {
       invoke(demote, current);
     }
@@ -51,53 +51,50 @@ final class AnnotatedAgent implements ResourceAgent {
 
   @Override
   public boolean monitor() throws Exception {
-    Method check = methods.monitor();
+    AnnotatedMethod check = methods.monitor();
     return check == null || !Boolean.FALSE.equals(invoke(check, current));
   }
 
   @Override
   public byte @Nullable [] migrateTo() throws Exception {
-    Method method = methods.migrateTo();
+    AnnotatedMethod method = methods.migrateTo();
     return method == null ? null : (byte[]) invoke(method, current);
   }
 
   @Override
   public void migrateFrom(Activation activation, byte[] state) throws Exception {
-    Method method = methods.migrateFrom();
+    AnnotatedMethod method = methods.migrateFrom();
     current = activation;
     invoke(method == null ? methods.start() : method, activation, state);
   }
 
   @Override
   public void notified(Notification notification) throws Exception {
-    Method method = methods.notified();
+    AnnotatedMethod method = methods.notified();
     if (method != null) {
       invoke(method, current, notification);
     }
   }
 
-  private @Nullable Object invoke(Method method, @Nullable Activation activation) throws Exception {
+  private @Nullable Object invoke(AnnotatedMethod method, @Nullable Activation activation)
+      throws Exception {
     return invoke(method, activation, null);
   }
 
   private @Nullable Object invoke(
-      Method method, @Nullable Activation activation, @Nullable Object value) throws Exception {
-    Class<?>[] types = method.getParameterTypes();
-    @Nullable Object[] arguments = new Object[types.length];
-    for (int i = 0; i < types.length; i++) {
-      arguments[i] = types[i] == Activation.class ? activation : value;
+      AnnotatedMethod method, @Nullable Activation activation, @Nullable Object value)
+      throws Exception {
+    List<Class<?>> types = method.parameters();
+    @Nullable Object[] arguments = new Object[types.size()];
+    for (int i = 0; i < arguments.length; i++) {
+      arguments[i] = types.get(i) == Activation.class ? activation : value;
     }
     try {
-      return method.invoke(target, arguments);
-    } catch (InvocationTargetException e) {
-      Throwable thrown = e.getCause();
-      if (thrown instanceof Exception exception) {
-        throw exception;
-      }
-      if (thrown instanceof Error error) {
-        throw error;
-      }
+      return calls.call(method, activation, arguments);
+    } catch (Exception | Error e) {
       throw e;
+    } catch (Throwable other) {
+      throw new InvocationTargetException(other);
     }
   }
 }

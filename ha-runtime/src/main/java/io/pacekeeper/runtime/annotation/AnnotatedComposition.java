@@ -25,7 +25,6 @@ import io.pacekeeper.api.annotation.Promote;
 import io.pacekeeper.api.annotation.StartAfter;
 import io.pacekeeper.api.annotation.Ticket;
 import io.pacekeeper.api.annotation.Utilization;
-import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,11 +35,11 @@ import org.jspecify.annotations.Nullable;
  * What the annotations of a class say of its instances and of other resources: clones, promotions,
  * colocations and orders.
  */
-record AnnotatedComposition(Class<?> type, AnnotatedMethods methods) {
+record AnnotatedComposition(Hierarchy types, AnnotatedMethods methods) {
 
   /** Returns how the resource is cloned, or null if it is not. */
   @Nullable ClonePolicy cloning() {
-    Clone clone = type.getAnnotation(Clone.class);
+    Clone clone = types.one(Clone.class);
     PromotionPolicy promotion = promotion();
     if (clone == null) {
       ClonePolicy usual = ClonePolicy.DEFAULTS;
@@ -59,7 +58,7 @@ record AnnotatedComposition(Class<?> type, AnnotatedMethods methods) {
       methods.requireInstances();
     }
     return AnnotatedResource.at(
-        type.getName() + ": @Clone",
+        types.type().getName() + ": @Clone",
         () ->
             new ClonePolicy(
                 clone.max(),
@@ -72,50 +71,51 @@ record AnnotatedComposition(Class<?> type, AnnotatedMethods methods) {
   }
 
   private @Nullable PromotionPolicy promotion() {
-    Promotable promotable = type.getAnnotation(Promotable.class);
-    Method promote = methods.promote();
-    Method demote = methods.demote();
+    Promotable promotable = types.one(Promotable.class);
+    AnnotatedMethod promote = methods.promote();
+    AnnotatedMethod demote = methods.demote();
     if (promotable == null || promote == null || demote == null) {
       return null;
     }
-    Promote up = promote.getAnnotation(Promote.class);
-    Demote down = demote.getAnnotation(Demote.class);
+    Promote up = promote.method().getAnnotation(Promote.class);
+    Demote down = demote.method().getAnnotation(Demote.class);
     OperationDefinition promotes = operation(promote, "@Promote", up.timeout(), up.onFail());
     OperationDefinition demotes = operation(demote, "@Demote", down.timeout(), down.onFail());
     return AnnotatedResource.at(
-        type.getName() + ": @Promotable",
+        types.type().getName() + ": @Promotable",
         () -> new PromotionPolicy(promotable.max(), promotable.nodeMax(), promotes, demotes));
   }
 
   private static OperationDefinition operation(
-      Method method, String annotation, String timeout, OnFail onFail) {
+      AnnotatedMethod method, String annotation, String timeout, OnFail onFail) {
     return AnnotatedResource.at(
-        AnnotatedMethods.name(method) + ": " + annotation,
+        method.name() + ": " + annotation,
         () -> new OperationDefinition(Durations.parse(timeout), onFail));
   }
 
   /** Returns the constraints between the resource and others. */
   ResourceConstraints constraints() {
     List<ColocationConstraint> colocations = new ArrayList<>();
-    for (Colocate one : type.getAnnotationsByType(Colocate.class)) {
+    for (Colocate one :
+        types.all(Colocate.class, it -> List.of(it.with(), it.role(), it.withRole()))) {
       colocations.add(
           AnnotatedResource.at(
-              type.getName() + ": @Colocate",
+              types.type().getName() + ": @Colocate",
               () -> new ColocationConstraint(one.with(), one.score(), one.role(), one.withRole())));
     }
     List<OrderConstraint> orders = new ArrayList<>();
-    for (StartAfter one : type.getAnnotationsByType(StartAfter.class)) {
+    for (StartAfter one : types.all(StartAfter.class, it -> List.of(it.value(), it.role()))) {
       boolean symmetrical = one.symmetrical() && one.kind() != OrderKind.SERIALIZE;
       orders.add(
           AnnotatedResource.at(
-              type.getName() + ": @StartAfter",
+              types.type().getName() + ": @StartAfter",
               () -> new OrderConstraint(one.value(), one.kind(), symmetrical, one.role())));
     }
     List<TicketConstraint> tickets = new ArrayList<>();
-    for (Ticket one : type.getAnnotationsByType(Ticket.class)) {
+    for (Ticket one : types.all(Ticket.class, it -> List.of(it.value(), it.role()))) {
       tickets.add(
           AnnotatedResource.at(
-              type.getName() + ": @Ticket",
+              types.type().getName() + ": @Ticket",
               () -> new TicketConstraint(one.value(), one.lossPolicy(), one.role())));
     }
     return new ResourceConstraints(colocations, orders, tickets);
@@ -123,37 +123,41 @@ record AnnotatedComposition(Class<?> type, AnnotatedMethods methods) {
 
   /** Returns whether the resource migrates and gets notifications. */
   ResourceHandling handling(MultipleActive multipleActive) {
-    Method to = methods.migrateTo();
-    Method from = methods.migrateFrom();
-    Method notified = methods.notified();
+    AnnotatedMethod to = methods.migrateTo();
+    AnnotatedMethod from = methods.migrateFrom();
+    AnnotatedMethod notified = methods.notified();
     return new ResourceHandling(
         multipleActive,
         to == null || from == null
             ? null
             : new MigrationPolicy(
-                timeout(to, "@MigrateTo", to.getAnnotation(MigrateTo.class).timeout()),
-                timeout(from, "@MigrateFrom", from.getAnnotation(MigrateFrom.class).timeout())),
+                timeout(to, "@MigrateTo", to.method().getAnnotation(MigrateTo.class).timeout()),
+                timeout(
+                    from,
+                    "@MigrateFrom",
+                    from.method().getAnnotation(MigrateFrom.class).timeout())),
         notified == null
             ? null
-            : timeout(notified, "@Notify", notified.getAnnotation(Notify.class).timeout()));
+            : timeout(
+                notified, "@Notify", notified.method().getAnnotation(Notify.class).timeout()));
   }
 
-  private static Duration timeout(Method method, String annotation, String timeout) {
+  private static Duration timeout(AnnotatedMethod method, String annotation, String timeout) {
     return operation(method, annotation, timeout, OnFail.RESTART).timeout();
   }
 
   /** Returns the needs of the resource. */
   ResourceNeeds needs(boolean allowUnhealthyNodes) {
     TreeMap<String, Integer> utilization = new TreeMap<>();
-    for (Utilization one : type.getAnnotationsByType(Utilization.class)) {
+    for (Utilization one : types.all(Utilization.class, Utilization::name)) {
       int amount =
           AnnotatedResource.at(
-              type.getName() + ": @Utilization",
+              types.type().getName() + ": @Utilization",
               () -> ResourceNeeds.requireAmount(one.name(), one.value()));
       if (utilization.put(one.name(), amount) != null) {
         throw new IllegalArgumentException(
             "%s: @Utilization: %s is declared twice: remove one of them"
-                .formatted(type.getName(), one.name()));
+                .formatted(types.type().getName(), one.name()));
       }
     }
     return new ResourceNeeds(utilization, allowUnhealthyNodes);

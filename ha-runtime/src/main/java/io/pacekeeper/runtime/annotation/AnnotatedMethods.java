@@ -14,58 +14,66 @@ import io.pacekeeper.api.annotation.Stop;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The annotated methods of a class and its superclasses. All of them are checked and can be called.
- */
+/** The annotated methods of a class and its supertypes. All are checked and can be called. */
 record AnnotatedMethods(
-    Method start,
-    Method stop,
-    @Nullable Method promote,
-    @Nullable Method demote,
-    @Nullable Method monitor,
-    @Nullable Method migrateTo,
-    @Nullable Method migrateFrom,
-    @Nullable Method notified) {
+    AnnotatedMethod start,
+    AnnotatedMethod stop,
+    @Nullable AnnotatedMethod promote,
+    @Nullable AnnotatedMethod demote,
+    @Nullable AnnotatedMethod monitor,
+    @Nullable AnnotatedMethod migrateTo,
+    @Nullable AnnotatedMethod migrateFrom,
+    @Nullable AnnotatedMethod notified) {
+
+  /** Results that stand for work which may not have ended, or not even begun. */
+  private static final Set<String> PROMISES =
+      Set.of(
+          "java.util.concurrent.Future",
+          "java.util.concurrent.CompletionStage",
+          "java.util.concurrent.Flow$Publisher",
+          "org.reactivestreams.Publisher",
+          "io.reactivex.rxjava3.core.CompletableSource",
+          "io.reactivex.rxjava3.core.SingleSource",
+          "io.smallrye.mutiny.Uni",
+          "kotlinx.coroutines.Job",
+          "kotlinx.coroutines.flow.Flow");
 
   /**
    * Finds the annotated methods of a class.
    *
    * @throws IllegalArgumentException if a method is missing or wrong
    */
-  static AnnotatedMethods of(Class<?> type) {
-    if (!Modifier.isPublic(type.getModifiers())) {
-      throw new IllegalArgumentException(
-          type.getName() + " is not public, so its methods cannot be called: make it public");
-    }
-    Method start = required(type, Start.class, "active");
-    requireParameters(start, Start.class, Activation.class);
-    requireReturns(start, Start.class, void.class);
-    Method stop = required(type, Stop.class, "inactive");
-    requireParameters(stop, Stop.class, Activation.class);
-    requireReturns(stop, Stop.class, void.class);
-    Method promote = optional(type, Promote.class);
-    Method demote = optional(type, Demote.class);
-    requirePromotable(type, promote, demote);
-    Method monitor = find(type, Monitor.class);
-    if (monitor != null) {
-      requireParameters(monitor, Monitor.class, Activation.class);
-      requireReturns(monitor, Monitor.class, boolean.class, void.class);
-    }
-    Method migrateTo = find(type, MigrateTo.class);
-    Method migrateFrom = receiving(type, MigrateFrom.class, byte[].class);
-    requireMigration(type, migrateTo, migrateFrom);
-    Method notified = receiving(type, Notify.class, Notification.class);
+  static AnnotatedMethods of(Hierarchy types) {
+    AnnotatedMethod start = required(types, Start.class, "active");
+    AnnotatedMethod stop = required(types, Stop.class, "inactive");
+    AnnotatedMethod promote = optional(types, Promote.class, void.class);
+    AnnotatedMethod demote = optional(types, Demote.class, void.class);
+    requirePromotable(types, promote, demote);
+    AnnotatedMethod monitor = optional(types, Monitor.class, boolean.class, void.class);
+    AnnotatedMethod migrateTo = find(types, MigrateTo.class);
+    AnnotatedMethod migrateFrom = receiving(types, MigrateFrom.class, byte[].class);
+    requireMigration(types.type(), migrateTo, migrateFrom);
+    AnnotatedMethod notified = receiving(types, Notify.class, Notification.class);
     return new AnnotatedMethods(
         start, stop, promote, demote, monitor, migrateTo, migrateFrom, notified);
   }
 
-  private static void requireMigration(Class<?> type, @Nullable Method to, @Nullable Method from) {
+  List<AnnotatedMethod> all() {
+    return Stream.of(start, stop, promote, demote, monitor, migrateTo, migrateFrom, notified)
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  private static void requireMigration(
+      Class<?> type, @Nullable AnnotatedMethod to, @Nullable AnnotatedMethod from) {
     if ((to == null) != (from == null)) {
       throw new IllegalArgumentException(
           type.getName()
@@ -74,60 +82,56 @@ record AnnotatedMethods(
               + ": a live migration needs both @MigrateTo and @MigrateFrom");
     }
     if (to != null) {
-      requireParameters(to, MigrateTo.class, Activation.class);
-      if (to.getReturnType() != byte[].class) {
+      requireParameters(to);
+      if (to.result() != byte[].class) {
         throw new IllegalArgumentException(
-            name(to) + " has @MigrateTo and must return the state as byte[]: change its type");
+            to + " and must return the state as byte[]: change its type");
       }
     }
   }
 
   /** Finds a method that takes a value, and perhaps an activation before it. */
-  private static @Nullable Method receiving(
-      Class<?> type, Class<? extends Annotation> annotation, Class<?> value) {
-    Method method = find(type, annotation);
+  private static @Nullable AnnotatedMethod receiving(
+      Hierarchy types, Class<? extends Annotation> annotation, Class<?> value) {
+    AnnotatedMethod method = find(types, annotation);
     if (method != null) {
-      List<Class<?>> types = List.of(method.getParameterTypes());
-      if (!types.equals(List.of(value)) && !types.equals(List.of(Activation.class, value))) {
+      List<Class<?>> taken = method.parameters();
+      if (!taken.equals(List.of(value)) && !taken.equals(List.of(Activation.class, value))) {
         throw new IllegalArgumentException(
-            "%1$s has @%2$s and must take (%3$s) or (Activation, %3$s): change its parameters"
-                .formatted(name(method), annotation.getSimpleName(), value.getSimpleName()));
+            "%1$s and must take (%2$s) or (Activation, %2$s): change its parameters"
+                .formatted(method, value.getSimpleName()));
       }
-      requireReturns(method, annotation, void.class);
+      requireReturns(method, void.class);
     }
     return method;
   }
 
-  private static @Nullable Method optional(Class<?> type, Class<? extends Annotation> annotation) {
-    Method method = find(type, annotation);
+  private static @Nullable AnnotatedMethod optional(
+      Hierarchy types, Class<? extends Annotation> annotation, Class<?>... results) {
+    AnnotatedMethod method = find(types, annotation);
     if (method != null) {
-      requireParameters(method, annotation, Activation.class);
-      requireReturns(method, annotation, void.class);
+      requireParameters(method);
+      requireReturns(method, results);
     }
     return method;
   }
 
   private static void requirePromotable(
-      Class<?> type, @Nullable Method promote, @Nullable Method demote) {
-    boolean promotable = type.isAnnotationPresent(Promotable.class);
+      Hierarchy types, @Nullable AnnotatedMethod promote, @Nullable AnnotatedMethod demote) {
+    boolean promotable = types.has(Promotable.class);
     if (promotable && (promote == null || demote == null)) {
       throw new IllegalArgumentException(
-          type.getName()
+          types.type().getName()
               + " has @Promotable, but no method with "
               + (promote == null ? "@Promote" : "@Demote")
               + ": put it on the public method that "
               + (promote == null ? "promotes" : "demotes")
               + " the resource");
     }
-    Method one = promote == null ? demote : promote;
+    AnnotatedMethod one = promote == null ? demote : promote;
     if (!promotable && one != null) {
       throw new IllegalArgumentException(
-          name(one)
-              + " has @"
-              + (promote == null ? "Demote" : "Promote")
-              + ", but "
-              + type.getName()
-              + " has no @Promotable: add it to the class");
+          one + ", but " + types.type().getName() + " has no @Promotable: add it to the class");
     }
   }
 
@@ -137,34 +141,23 @@ record AnnotatedMethods(
    * @throws IllegalArgumentException if one has not
    */
   void requireInstances() {
-    for (Method method :
-        Arrays.asList(start, stop, promote, demote, monitor, migrateTo, migrateFrom, notified)) {
-      if (method != null && !List.of(method.getParameterTypes()).contains(Activation.class)) {
+    for (AnnotatedMethod method : all()) {
+      if (!method.parameters().contains(Activation.class)) {
         throw new IllegalArgumentException(
-            name(method)
-                + (method.getParameterCount() == 0 ? " has no parameter" : " takes no Activation")
+            method.name()
+                + (method.parameters().isEmpty() ? " has no parameter" : " takes no Activation")
                 + ", but several instances of this clone may share the object: add"
                 + " an Activation parameter, which identifies the instance");
       }
     }
   }
 
-  /** Returns the name of a method for messages. */
-  static String name(Method method) {
-    return method.getDeclaringClass().getName()
-        + "."
-        + method.getName()
-        + Arrays.stream(method.getParameterTypes())
-            .map(Class::getSimpleName)
-            .collect(Collectors.joining(", ", "(", ")"));
-  }
-
-  private static Method required(
-      Class<?> type, Class<? extends Annotation> annotation, String makes) {
-    Method method = find(type, annotation);
+  private static AnnotatedMethod required(
+      Hierarchy types, Class<? extends Annotation> annotation, String makes) {
+    AnnotatedMethod method = optional(types, annotation, void.class);
     if (method == null) {
       throw new IllegalArgumentException(
-          type.getName()
+          types.type().getName()
               + " has no method with @"
               + annotation.getSimpleName()
               + ": put it on the public method that makes the resource "
@@ -173,41 +166,24 @@ record AnnotatedMethods(
     return method;
   }
 
-  private static @Nullable Method find(Class<?> type, Class<? extends Annotation> annotation) {
-    List<Method> found = new ArrayList<>();
-    for (Class<?> at = type; at != null; at = at.getSuperclass()) {
-      for (Method method : at.getDeclaredMethods()) {
-        if (method.getAnnotationsByType(annotation).length > 0
-            && !method.isBridge()
-            && found.stream().noneMatch(below -> overrides(below, method))) {
-          found.add(method);
-        }
-      }
+  private static @Nullable AnnotatedMethod find(
+      Hierarchy types, Class<? extends Annotation> annotation) {
+    AnnotatedMethod method =
+        types.method(
+            annotation,
+            "remove it from one of them"
+                + (annotation == Monitor.class
+                    ? ", and repeat it on the other for more intervals"
+                    : ""));
+    if (method != null) {
+      requireCallable(method);
+      requireBlocking(method);
     }
-    if (found.size() > 1) {
-      throw new IllegalArgumentException(
-          found.stream().map(AnnotatedMethods::name).sorted().collect(Collectors.joining(" and "))
-              + " both have @"
-              + annotation.getSimpleName()
-              + ": remove it from one of them"
-              + (annotation == Monitor.class
-                  ? ", and repeat it on the other for more intervals"
-                  : ""));
-    }
-    if (found.isEmpty()) {
-      return null;
-    }
-    requireCallable(found.get(0), annotation);
-    return found.get(0);
+    return method;
   }
 
-  private static boolean overrides(Method below, Method above) {
-    return below.getName().equals(above.getName())
-        && Arrays.equals(below.getParameterTypes(), above.getParameterTypes())
-        && !Modifier.isPrivate(above.getModifiers());
-  }
-
-  private static void requireCallable(Method method, Class<? extends Annotation> annotation) {
+  private static void requireCallable(AnnotatedMethod annotated) {
+    Method method = annotated.method();
     String problem = null;
     if (Modifier.isStatic(method.getModifiers())) {
       problem = " but is static: make it a method of the object";
@@ -223,40 +199,45 @@ record AnnotatedMethods(
               + " to io.pacekeeper.runtime";
     }
     if (problem != null) {
+      throw new IllegalArgumentException(annotated + problem);
+    }
+  }
+
+  /** A timeout interrupts a thread, which would not reach the work behind a future. */
+  private static void requireBlocking(AnnotatedMethod method) {
+    if (method.parameters().stream()
+        .anyMatch(type -> type.getName().equals("kotlin.coroutines.Continuation"))) {
       throw new IllegalArgumentException(
-          name(method) + " has @" + annotation.getSimpleName() + problem);
+          method
+              + " but is a suspend function, which can return before its work is done: remove"
+              + " suspend, and wait for the work with runBlocking");
+    }
+    if (Hierarchy.of(method.result()).types().stream()
+        .anyMatch(type -> PROMISES.contains(type.getName()))) {
+      throw new IllegalArgumentException(
+          "%s but returns a %s, so it can return before its work is done: wait for that %2$s in the method instead of returning it"
+              .formatted(method, method.result().getSimpleName()));
     }
   }
 
-  private static void requireParameters(
-      Method method, Class<? extends Annotation> annotation, @Nullable Class<?> optional) {
-    Class<?>[] types = method.getParameterTypes();
-    if (types.length == 0 || (types.length == 1 && types[0] == optional)) {
-      return;
+  private static void requireParameters(AnnotatedMethod method) {
+    if (!method.parameters().isEmpty() && !method.parameters().equals(List.of(Activation.class))) {
+      throw new IllegalArgumentException(
+          method + " and may have no parameter but one Activation: change its parameters");
     }
-    throw new IllegalArgumentException(
-        name(method)
-            + " has @"
-            + annotation.getSimpleName()
-            + " and may have no parameter"
-            + (optional == null ? "" : " but one " + optional.getSimpleName())
-            + ": change its parameters");
   }
 
-  private static void requireReturns(
-      Method method, Class<? extends Annotation> annotation, Class<?>... allowed) {
-    if (Arrays.asList(allowed).contains(method.getReturnType())) {
+  private static void requireReturns(AnnotatedMethod method, Class<?>... allowed) {
+    if (Arrays.asList(allowed).contains(method.result())) {
       return;
     }
     throw new IllegalArgumentException(
-        name(method)
-            + " has @"
-            + annotation.getSimpleName()
+        method
             + " and must return "
             + Arrays.stream(allowed).map(Class::getName).collect(Collectors.joining(" or "))
             + ", but it returns "
-            + method.getReturnType().getName()
-            + (annotation == Monitor.class
+            + method.result().getName()
+            + (method.annotation() == Monitor.class
                 ? ": change its type"
                 : ": throw an exception to report a failure"));
   }

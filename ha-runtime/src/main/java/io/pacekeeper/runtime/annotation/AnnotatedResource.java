@@ -18,23 +18,36 @@ import io.pacekeeper.api.annotation.Location;
 import io.pacekeeper.api.annotation.Monitor;
 import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.Stop;
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Converts an object of an annotated class to a {@link Resource}. If an annotation is wrong, it
  * throws an {@link IllegalArgumentException} that names the class, the member and the remedy.
  */
 public final class AnnotatedResource {
-  private final Class<?> type;
-  private final HaResource annotation;
+  private static final Logger LOG = LoggerFactory.getLogger(AnnotatedResource.class);
 
-  private AnnotatedResource(Class<?> type, HaResource annotation) {
-    this.type = type;
-    this.annotation = annotation;
+  private final Hierarchy types;
+  private final HaResource annotation;
+  private final AnnotatedMethods methods;
+  private final ResourceDefinition definition;
+
+  private AnnotatedResource(Hierarchy types) {
+    HaResource found = types.one(HaResource.class);
+    if (found == null) {
+      throw new IllegalArgumentException(
+          types.type().getName() + " has no @HaResource: annotate it, or give a Resource");
+    }
+    this.types = types;
+    this.annotation = found;
+    this.methods = AnnotatedMethods.of(types);
+    this.definition = define();
   }
 
   /** Returns the argument if it is a resource, or converts it according to its annotations. */
@@ -53,32 +66,96 @@ public final class AnnotatedResource {
               + type.getSimpleName()
               + "()");
     }
-    Class<?> type = resource.getClass();
-    HaResource annotation = type.getAnnotation(HaResource.class);
-    if (annotation == null) {
-      throw new IllegalArgumentException(
-          type.getName() + " has no @HaResource: annotate it, or give a Resource");
+    return read(resource.getClass()).calledThrough(() -> MethodCalls.to(resource));
+  }
+
+  /** Reads the annotations of a class, and logs those that have no effect. */
+  public static AnnotatedResource read(Class<?> type) {
+    AnnotatedResource read;
+    try {
+      read = new AnnotatedResource(Hierarchy.of(type));
+    } catch (IllegalArgumentException mistake) {
+      read = withoutInterfaces(type, mistake);
     }
-    return new AnnotatedResource(type, annotation).read(resource);
+    SpringProxies.check(type, read.methods());
+    read.log();
+    return read;
   }
 
-  private Resource read(Object target) {
-    AnnotatedMethods methods = AnnotatedMethods.of(type);
-    return Resource.of(definition(methods), () -> new AnnotatedAgent(target, methods));
+  /** Earlier releases did not read interfaces, so a class that is right without them must start. */
+  private static AnnotatedResource withoutInterfaces(
+      Class<?> type, IllegalArgumentException mistake) {
+    AnnotatedResource read;
+    try {
+      read = new AnnotatedResource(Hierarchy.withoutInterfaces(type));
+    } catch (IllegalArgumentException incomplete) {
+      throw mistake;
+    }
+    LOG.warn(
+        "No annotation on the interfaces of {} has an effect until this is corrected: {}",
+        type.getName(),
+        mistake.getMessage());
+    return read;
   }
 
-  private ResourceDefinition definition(AnnotatedMethods methods) {
+  private void log() {
+    types.replacements().forEach(one -> LOG.info("Resource {}: {}", definition.id(), one));
+    if (!definition.needs().utilization().isEmpty()) {
+      LOG.info(
+          "Resource {}: @Utilization counts only with a placement-strategy other than default",
+          definition.id());
+    }
+    List<String> warnings = new ArrayList<>(types.warnings());
+    warnings.addAll(StrayAnnotations.of(types));
+    if (annotation.group().isEmpty() && annotation.groupPosition() != 0) {
+      warnings.add(
+          "groupPosition of %s has no effect without a group: set group in @HaResource"
+              .formatted(types.type().getName()));
+    }
+    warnings.forEach(one -> LOG.warn("Resource {}: {}", definition.id(), one));
+  }
+
+  /** Returns whether a class or one of its supertypes has {@link HaResource}. */
+  public static boolean isResource(Class<?> type) {
+    return Hierarchy.of(type).has(HaResource.class);
+  }
+
+  /** Returns the names of all of Pacekeeper's annotations in a class and its supertypes. */
+  public static SortedSet<String> annotationsIn(Class<?> type) {
+    return StrayAnnotations.namesIn(Hierarchy.of(type).types());
+  }
+
+  /** Returns the definition that the annotations declare. */
+  public ResourceDefinition definition() {
+    return definition;
+  }
+
+  /** Returns the annotated methods. */
+  public List<AnnotatedMethod> methods() {
+    return methods.all();
+  }
+
+  /**
+   * Returns the resource.
+   *
+   * @param calls creates the calls of one activation
+   */
+  public Resource calledThrough(Supplier<? extends MethodCalls> calls) {
+    return Resource.of(definition, () -> new AnnotatedAgent(calls.get(), methods));
+  }
+
+  private ResourceDefinition define() {
     OperationDefinition start = start(methods.start());
     OperationDefinition stop = stop(methods.stop());
     List<MonitorDefinition> monitors = monitors(methods.monitor());
     List<LocationConstraint> locations = locations();
-    AnnotatedComposition composition = new AnnotatedComposition(type, methods);
+    AnnotatedComposition composition = new AnnotatedComposition(types, methods);
     ClonePolicy cloning = composition.cloning();
     ResourceConstraints constraints = composition.constraints();
     ResourceNeeds needs = composition.needs(annotation.allowUnhealthyNodes());
     ResourceHandling handling = composition.handling(annotation.multipleActive());
     return at(
-        type.getName() + ": @HaResource",
+        types.type().getName() + ": @HaResource",
         () ->
             new ResourceDefinition(
                 annotation.value(),
@@ -107,27 +184,27 @@ public final class AnnotatedResource {
         : new GroupMembership(annotation.group(), annotation.groupPosition());
   }
 
-  private static OperationDefinition start(Method method) {
-    Start start = method.getAnnotation(Start.class);
+  private static OperationDefinition start(AnnotatedMethod method) {
+    Start start = method.method().getAnnotation(Start.class);
     return at(
-        AnnotatedMethods.name(method) + ": @Start",
+        method.name() + ": @Start",
         () -> new OperationDefinition(Durations.parse(start.timeout()), start.onFail()));
   }
 
-  private static OperationDefinition stop(Method method) {
-    Stop stop = method.getAnnotation(Stop.class);
+  private static OperationDefinition stop(AnnotatedMethod method) {
+    Stop stop = method.method().getAnnotation(Stop.class);
     return at(
-        AnnotatedMethods.name(method) + ": @Stop",
+        method.name() + ": @Stop",
         () -> new OperationDefinition(Durations.parse(stop.timeout()), stop.onFail()));
   }
 
-  private static List<MonitorDefinition> monitors(@Nullable Method method) {
+  private static List<MonitorDefinition> monitors(@Nullable AnnotatedMethod method) {
     List<MonitorDefinition> monitors = new ArrayList<>();
     if (method != null) {
-      for (Monitor monitor : method.getAnnotationsByType(Monitor.class)) {
+      for (Monitor monitor : method.method().getAnnotationsByType(Monitor.class)) {
         monitors.add(
             at(
-                AnnotatedMethods.name(method) + ": @Monitor",
+                method.name() + ": @Monitor",
                 () ->
                     new MonitorDefinition(
                         Durations.parse(monitor.interval()),
@@ -141,8 +218,9 @@ public final class AnnotatedResource {
 
   private List<LocationConstraint> locations() {
     List<LocationConstraint> locations = new ArrayList<>();
-    for (Location location : type.getAnnotationsByType(Location.class)) {
-      locations.add(at(type.getName() + ": @Location", () -> location(location)));
+    for (Location location :
+        types.all(Location.class, it -> List.of(it.node(), it.rule(), it.role()))) {
+      locations.add(at(types.type().getName() + ": @Location", () -> location(location)));
     }
     return locations;
   }

@@ -10,6 +10,9 @@ import io.pacekeeper.api.annotation.Location;
 import io.pacekeeper.api.annotation.Monitor;
 import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.Stop;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -133,7 +136,34 @@ class AnnotationMistakesTest {
   }
 
   @HaResource("r")
-  static class NotPublic extends Right {}
+  public static class StopReturnsAFuture {
+    @Start
+    public void begin() {}
+
+    @Stop
+    public Future<Void> end() {
+      return new CompletableFuture<>();
+    }
+  }
+
+  @HaResource("r")
+  public static class MonitorReturnsAStage extends Right {
+    @Monitor(interval = "1s")
+    public CompletableFuture<Boolean> well() {
+      return new CompletableFuture<>();
+    }
+  }
+
+  @HaResource("r")
+  public static class StartReturnsAPublisher {
+    @Start
+    public Flow.Publisher<Void> begin() {
+      return subscriber -> {};
+    }
+
+    @Stop
+    public void end() {}
+  }
 
   @HaResource("r")
   public static class GarbledTimeout {
@@ -251,8 +281,19 @@ class AnnotationMistakesTest {
             new StaticMonitor(),
             "StaticMonitor.well() has @Monitor but is static: make it a method of the object"),
         arguments(
-            new NotPublic(),
-            "NotPublic is not public, so its methods cannot be called: make it public"),
+            new StopReturnsAFuture(),
+            "StopReturnsAFuture.end() has @Stop but returns a Future, so it can return before its"
+                + " work is done: wait for that Future in the method instead of returning it"),
+        arguments(
+            new MonitorReturnsAStage(),
+            "MonitorReturnsAStage.well() has @Monitor but returns a CompletableFuture, so it can"
+                + " return before its work is done: wait for that CompletableFuture in the method"
+                + " instead of returning it"),
+        arguments(
+            new StartReturnsAPublisher(),
+            "StartReturnsAPublisher.begin() has @Start but returns a Publisher, so it can return"
+                + " before its work is done: wait for that Publisher in the method instead of"
+                + " returning it"),
         arguments(
             new GarbledTimeout(),
             "GarbledTimeout.begin(): @Start: 'soon' is not a duration: write a number and a unit,"
