@@ -5,9 +5,7 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceListener;
 import io.pacekeeper.api.Role;
-import io.pacekeeper.api.annotation.HaResource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
@@ -26,12 +24,14 @@ final class NodeLifecycle
     implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, Ordered {
   private final HaNode node;
   private final ApplicationContext context;
+  private final ResourceBeans resources;
   private boolean added;
   private volatile boolean running;
 
-  NodeLifecycle(HaNode node, ApplicationContext context) {
+  NodeLifecycle(HaNode node, ApplicationContext context, ResourceBeans resources) {
     this.node = node;
     this.context = context;
+    this.resources = resources;
   }
 
   /** Returns at once: the node joins in the background. */
@@ -40,7 +40,7 @@ final class NodeLifecycle
     if (!added) {
       // Not before: a service may need the node, or beans that are not there yet.
       added = true;
-      context.getBeansWithAnnotation(HaResource.class).values().forEach(this::add);
+      resources.collect().forEach(node::add);
       context.getBeansOfType(Resource.class).values().forEach(node::add);
       for (String resource : node.localStatus().resources().keySet()) {
         node.addListener(resource, new Publisher(resource));
@@ -49,13 +49,6 @@ final class NodeLifecycle
     }
     node.start();
     running = true;
-  }
-
-  private void add(Object bean) {
-    // A proxy that is a subclass has the annotations; one for interfaces has not.
-    boolean annotated = bean.getClass().isAnnotationPresent(HaResource.class);
-    Object target = annotated ? null : AopProxyUtils.getSingletonTarget(bean);
-    node.add(target == null ? bean : target);
   }
 
   /** Leaves, which ends within the timeouts of the node. It can join again. */

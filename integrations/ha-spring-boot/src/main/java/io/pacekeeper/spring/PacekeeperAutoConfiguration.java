@@ -6,6 +6,7 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.micrometer.PacekeeperMetrics;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -39,8 +40,21 @@ class PacekeeperAutoConfiguration {
   }
 
   @Bean
-  NodeLifecycle pacekeeperLifecycle(HaNode node, ApplicationContext context) {
-    return new NodeLifecycle(node, context);
+  NodeLifecycle pacekeeperLifecycle(
+      HaNode node, ApplicationContext context, ResourceBeans resources) {
+    return new NodeLifecycle(node, context, resources);
+  }
+
+  /** Static, because Spring creates it before all other beans. */
+  @Bean
+  static ResourceBeans pacekeeperResourceBeans(ConfigurableListableBeanFactory factory) {
+    return new ResourceBeans(factory);
+  }
+
+  @Bean
+  LifecycleGuard pacekeeperLifecycleGuard(
+      ConfigurableListableBeanFactory factory, ResourceBeans resources) {
+    return new LifecycleGuard(factory, resources);
   }
 
   /** The meters; Spring binds them to its registries. */

@@ -1,0 +1,26 @@
+package io.pacekeeper.spring;
+
+import io.pacekeeper.api.annotation.HaResource;
+import java.util.List;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.context.annotation.Bean;
+
+/** Names the resources of an application that has turned the starter off. */
+@AutoConfiguration
+@ConditionalOnProperty(name = "pacekeeper.enabled", havingValue = "false")
+class DisabledConfiguration {
+  @Bean
+  SmartInitializingSingleton pacekeeperDisabled(ListableBeanFactory factory) {
+    return () -> {
+      List<String> names = List.of(factory.getBeanNamesForAnnotation(HaResource.class));
+      if (!names.isEmpty()) {
+        LoggerFactory.getLogger(DisabledConfiguration.class)
+            .info("pacekeeper.enabled is false, so the starter does not run the beans {}", names);
+      }
+    };
+  }
+}
