@@ -29,6 +29,18 @@ class PageBehindProxyTest {
   void noHeaderMakesARequestLocalOrSecureOrFromTheTrustedProxy(String strategy) throws IOException {
     try (ConfigurableApplicationContext context = run(strategy, "10.0.0.7")) {
       assertThat(get(context, "/", "Host: localhost")).as("this machine").contains(" 200 ");
+      String kept = "GET /actuator/pacekeeper-page/ HTTP/1.1\r\nHost: localhost\r\n";
+      assertThat(
+              send(
+                  context,
+                  kept
+                      + "\r\n"
+                      + kept
+                      + "X-Forwarded-For: 127.0.0.1\r\n\r\n"
+                      + kept
+                      + "Connection: close\r\n\r\n"))
+          .as("each request of a connection counts by itself")
+          .containsSubsequence("HTTP/1.1 200", "HTTP/1.1 403", "HTTP/1.1 200");
 
       for (String[] headers :
           new String[][] {
@@ -80,15 +92,19 @@ class PageBehindProxyTest {
   /** Returns the head of the answer. */
   private static String get(ConfigurableApplicationContext context, String path, String... headers)
       throws IOException {
+    String request =
+        "GET /actuator/pacekeeper-page%s HTTP/1.0\r\n%s\r\n\r\n"
+            .formatted(path, String.join("\r\n", headers));
+    return send(context, request).split("\r\n\r\n", 2)[0];
+  }
+
+  private static String send(ConfigurableApplicationContext context, String request)
+      throws IOException {
     int port = context.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket.setSoTimeout(30_000);
-      String request =
-          "GET /actuator/pacekeeper-page%s HTTP/1.0\r\n%s\r\n\r\n"
-              .formatted(path, String.join("\r\n", headers));
       socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
-          .split("\r\n\r\n", 2)[0];
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
   }
 }
