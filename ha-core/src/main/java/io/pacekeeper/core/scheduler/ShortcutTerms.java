@@ -1,119 +1,91 @@
 package io.pacekeeper.core.scheduler;
 
 import io.pacekeeper.api.LocationConstraint;
-import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.api.ResourceHandling;
-import io.pacekeeper.api.ResourceNeeds;
-import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.document.ClusterOptions;
-import io.pacekeeper.core.document.HealthOptions;
-import io.pacekeeper.core.document.HealthStrategy;
-import io.pacekeeper.core.document.PlacementOptions;
-import io.pacekeeper.core.document.PlacementStrategy;
-import io.pacekeeper.core.document.TransitionOptions;
-import java.util.List;
 
 /**
- * The settings with which {@link IndependentResources} decides as the engine does.
- *
- * <p>Each check copies the allowed fields into a new record, and compares that with the original. A
- * new field has its default in the copy, so any other value goes to the engine until the field is
- * copied here. {@code ShortcutTermsTest} then compares its decisions with those of the engine.
+ * The fields that may differ from their defaults if {@link IndependentResources} is to place a
+ * resource. Any other difference leaves it to the engine. Add a field only if the engine is not
+ * told of it, or the shortcut does the same with it; {@code ShortcutTermsTest} compares the two.
  */
 final class ShortcutTerms {
+  private static final AllowedFields<ClusterOptions> OPTIONS =
+      new AllowedFields<>(
+          ClusterOptions.DEFAULTS,
+          // These act through the status of a resource, or through the roster.
+          "maintenanceMode",
+          "startFailureIsFatal",
+          "transition.shutdownLock",
+          "transition.shutdownLockLimit",
+          "transition.moveLimit",
+          "transition.minMembers",
+          // These have no effect on placement.
+          "maxLease",
+          "noQuorumPolicy",
+          "clusterDelay",
+          "historyLimit",
+          "fencing.action",
+          "fencing.timeout",
+          "fencing.maxAttempts",
+          "fencing.concurrent",
+          "fencing.priorityDelay",
+          "fencing.startup",
+          "fencing.weakest",
+          "transition.migrationLimit",
+          // These have none without a health strategy.
+          "placement.health.base",
+          "placement.health.green",
+          "placement.health.yellow",
+          "placement.health.red",
+          "placement.health.heap",
+          "placement.health.load",
+          "placement.health.dampening");
+
+  private static final AllowedFields<ResourceDefinition> DEFINITION =
+      new AllowedFields<>(
+          ResourceDefinition.ofDefaults("any"),
+          // The shortcut weighs these.
+          "id",
+          "priority",
+          "stickiness",
+          "locations",
+          // These act through the status of the resource, or only when it has to stop.
+          "managed",
+          "maintenance",
+          "requires",
+          "migrationThreshold",
+          "failureTimeout",
+          "start.timeout",
+          "start.onFail",
+          "stop.timeout",
+          "stop.onFail",
+          "monitors",
+          "handling.multipleActive",
+          "handling.migration",
+          "handling.agent",
+          // These have no effect without a placement or health strategy.
+          "needs.utilization",
+          "needs.allowUnhealthyNodes");
+
+  private static final AllowedFields<LocationConstraint> LOCATION =
+      new AllowedFields<>(LocationConstraint.onNode("any", 0), "node", "rule", "score");
+
+  private static final AllowedFields<ResourceStatus> STATUS =
+      new AllowedFields<>(ResourceStatus.INACTIVE, "active", "unclean", "hold");
+
   private ShortcutTerms() {}
 
   static boolean allow(ClusterOptions options) {
-    TransitionOptions transition = options.transition();
-    HealthOptions health = options.placement().health();
-    return options.equals(
-        new ClusterOptions(
-            /* symmetricCluster= */ true,
-            options.maintenanceMode(),
-            /* stopAllResources= */ false,
-            options.startFailureIsFatal(),
-            options.maxLease(),
-            options.fencing(),
-            options.noQuorumPolicy(),
-            options.clusterDelay(),
-            options.historyLimit(),
-            new TransitionOptions(
-                /* batchLimit= */ 0,
-                /* nodeActionLimit= */ 0,
-                transition.shutdownLock(),
-                transition.shutdownLockLimit(),
-                transition.moveLimit(),
-                transition.migrationLimit(),
-                transition.minMembers()),
-            new PlacementOptions(
-                PlacementStrategy.DEFAULT,
-                new HealthOptions(
-                    HealthStrategy.NONE,
-                    health.base(),
-                    health.green(),
-                    health.yellow(),
-                    health.red(),
-                    health.heap(),
-                    health.load(),
-                    health.dampening()))));
+    return OPTIONS.test(options);
   }
 
   static boolean allow(ResourceDefinition one) {
-    // The monitors of a clone may be invalid in a copy that is none.
-    return one.cloning() == null
-        && one.equals(
-            new ResourceDefinition(
-                one.id(),
-                one.priority(),
-                one.stickiness(),
-                TargetRole.STARTED,
-                one.managed(),
-                one.maintenance(),
-                one.requires(),
-                one.migrationThreshold(),
-                one.failureTimeout(),
-                one.start(),
-                one.stop(),
-                one.monitors(),
-                allowed(one.locations()),
-                /* group= */ null,
-                /* cloning= */ null,
-                ResourceConstraints.NONE,
-                allowed(one.needs()),
-                allowed(one.handling())));
+    return DEFINITION.test(one)
+        && (one.locations().isEmpty() || one.locations().stream().allMatch(LOCATION));
   }
 
   static boolean allow(ResourceStatus known) {
-    return known.equals(
-        new ResourceStatus(
-            known.active(),
-            known.unclean(),
-            /* failures= */ List.of(),
-            known.hold(),
-            /* stopped= */ null,
-            /* lock= */ null));
-  }
-
-  private static List<LocationConstraint> allowed(List<LocationConstraint> locations) {
-    return locations.isEmpty()
-        ? locations
-        : locations.stream()
-            .map(one -> new LocationConstraint(one.node(), one.rule(), one.score()))
-            .toList();
-  }
-
-  private static ResourceNeeds allowed(ResourceNeeds needs) {
-    return needs.equals(ResourceNeeds.NONE)
-        ? needs
-        : new ResourceNeeds(needs.utilization(), needs.allowUnhealthyNodes());
-  }
-
-  private static ResourceHandling allowed(ResourceHandling handling) {
-    return new ResourceHandling(
-        handling.multipleActive(),
-        handling.migration(),
-        /* notifyTimeout= */ null,
-        handling.agent());
+    return STATUS.test(known);
   }
 }

@@ -1,6 +1,7 @@
 package io.pacekeeper.core.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.ClonePolicy;
@@ -25,10 +26,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -68,39 +67,25 @@ class ShortcutTermsTest {
   /** A record with one field changed, and the path of that field. */
   private record Changed<T>(String field, T value) {}
 
+  record Limits(int old, int added) {}
+
+  record Options(String old, @Nullable String added, Limits limits) {}
+
   @Test
-  void onlyTheseOptionsMayDifferFromTheirDefaults() {
-    assertThat(
-            fields(
-                changes(ClusterOptions.DEFAULTS).filter(one -> ShortcutTerms.allow(one.value()))))
-        .containsExactlyInAnyOrder(
-            """
-            maintenanceMode startFailureIsFatal maxLease noQuorumPolicy clusterDelay historyLimit
-            fencing.action fencing.timeout fencing.maxAttempts fencing.concurrent
-            fencing.priorityDelay fencing.startup fencing.weakest
-            transition.shutdownLock transition.shutdownLockLimit transition.moveLimit
-            transition.migrationLimit transition.minMembers
-            placement.health.base placement.health.green placement.health.yellow
-            placement.health.red placement.health.heap.yellow placement.health.heap.red
-            placement.health.load.yellow placement.health.load.red placement.health.dampening
-            """
-                .split("\\s+"));
+  void aFieldThatNobodyHasAllowedMustHaveItsDefault() {
+    AllowedFields<Options> terms =
+        new AllowedFields<>(new Options("a", null, new Limits(0, 0)), "old", "limits.old");
+
+    assertThat(terms)
+        .accepts(new Options("b", null, new Limits(1, 0)))
+        .rejects(
+            new Options("a", "new", new Limits(0, 0)), new Options("a", null, new Limits(0, 1)));
   }
 
   @Test
-  void onlyTheseFieldsOfADefinitionMayDifferFromTheirDefaults() {
-    assertThat(
-            fields(
-                changes(ResourceDefinition.ofDefaults("r1"))
-                    .filter(one -> ShortcutTerms.allow(one.value()))))
-        .containsExactlyInAnyOrder(
-            """
-            id priority stickiness managed maintenance requires migrationThreshold failureTimeout
-            start.timeout start.onFail stop.timeout stop.onFail monitors locations
-            needs.utilization needs.allowUnhealthyNodes
-            handling.multipleActive handling.migration handling.agent
-            """
-                .split("\\s+"));
+  void aFieldThatDoesNotExistCannotBeAllowed() {
+    assertThatThrownBy(() -> new AllowedFields<>(new Limits(0, 0), "gone"))
+        .hasMessageContaining("has no field [gone]");
   }
 
   @Test
@@ -128,10 +113,6 @@ class ShortcutTermsTest {
     assertThat(Scheduler.schedule(changed, Scenario.NOW))
         .as("%s", description)
         .isEqualTo(Scheduler.inspect(changed, Scenario.NOW).transition());
-  }
-
-  private static Set<String> fields(Stream<? extends Changed<?>> changes) {
-    return new TreeSet<>(changes.map(Changed::field).toList());
   }
 
   /** Returns the valid records that differ from this one in a single field, at any depth. */
