@@ -20,6 +20,7 @@ import io.pacekeeper.testkit.invariant.OnlyTheDeadAreConfirmed;
 import io.pacekeeper.testkit.invariant.OnlyTheNextStartGetsAState;
 import io.pacekeeper.testkit.invariant.OrdersRunOnce;
 import io.pacekeeper.testkit.invariant.OutageRevokesNobody;
+import io.pacekeeper.testkit.invariant.OutdatedPlansAreNotUsed;
 import io.pacekeeper.testkit.invariant.RequestsAreAnsweredOnce;
 import io.pacekeeper.testkit.invariant.TokensGrow;
 import io.pacekeeper.testkit.invariant.World;
@@ -85,6 +86,7 @@ public final class SimulatedCluster implements World {
     history.keep(new DecisionsCanBeRepeated());
     history.keep(new OrdersRunOnce());
     history.keep(new OneWriterPerTerm());
+    history.keep(new OutdatedPlansAreNotUsed());
     history.keep(new OnlyTheDeadAreConfirmed());
     history.keep(new LeaseIsOnlyComparedAndSet());
     history.keep(new NothingStartsWhileUnclean());

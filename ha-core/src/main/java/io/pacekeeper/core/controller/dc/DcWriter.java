@@ -75,13 +75,23 @@ final class DcWriter {
   }
 
   void commit(List<Transaction.Step> steps, Runnable committed, Runnable unanswered) {
+    boolean decides = steps.stream().anyMatch(step -> step.key().kind() != DocumentKey.Kind.PLAN);
+    commit(steps, decides, committed, unanswered);
+  }
+
+  /** Raises the version of the election record, which every succession plan compares. */
+  void voidPlans() {
+    commit(List.of(), true, () -> {}, () -> {});
+  }
+
+  private void commit(
+      List<Transaction.Step> steps, boolean decides, Runnable committed, Runnable unanswered) {
     Stored stored = self.documents.get(DocumentKey.TERM);
     Stored trace = Election.ownTrace(self, term);
-    HistoryWriter.Addition addition = history.addition(steps.isEmpty());
+    HistoryWriter.Addition addition = history.addition(steps.isEmpty() && !decides);
     if (stored == null || trace == null) {
       return;
     }
-    boolean decides = steps.stream().anyMatch(step -> step.key().kind() != DocumentKey.Kind.PLAN);
     List<Transaction.Step> fenced = new ArrayList<>();
     fenced.add(fence(stored));
     fenced.add(
@@ -116,9 +126,9 @@ final class DcWriter {
           }
           if (answer.result() == Outbox.Answer.Result.REFUSED) {
             String what =
-                steps.isEmpty()
-                    ? "the history"
-                    : decides ? "what the DC ordered" : "a succession plan";
+                decides
+                    ? "what the DC ordered"
+                    : steps.isEmpty() ? "the history" : "a succession plan";
             problem(what + " is refused: " + answer.detail());
             if (written != null) {
               return; // Perhaps for its sake: the next goes without it, and at once.

@@ -246,6 +246,8 @@ public final class DesignatedController {
             events.forEach(self.out::publish);
           },
           () -> orders.forEach(tracker::mayHaveWritten));
+    } else if (succession.restsOnReplacedDocument()) {
+      writer.voidPlans();
     } else if (resting) {
       succession.rests(nodes, next, now);
     }

@@ -21,6 +21,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,12 @@ final class SuccessionPlanner {
 
   /** The decision behind each plan that was written for the cluster as it is. */
   private final Map<String, SchedulerRun> decisions = new HashMap<>();
+
+  /**
+   * The documents that plans in the store may rest on, as they were first read. Those plans outlive
+   * a pause, until the election record changes.
+   */
+  private final Map<DocumentKey, Stored> compared = new HashMap<>();
 
   private @Nullable RestingCluster cluster;
   private @Nullable SchedulerInput input;
@@ -109,6 +116,23 @@ final class SuccessionPlanner {
         && (until == null || now.wall().isBefore(until))
         && self.documents.all(DocumentKey.Kind.PLAN).stream()
             .allMatch(stored -> !tidy || stored.document() != null);
+  }
+
+  /**
+   * Returns whether a document that a plan compares was deleted and created again. Its versions
+   * repeat, so the plan may pass its check although it is outdated.
+   */
+  boolean restsOnReplacedDocument() {
+    DocumentKey key = DocumentKey.elected(self.node());
+    if (!Objects.equals(compared.get(key), self.documents.get(key))) {
+      compared.clear();
+    }
+    return compared.values().stream().anyMatch(this::isReplaced);
+  }
+
+  private boolean isReplaced(Stored before) {
+    Stored now = self.documents.get(before.key());
+    return now != null && now.created() != before.created();
   }
 
   /** Returns the place in the term of the highest number that a plan may have. */
@@ -185,6 +209,7 @@ final class SuccessionPlanner {
     until = Claim.earlier(until, decided.recheckAt());
     plannedNanos = now.nanos();
     decisions.put(node, new SchedulerRun(self.node(), asked, decided, number.toString()));
+    resting.basis().forEach(stored -> compared.putIfAbsent(stored.key(), stored));
     return finish(node, resting.plan(node, decided, term, number, until, forLeave));
   }
 

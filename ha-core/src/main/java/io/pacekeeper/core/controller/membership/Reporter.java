@@ -5,6 +5,7 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.ForbiddenOperations;
 import io.pacekeeper.core.controller.resources.Services;
+import io.pacekeeper.core.controller.state.CurrentPlan;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.WakeTimes;
@@ -223,6 +224,7 @@ public final class Reporter {
     if (stored != null && shown != null && isOwn(stored, shown)) {
       steps.add(new Transaction.Set(self.memberKey, stored.version(), saying(shown, now)));
     } else {
+      steps.addAll(CurrentPlan.voidAll(self));
       if (stored != null) {
         steps.add(new Transaction.Delete(self.memberKey, stored.version()));
       }

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.state;
 
+import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
@@ -30,6 +31,20 @@ public record CurrentPlan(Stored stored, PlanDocument plan) {
       }
     }
     return new CurrentPlan(stored, plan);
+  }
+
+  /**
+   * Returns the steps that void every plan, for the transaction in which a node creates its member
+   * document again. That document begins with version 0 each time, so no plan would notice it. All
+   * plans also compare the node's report, and these steps write that again as it is.
+   */
+  public static List<Transaction.Step> voidAll(NodeContext self) {
+    Stored report = self.documents.get(self.reportKey);
+    Document content = report == null ? null : report.document();
+    // A report that is missing or unreadable has voided them already.
+    return content == null
+        ? List.of()
+        : List.of(Transaction.write(self.reportKey, report, content));
   }
 
   /** Returns the steps that go before those that end the lease. */

@@ -12,9 +12,12 @@ import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.HistoryDocument;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.PlanDocument;
@@ -29,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,6 +91,13 @@ class SuccessionPlanTest {
 
   private PlanDocument plan(String node) {
     return cluster.read(DocumentKey.plan(node), PlanDocument.class);
+  }
+
+  private Stored stored(String path) {
+    return cluster.store.values().stream()
+        .filter(one -> one.key().path().equals(path))
+        .findFirst()
+        .orElseThrow();
   }
 
   private List<String> writersOfOrders() {
@@ -152,17 +163,83 @@ class SuccessionPlanTest {
       })
   void aChangeOfWhatItRestsOnVoidsAPlanBeforeTheDcKnows(String path) {
     start();
-    Stored changed =
-        cluster.store.values().stream()
-            .filter(one -> one.key().path().equals(path))
-            .findFirst()
-            .orElseThrow();
+    Stored changed = stored(path);
     cluster.write(changed.key(), Objects.requireNonNull(changed.document()));
 
     assertThat(crash("n3")).isFalse();
     cluster.pass(Duration.ofSeconds(1));
 
     assertThat(cluster.activeTimes()).containsOnlyKeys("a", "b", "c");
+  }
+
+  @Test
+  void aMemberDocumentThatIsCreatedAgainVoidsAPlanBeforeTheDcKnows() {
+    start();
+    DocumentKey member = DocumentKey.member("n2");
+    cluster.node("n1").paused = true;
+
+    cluster.node("n2").tell(new Input.EligibilityChanged("its disk is full"));
+    cluster.node("n2").inbox.addFirst(new Input.Disconnected());
+    cluster.node("n2").beginSession();
+    cluster.settle();
+
+    assertThat(cluster.read(member, MemberDocument.class).obstacle()).isNotNull();
+    assertThat(plan("n3").basis()).containsEntry(member, cluster.store.get(member).version());
+    assertThat(crash("n3")).isFalse();
+  }
+
+  /** Somebody does that by hand. For a member document, a node of an older version does it, too. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"config", "directives", "nodes/n2", "members/n2", "orders/n2", "reports/n2"})
+  void theDcVoidsItsPlansAtOnceWhenADocumentComesBackWithTheSameVersion(String path) {
+    start();
+    Stored old = stored(path);
+    Document document = Objects.requireNonNull(old.document());
+    cluster.node("n2").paused = true;
+
+    cluster.delete(old.key());
+    for (int version = 0; version <= old.version(); version++) {
+      cluster.write(old.key(), document);
+    }
+    assertThat(plan("n3").basis()).containsEntry(old.key(), stored(path).version());
+    // The DC hears only the outcome, as it does when ZooKeeper's watch fires late.
+    Node dc = cluster.node("n1");
+    dc.inbox.clear();
+    dc.tell(new Input.Changed(stored(path)));
+    dc.tell(new Input.DecisionReady());
+    cluster.settle();
+
+    assertThat(crash("n3")).isFalse();
+  }
+
+  @Test
+  void plansAreMadeAgainAfterASessionHasExpired() {
+    start();
+
+    cluster.node("n2").beginSession();
+    cluster.pass(UNTIL_PLANNED);
+
+    assertThat(crash("n3")).isTrue();
+  }
+
+  @Test
+  void aNodeThatIsRemovedAndJoinsAgainVoidsAPlanBeforeTheDcKnows() {
+    start();
+    cluster.node("n1").paused = true;
+    cluster.node("n2").kill();
+    cluster.node("n2").expireSession();
+    cluster.write(DocumentKey.lease("n2"), cluster.lease("n2").with(LeaseDocument.State.RELEASED));
+    // This is what pk deletes. The administrator then writes the settings again.
+    Stream.of(Kind.NODE, Kind.ORDERS, Kind.REPORT, Kind.PLAN)
+        .forEach(kind -> cluster.delete(new DocumentKey(kind, "n2")));
+    cluster.write(DocumentKey.node("n2"), NodeDocument.EMPTY);
+    cluster.node("n3").paused = true;
+
+    cluster.join("n2");
+
+    assertThat(cluster.lease("n2").state()).isEqualTo(LeaseDocument.State.HELD);
+    assertThat(crash("n3")).isFalse();
   }
 
   @Test
