@@ -48,6 +48,7 @@ final class RuntimeNode implements HaNode {
   private final ActiveResources active;
   private final @Nullable AlertRunner alerts;
   private final @Nullable SchedulerInputFiles inputs;
+  private final ProgramWarning programs;
 
   /** The active services of the cluster that have published something. */
   private volatile List<ActiveInstance> located = List.of();
@@ -93,7 +94,9 @@ final class RuntimeNode implements HaNode {
     if (alerts != null) {
       events.add(alerts);
     }
-    ProgramWarning.log(settings, alerts != null);
+    this.programs = new ProgramWarning(settings);
+    programs.checkSettings(alerts != null);
+    resources.forEach(programs::check);
   }
 
   @Override
@@ -122,6 +125,7 @@ final class RuntimeNode implements HaNode {
             name() + " already has a resource " + added.id() + ": give one of them another id");
       }
       this.added.add(added);
+      programs.check(added);
       if (run != null) {
         run.add(added);
       }

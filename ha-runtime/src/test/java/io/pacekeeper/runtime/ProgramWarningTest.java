@@ -3,11 +3,15 @@ package io.pacekeeper.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.AlertScript;
+import io.pacekeeper.api.ExternalAgent;
+import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.fencing.CommandFencingDevice;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.runtime.companion.LaunchMechanism;
 import java.nio.file.Path;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -27,7 +31,9 @@ class ProgramWarningTest {
         .map(line -> line.substring(line.indexOf("node=")))
         .containsExactly(
             "node=alerting runs alert programs" + remedy,
-            "node=fencing runs fencing commands" + remedy);
+            "node=fencing runs fencing commands" + remedy,
+            "node=declaring runs agents" + remedy,
+            "node=adding runs agents" + remedy);
   }
 
   /** In a JVM of its own, because the launch mechanism is a system property. */
@@ -44,10 +50,19 @@ class ProgramWarningTest {
         node(store, "fencing")
             .fencingDevice(power, CommandFencingDevice.command("/bin/true").build())
             .build();
+        node(store, "declaring").resource(external("db")).resource(external("web")).build();
+        node(store, "adding").build().add(external("db"));
         LaunchMechanism.preferFork();
         node(store, "forking").alert(alert).build();
       }
     }
+
+    private static Resource external(String id) {
+      return Resource.of(id, new Dummy("ocf:heartbeat:Dummy", new TreeMap<>())).build();
+    }
+
+    private record Dummy(String name, SortedMap<String, String> parameters)
+        implements ExternalAgent {}
 
     private static FakeNodeBuilder node(FakeStore store, String name) {
       return FakeNodeBuilder.on(store::layer).node(name);
