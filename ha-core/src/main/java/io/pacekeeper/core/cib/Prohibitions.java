@@ -2,22 +2,24 @@ package io.pacekeeper.core.cib;
 
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.LocationConstraint;
-import io.pacekeeper.api.LossPolicy;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Rule;
 import io.pacekeeper.api.Score;
-import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.TicketConstraint;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,7 @@ public final class Prohibitions {
   /** Nothing is forbidden. */
   public static final Prohibitions NONE = new Prohibitions();
 
+  private static final String NODE_NAME = "#uname";
   private static final Set<Operation> ALL =
       Set.of(Operation.START, Operation.PROMOTE, Operation.DEMOTE, Operation.STOP);
   private static final Set<Operation> RUNNING = Set.of(Operation.START, Operation.PROMOTE);
@@ -60,74 +63,89 @@ public final class Prohibitions {
     }
     Map<String, String> attributes = new HashMap<>(member == null ? Map.of() : member.attributes());
     attributes.putAll(settings.attributes());
-    attributes.put("#uname", node);
-    Map<String, Set<Operation>> byGroup = new HashMap<>();
+    attributes.put(NODE_NAME, node);
+    Map<String, TicketStatus> tickets = effective.tickets();
+    Map<String, List<ResourceDefinition>> groups = new HashMap<>();
     for (ResourceDefinition definition : effective.definitions().values()) {
-      add(result.byResource, definition.id(), ofResource(definition, effective.tickets()));
-      Set<Operation> shared = ofWholeGroup(definition, effective.tickets(), node, attributes);
-      GroupMembership group = definition.group();
-      if (group == null) {
-        add(result.byResource, definition.id(), shared);
-      } else {
-        add(byGroup, group.name(), shared);
-      }
-    }
-    for (ResourceDefinition definition : effective.definitions().values()) {
+      result.add(definition, bySettings(definition));
+      result.add(definition, byConstraints(definition, tickets, attributes));
       GroupMembership group = definition.group();
       if (group != null) {
-        add(result.byResource, definition.id(), byGroup.getOrDefault(group.name(), Set.of()));
+        groups.computeIfAbsent(group.name(), name -> new ArrayList<>()).add(definition);
       }
     }
+    groups.values().forEach(members -> result.addGroup(members, tickets, attributes));
     return result;
   }
 
-  /** Returns what is forbidden for this resource alone, even if it is in a group. */
-  private static Set<Operation> ofResource(
-      ResourceDefinition definition, Map<String, TicketStatus> tickets) {
-    if (!definition.managed() || definition.maintenance()) {
+  /**
+   * A ban of a group is stored with its first member, so the constraints of a member hold for the
+   * later ones, too. They do not if the cluster leaves that member where it is.
+   */
+  private void addGroup(
+      List<ResourceDefinition> members,
+      Map<String, TicketStatus> tickets,
+      Map<String, String> attributes) {
+    members.sort(Comparator.comparingInt(one -> Objects.requireNonNull(one.group()).position()));
+    Set<Operation> inherited = EnumSet.noneOf(Operation.class);
+    for (ResourceDefinition member : members) {
+      add(member, inherited);
+      if (!isLeftAlone(member) && Tickets.freezing(member, true, tickets) == null) {
+        inherited.addAll(byConstraints(member, tickets, attributes));
+      }
+    }
+  }
+
+  private static boolean isLeftAlone(ResourceDefinition definition) {
+    return !definition.managed() || definition.maintenance();
+  }
+
+  private static Set<Operation> bySettings(ResourceDefinition definition) {
+    if (isLeftAlone(definition)) {
       return ALL;
     }
-    if (definition.targetRole() == TargetRole.STOPPED
-        || Tickets.missing(definition, tickets) != null) {
+    return switch (definition.targetRole()) {
+      case STOPPED -> RUNNING;
+      case UNPROMOTED -> PROMOTION;
+      case STARTED, PROMOTED -> Set.of();
+    };
+  }
+
+  /** Returns what the tickets and bans of a resource forbid on the node with these attributes. */
+  private static Set<Operation> byConstraints(
+      ResourceDefinition definition,
+      Map<String, TicketStatus> tickets,
+      Map<String, String> attributes) {
+    if (Tickets.missing(definition, tickets) != null) {
       return RUNNING;
     }
-    boolean unpromoted = definition.targetRole() == TargetRole.UNPROMOTED;
+    boolean unpromoted = false;
     for (TicketConstraint needed : definition.constraints().tickets()) {
       unpromoted |= tickets.get(needed.ticket()) != TicketStatus.GRANTED;
     }
-    return unpromoted && definition.isPromotable() ? PROMOTION : Set.of();
-  }
-
-  /** Returns what the bans and tickets of a resource forbid for all members of its group. */
-  private static Set<Operation> ofWholeGroup(
-      ResourceDefinition definition,
-      Map<String, TicketStatus> tickets,
-      String node,
-      Map<String, String> attributes) {
-    for (TicketConstraint needed : definition.constraints().tickets()) {
-      if (tickets.get(needed.ticket()) != TicketStatus.GRANTED
-          && needed.lossPolicy() != LossPolicy.FREEZE
-          && needed.role() == Role.STARTED) {
-        return RUNNING;
-      }
-    }
-    Set<Operation> forbidden = Set.of();
     for (LocationConstraint location : definition.locations()) {
-      Rule rule = location.rule();
-      if (location.score() == -Score.INFINITY
-          && (rule == null ? node.equals(location.node()) : rule.matches(attributes))) {
+      if (location.score() == -Score.INFINITY && matches(location, attributes)) {
         if (location.role() != Role.PROMOTED) {
           return RUNNING;
         }
-        forbidden = PROMOTION;
+        unpromoted = true;
       }
     }
-    return forbidden;
+    return unpromoted ? PROMOTION : Set.of();
   }
 
-  private static void add(Map<String, Set<Operation>> all, String name, Set<Operation> more) {
+  private static boolean matches(LocationConstraint location, Map<String, String> attributes) {
+    Rule rule = location.rule();
+    return rule == null
+        ? Objects.equals(location.node(), attributes.get(NODE_NAME))
+        : rule.matches(attributes);
+  }
+
+  private void add(ResourceDefinition definition, Set<Operation> more) {
     if (!more.isEmpty()) {
-      all.computeIfAbsent(name, key -> EnumSet.noneOf(Operation.class)).addAll(more);
+      byResource
+          .computeIfAbsent(definition.id(), id -> EnumSet.noneOf(Operation.class))
+          .addAll(more);
     }
   }
 

@@ -40,6 +40,32 @@ class ThreadedOperationRunnerTest extends OperationRunnerFixture {
     hung.countDown();
   }
 
+  @Test
+  void aStartHasBegunOnlyWhenItsAgentIsCalled() throws Exception {
+    ScriptedAgent agent = blockingAgent("ledger");
+    CountDownLatch creating = new CountDownLatch(1);
+    runner.add(
+        Resource.of(
+                "ledger",
+                () -> {
+                  creating.countDown();
+                  hang();
+                  agents.add(agent);
+                  return agent;
+                })
+            .build());
+    long id = run(Operation.START, "ledger", 7);
+    assertThat(creating.await(20, TimeUnit.SECONDS)).isTrue();
+
+    runner.askBegun(id, mailbox::add);
+    assertThat(mailbox).isEmpty();
+    hung.countDown();
+    assertThat(mailbox.poll(20, TimeUnit.SECONDS)).isEqualTo(new Input.OperationBegun(id));
+
+    runner.askBegun(id, mailbox::add);
+    assertThat(mailbox.poll(20, TimeUnit.SECONDS)).isEqualTo(new Input.OperationBegun(id));
+  }
+
   private void hang() {
     try {
       hung.await();

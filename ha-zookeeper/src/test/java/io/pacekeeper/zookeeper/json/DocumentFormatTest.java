@@ -15,6 +15,8 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ReportDocument.Confirmed;
 import io.pacekeeper.testkit.SampleDocuments;
 import java.time.Duration;
 import java.util.Arrays;
@@ -45,6 +47,21 @@ class DocumentFormatTest {
     JsonReader fields = JsonReader.of(DocumentFormat.write(sample(kind)));
     DocumentFormat.read(kind, fields);
     assertThat(fields.extras()).isEqualTo(UnknownFields.NONE);
+  }
+
+  @Test
+  void aReportOfAnOlderVersionConfirmsNothingEvenIfItHasKeptTheFieldOfAFormerIncarnation() {
+    String report = "{'type':'report','format':1,'incarnation':'i2','consumed':'1.1'";
+    String field = ",'confirmed':{'by':'i2','config':5,'directives':6,'settings':7}}";
+
+    assertThat(confirmed(report + field)).isEqualTo(new Confirmed(5, 6, 7));
+    assertThat(text(read(Kind.REPORT, report + field))).endsWith(field);
+    assertThat(confirmed(report + "}")).isNull();
+    assertThat(confirmed(report + field.replace("i2", "i1"))).isNull();
+  }
+
+  private static Confirmed confirmed(String report) {
+    return ((ReportDocument) read(Kind.REPORT, report)).confirmed();
   }
 
   @Test

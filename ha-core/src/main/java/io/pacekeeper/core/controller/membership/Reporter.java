@@ -134,7 +134,8 @@ public final class Reporter {
             && (written == null || written.equals(read));
     boolean asks = leaving && (written == null || !written.leaving());
     boolean due = dirty && (urgent || now.nanos() - dirtySince - wait >= 0);
-    if (!due && !asks && intact) {
+    boolean confirms = written != null && !forbidden.confirmed().equals(written.confirmed());
+    if (!due && !asks && !confirms && intact) {
       return;
     }
     ReportDocument report =

@@ -105,6 +105,9 @@ final class TinyCluster {
     boolean paused;
     boolean holdsOperations;
 
+    /** Whether the operations that it holds are running, or still wait for a thread. */
+    boolean heldHaveBegun = true;
+
     /** Whether it does nothing any more after its next write of which the answer is uncertain. */
     boolean stalls;
 
@@ -226,6 +229,10 @@ final class TinyCluster {
           held.add(run);
         } else {
           finish(run);
+        }
+      } else if (effect instanceof Effect.AskBegun ask) {
+        if (heldHaveBegun) {
+          tell(new Input.OperationBegun(ask.id()));
         }
       } else if (effect instanceof Effect.AskThreads ask) {
         if (threadsAnswer) {
