@@ -10,6 +10,7 @@ import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ConfigChecks;
 import io.pacekeeper.cli.shared.ConfigEdit;
+import io.pacekeeper.cli.shared.Confirmations;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.ResourceTarget;
 import io.pacekeeper.cli.shared.RootCommand;
@@ -131,6 +132,7 @@ public final class ClusterImport implements Callable<Integer> {
       out.println("The cluster is in maintenance. When all hosts are online or switched off, run:");
       out.println("  pk property set maintenance-mode=false");
     }
+    Confirmations.await(spec, client);
   }
 
   private static boolean runsAgents(ClusterView view, String node) {

@@ -3,6 +3,7 @@ package io.pacekeeper.cli.config;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandGroup;
+import io.pacekeeper.cli.shared.Confirmations;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.RootCommand;
@@ -179,6 +180,9 @@ public final class ConfigCommand extends CommandGroup {
                   : "restored from " + file);
         }
         out.flush();
+        if (!dry) {
+          Confirmations.await(spec, client);
+        }
       }
       return ExitStatus.DONE;
     }

@@ -7,6 +7,7 @@ import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.CommandInput;
+import io.pacekeeper.cli.shared.Confirmations;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.ResourceTarget;
 import io.pacekeeper.cli.shared.RootCommand;
@@ -169,6 +170,7 @@ public final class ConstraintCommand extends CommandGroup {
           throw ConstraintEntry.taken(id);
         }
         spec.commandLine().getOut().println(describe(resource, location.location()));
+        Confirmations.await(spec, client, List.of(node));
       }
       return ExitStatus.DONE;
     }

@@ -6,6 +6,7 @@ import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ConfigChecks;
+import io.pacekeeper.cli.shared.Confirmations;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.core.cib.ClusterProperty;
@@ -80,6 +81,7 @@ public final class PropertyCommand extends CommandGroup {
                 ? "%s: %s (was %s)".formatted(name, value, before)
                 : name + " is already " + value + "; nothing changed");
       }
+      Confirmations.await(command, client);
     }
     return ExitStatus.DONE;
   }

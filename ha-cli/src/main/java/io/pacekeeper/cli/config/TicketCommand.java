@@ -6,6 +6,7 @@ import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.CommandInput;
+import io.pacekeeper.cli.shared.Confirmations;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.core.cib.AttributeValue;
@@ -83,6 +84,9 @@ public final class TicketCommand extends CommandGroup {
         Forecast.of(after, view.now()).actions().forEach(action -> out.println("  " + action));
       } else if (written) {
         fenced.forEach(node -> out.println("  fence " + node));
+      }
+      if (wanted != TicketStatus.GRANTED) {
+        Confirmations.await(spec, client);
       }
     }
     return ExitStatus.DONE;

@@ -6,6 +6,7 @@ import io.pacekeeper.cli.shared.ClaimOptions;
 import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandGroup;
+import io.pacekeeper.cli.shared.Confirmations;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.ReleaseOptions;
 import io.pacekeeper.cli.shared.RootCommand;
@@ -47,6 +48,7 @@ public final class MaintenanceCommand extends CommandGroup {
             ClaimEditor.clusterMaintenance(client.cluster())
                 .claim(client, claim, CommandAuthor.note(spec, "maintenance of the cluster"));
         spec.commandLine().getOut().println(said);
+        Confirmations.await(spec, client);
       }
       return ExitStatus.DONE;
     }

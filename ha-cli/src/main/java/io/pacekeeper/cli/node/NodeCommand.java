@@ -9,6 +9,7 @@ import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.CommandInput;
+import io.pacekeeper.cli.shared.Confirmations;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.NodeSelection;
 import io.pacekeeper.cli.shared.ReleaseOptions;
@@ -91,6 +92,7 @@ public final class NodeCommand extends CommandGroup {
           ChangeNote note = CommandAuthor.note(spec, spec.name() + " of " + node);
           spec.commandLine().getOut().println(state.apply(node).claim(client, claim, note));
         }
+        Confirmations.await(spec, client, names);
         if (limit != null) {
           awaitEmpty(client, names, limit);
         }

@@ -4,6 +4,7 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandInput;
+import io.pacekeeper.cli.shared.Confirmations;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.document.ChangeNote;
@@ -72,6 +73,7 @@ abstract class NodeSettings<V> implements Callable<Integer> {
         if (!wanted.isEmpty()) {
           requireSupport(client);
           set(client, name, wanted);
+          Confirmations.await(spec, client, List.of(name)); // A rule may ban by an attribute.
         }
       }
       PrintWriter out = spec.commandLine().getOut();

@@ -8,6 +8,7 @@ import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ConfigChecks;
+import io.pacekeeper.cli.shared.Confirmations;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.ResourceTarget;
@@ -70,6 +71,9 @@ public final class ResourceEdit {
       members.forEach(member -> show(command, member.id(), config.overrides().get(member.id())));
       if (!changed && !wanted.isEmpty()) {
         command.commandLine().getOut().println("already set; nothing changed");
+      }
+      if (!wanted.isEmpty()) {
+        Confirmations.await(command, client);
       }
     }
     return ExitStatus.DONE;

@@ -3,6 +3,7 @@ package io.pacekeeper.cli.resource;
 import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandInput;
+import io.pacekeeper.cli.shared.Confirmations;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.Interruption;
@@ -201,7 +202,7 @@ final class ResourceMove {
         if (before != null && after == null) {
           out.println(resource + " cannot run on any other node, and stops");
         }
-        out.flush();
+        Confirmations.await(spec, client, List.of(from));
       }
       return ExitStatus.DONE;
     }

@@ -8,6 +8,7 @@ import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ConfigEdit;
+import io.pacekeeper.cli.shared.Confirmations;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.Interruption;
 import io.pacekeeper.cli.shared.ReleaseOptions;
@@ -55,6 +56,7 @@ final class ResourceSwitch {
         Claim claim,
         Function<String, ClaimEditor<DirectivesDocument>> claims) {
       change(client, (resource, note) -> claims.apply(resource).claim(client, claim, note));
+      Confirmations.await(spec, client);
     }
 
     final void release(

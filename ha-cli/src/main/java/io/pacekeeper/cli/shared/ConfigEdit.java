@@ -60,6 +60,7 @@ public final class ConfigEdit {
                                 .with(CommandAuthor.note(spec, what));
                       }));
       spec.commandLine().getOut().println(changed ? what : "already set; nothing changed");
+      Confirmations.await(spec, client);
     }
     return ExitStatus.DONE;
   }

@@ -1,6 +1,7 @@
 package io.pacekeeper.cli.shared;
 
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -58,7 +59,9 @@ public abstract class RootCommand extends CommandGroup {
       names = "--timeout",
       paramLabel = "DURATION",
       scope = ScopeType.INHERIT,
-      description = "How long to wait for ZooKeeper, such as 500ms or 20s. Default: 10s.")
+      description =
+          "How long to wait for ZooKeeper, such as 500ms or 20s. Default: 10s. Also limits the"
+              + " wait for nodes to confirm a change, by default a little more than their lease.")
   private @Nullable String timeout;
 
   @Option(
@@ -134,6 +137,11 @@ public abstract class RootCommand extends CommandGroup {
         name,
         new CredentialSource(environment, prompt).credentials(credentialsFile, askCredentials),
         timeout);
+  }
+
+  /** Returns the value of {@code --timeout}, or null if there is none. */
+  @Nullable Duration timeout() {
+    return timeout == null ? null : CommandInput.duration("--timeout", timeout);
   }
 
   /** Returns the terminal, to ask questions whose answer is not secret. */

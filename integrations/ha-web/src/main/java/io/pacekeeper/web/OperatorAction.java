@@ -21,6 +21,7 @@ import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.status.Moves;
 import io.pacekeeper.core.whatif.ClusterSimulation;
+import io.pacekeeper.zookeeper.ConfirmationWait;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
@@ -31,6 +32,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,6 +46,9 @@ import java.util.stream.Stream;
  */
 record OperatorAction(String verb, String resource, String node, Claim claim) {
   /** The first feature set whose nodes follow such changes. */
+  /** Longer than the default lease with its margin, and shorter than the browser waits. */
+  private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(25);
+
   private static final int FEATURE_SET = 2;
 
   private static final int LONGEST_REASON = 200;
@@ -126,6 +131,14 @@ record OperatorAction(String verb, String resource, String node, Claim claim) {
       client.change(DocumentKey.node(node), NodeDocument.EMPTY, before -> change(before));
     } else {
       client.change(DocumentKey.DIRECTIVES, DirectivesDocument.EMPTY, before -> change(before));
+    }
+  }
+
+  /** Waits until no operation that this action forbids can begin. */
+  void awaitNodes(ZooKeeperClusterClient client, Consumer<String> notices) {
+    if (verb.matches("ban|standby|disable")) {
+      ConfirmationWait.await(
+          client, one -> verb.equals("disable") || one.equals(node), CONFIRMATION_TIMEOUT, notices);
     }
   }
 

@@ -169,6 +169,7 @@ final class PageServlet extends HttpServlet {
       action.carryOut(session.client, view);
       LOG.info(
           "{}", line(action.note().what() + " by " + session.author() + " from " + caller.name()));
+      action.awaitNodes(session.client, notice -> LOG.warn("{}", notice));
     }
     return new Preview(lines, digest);
   }
