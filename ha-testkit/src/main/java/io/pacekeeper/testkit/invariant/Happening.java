@@ -2,6 +2,7 @@ package io.pacekeeper.testkit.invariant;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.controller.Effect.RunOperation;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
@@ -9,6 +10,7 @@ import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.scheduler.SchedulerRun;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -186,6 +188,44 @@ public sealed interface Happening {
           + run.decided().actions().size()
           + " actions, order "
           + (run.order() == null ? "none" : run.order());
+    }
+  }
+
+  /** The code or the agent of a resource is called, with all that the node knows of the call. */
+  record Called(String process, RunOperation operation) implements Happening {
+    @Override
+    public String describe() {
+      return "%s calls %s of %s: %s"
+          .formatted(
+              process, word(operation.operation()), operation.resource(), operation.reason());
+    }
+  }
+
+  /** A command of an administrator, and the operations that it forbids. */
+  record Command(
+      String text, Set<String> nodes, Set<String> resources, Set<Operation> operations) {}
+
+  /** A command is about to write its change. */
+  record CommandIssued(Command command) implements Happening {
+    @Override
+    public String describe() {
+      return "-- " + command.text();
+    }
+  }
+
+  /** A command has reported success. */
+  record CommandSucceeded(Command command) implements Happening {
+    @Override
+    public String describe() {
+      return "-- " + command.text() + " has succeeded";
+    }
+  }
+
+  /** The change of a command was taken back, overwritten or destroyed. */
+  record CommandUndone(Command command) implements Happening {
+    @Override
+    public String describe() {
+      return "-- " + command.text() + " is undone";
     }
   }
 

@@ -167,6 +167,7 @@ public final class SimulatedOperations implements OperationRunner {
       answer(call, new Input.OperationRefused(effect.id()));
       return;
     }
+    history.accept(new Happening.Called(process, effect));
     if (effect.external() != null) {
       requireNoOther(call);
       if (hosts.begin(process, effect)) {
