@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.LossPolicy;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
@@ -194,18 +195,31 @@ class ForbiddenOperationsTest {
 
   @Test
   void aNodeReadsTheDocumentsBeforeItUsesALeaseThatHadRunOut() {
-    direct(NOTHING.withStopped("a", CLAIM, NOTE));
-    letOperationsRun();
-    dc.paused = true;
-    node.paused = true;
-    pass(9_000);
-    int reads = node.reads;
+    TinyCluster alone = new TinyCluster();
+    Node only = alone.add("n1", definition(Resource.whileRunning("a", () -> {})));
+    only.service =
+        run -> {
+          if (run.operation() == Operation.START) {
+            calls.add("start");
+            only.tell(new Input.ServiceFailed("a", run.token(), "it ends at once"));
+          }
+          return null;
+        };
+    only.connect();
+    alone.pass(Duration.ofSeconds(10));
+    // Its next start is ordered and delayed. It misses the command, which waits out its lease.
+    only.paused = true;
+    only.interest = null;
+    alone.write(DocumentKey.DIRECTIVES, NOTHING.withMaintenance(CLAIM, NOTE));
+    alone.pass(Duration.ofSeconds(9));
+    assertThat(calls).isNotEmpty();
+    calls.clear();
 
-    node.paused = false;
-    pass(100);
+    only.paused = false;
+    alone.pass(Duration.ofSeconds(5));
 
-    assertThat(node.halted).isNull();
-    assertThat(node.reads).isGreaterThan(reads);
+    assertThat(only.halted).isNull();
+    assertThat(calls).isEmpty();
   }
 
   @Test
