@@ -26,6 +26,7 @@ public final class DeathReport<T> {
   private static final long RETRY_NANOS = Duration.ofMillis(5).toNanos();
 
   /** What the caller has to do next. */
+  @SuppressWarnings("UnusedTypeParameter") // It gives the operations of a Send their type.
   public sealed interface Step<T> {}
 
   /** Send one transaction, and call {@link #committed} or {@link #failed}. */

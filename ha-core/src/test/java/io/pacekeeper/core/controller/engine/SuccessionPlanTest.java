@@ -184,7 +184,7 @@ class SuccessionPlanTest {
     cluster.settle();
 
     assertThat(cluster.read(member, MemberDocument.class).obstacle()).isNotNull();
-    assertThat(plan("n3").basis()).containsEntry(member, cluster.store.get(member).version());
+    assertThat(plan("n3").basis()).containsEntry(member, stored(member.path()).version());
     assertThat(crash("n3")).isFalse();
   }
 
