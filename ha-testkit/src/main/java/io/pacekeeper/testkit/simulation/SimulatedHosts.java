@@ -108,10 +108,19 @@ public final class SimulatedHosts {
             cluster.random().between(0, Duration.ofSeconds(16).toNanos()),
             () -> {
               if (misbehaving) {
-                strike(cluster.random().pick(cluster.nodes()).name());
+                strike(victim());
                 strikeLater();
               }
             });
+  }
+
+  /** Returns a node, mostly one whose host has an address. */
+  private String victim() {
+    SeededRandom random = cluster.random();
+    List<SimulatedMachine> hosts = hosts(random.pick(definitions).id());
+    return hosts.isEmpty() || random.chance(0.2)
+        ? random.pick(cluster.nodes()).name()
+        : random.pick(hosts).node;
   }
 
   /** Kills a node with its companion, as when their container is killed, and changes its host. */
@@ -135,6 +144,8 @@ public final class SimulatedHosts {
       case NEW_MACHINE -> machines.put(node, new SimulatedMachine(node, machines.get(node).size()));
       default -> machine.loseFolder();
     }
+    // Often before a device has fenced the host.
+    cluster.queue().after(random.logBetween(1_000_000, 5_000_000_000L), cluster.node(node)::start);
   }
 
   /** Begins an operation. Returns false if another process of the host has locked the folder. */
