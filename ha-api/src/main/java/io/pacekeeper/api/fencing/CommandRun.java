@@ -1,5 +1,6 @@
 package io.pacekeeper.api.fencing;
 
+import io.pacekeeper.api.Utf8Environment;
 import io.pacekeeper.api.fencing.CommandFencingDevice.Passing;
 import java.io.IOException;
 import java.io.InputStream;
@@ -81,7 +82,7 @@ final class CommandRun {
     }
     long budget = timeout.toNanos() - Math.min(timeout.toNanos() / 10, LONGEST_HEADSTART_NANOS);
     long until = System.nanoTime() + budget;
-    CommandRun run = new CommandRun(builder.start());
+    CommandRun run = new CommandRun(Utf8Environment.start(builder));
     try {
       run.tell(lines.toString());
       run.await(until, timeout);

@@ -3,6 +3,7 @@ package io.pacekeeper.runtime.event;
 import io.pacekeeper.api.AlertScript;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ClusterListener;
+import io.pacekeeper.api.Utf8Environment;
 import java.io.File;
 import java.io.IOException;
 import java.time.Instant;
@@ -164,7 +165,7 @@ public final class AlertRunner implements ClusterListener, AutoCloseable {
         "CRM_alert_timestamp_usec", Integer.toString(at.get(ChronoField.MICRO_OF_SECOND)));
     environment.put("PACEKEEPER_cluster", cluster);
     environment.put("PACEKEEPER_node", node);
-    return builder.start();
+    return Utf8Environment.start(builder);
   }
 
   /** Kills a program and its descendants. */

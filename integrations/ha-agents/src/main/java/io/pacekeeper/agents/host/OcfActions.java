@@ -21,7 +21,6 @@ record OcfActions(String node, AgentCatalog catalog, AgentFolder folder) {
   OcfStatus run(Instance instance, String action, Duration timeout, Duration interval)
       throws AgentFailure, IOException, InterruptedException {
     ParameterValues values = new ParameterValues(instance.agent());
-    values.requireEncodable();
     Map<String, String> environment =
         environment(
             instance.with(

@@ -5,7 +5,6 @@ import io.pacekeeper.core.controller.AgentResult.Recovery;
 import io.pacekeeper.runtime.external.AgentFailure;
 import io.pacekeeper.runtime.file.TextFile;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,19 +72,6 @@ final class ParameterValues {
 
   Map<String, String> all() {
     return values;
-  }
-
-  /** Java would put question marks into the environment, and say nothing. */
-  void requireEncodable() throws AgentFailure {
-    Charset charset = Charset.forName(System.getProperty("native.encoding"));
-    for (Map.Entry<String, String> value : values.entrySet()) {
-      if (!charset.newEncoder().canEncode(value.getValue())) {
-        throw new AgentFailure(
-            "the value of %s is not %s: start the JVM with LC_ALL=C.UTF-8"
-                .formatted(value.getKey(), charset),
-            Recovery.ELSEWHERE);
-      }
-    }
   }
 
   /** Returns the output of an agent with asterisks in place of passwords. */

@@ -1,5 +1,6 @@
 package io.pacekeeper.agents.host;
 
+import io.pacekeeper.api.Utf8Environment;
 import io.pacekeeper.runtime.companion.ProcessStat;
 import java.io.File;
 import java.io.IOException;
@@ -58,7 +59,7 @@ record ProgramRun(
     if (pidFile != null) {
       killFormer(pidFile);
     }
-    Process process = builder().start();
+    Process process = Utf8Environment.start(builder());
     boolean ended = false;
     try (InputStream out = process.getInputStream();
         InputStream err = process.getErrorStream()) {

@@ -1,0 +1,54 @@
+package io.pacekeeper.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+@DisabledOnOs(OS.WINDOWS)
+class Utf8EnvironmentTest {
+  private static final String VALUE = "Z\u00fcrich7 \u6771\u4eac \\c \\0101 $(id) '\"%s.\n\n";
+
+  @Test
+  void aProgramGetsTheExactBytesFromAJvmWhoseLocaleKnowsOnlyAscii() throws Exception {
+    ProcessBuilder jvm =
+        new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-cp",
+            System.getProperty("java.class.path"),
+            Parent.class.getName());
+    jvm.environment().put("LC_ALL", "C");
+
+    Process process = jvm.start();
+
+    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.getInputStream()).hasBinaryContent(VALUE.getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void aValueThatNoShellCanRestoreIsRefused() {
+    ProcessBuilder builder = new ProcessBuilder("true");
+    builder.environment().put("a;b", VALUE);
+
+    assertThatThrownBy(() -> Utf8Environment.throughShell(builder))
+        .hasMessage("the value of a;b is not ASCII: start the JVM with LC_ALL=C.UTF-8");
+  }
+
+  /** Starts a program that prints its variable. */
+  static final class Parent {
+    private Parent() {}
+
+    public static void main(String[] args) throws IOException, InterruptedException {
+      ProcessBuilder builder = new ProcessBuilder("sh", "-c", "printf %s \"$CITY\"").inheritIO();
+      builder.environment().clear();
+      builder.environment().put("CITY", VALUE);
+      Utf8Environment.start(builder).waitFor();
+    }
+  }
+}
