@@ -15,6 +15,7 @@ import io.pacekeeper.cli.node.MaintenanceCommand;
 import io.pacekeeper.cli.node.NodeCommand;
 import io.pacekeeper.cli.resource.RebalanceCommand;
 import io.pacekeeper.cli.resource.ResourceCommand;
+import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.Interruption;
 import io.pacekeeper.cli.shared.Logging;
 import io.pacekeeper.cli.shared.Prompt;
@@ -25,6 +26,8 @@ import io.pacekeeper.cli.status.StatusCommand;
 import io.pacekeeper.cli.status.WebCommand;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
@@ -75,6 +78,9 @@ import picocli.CommandLine.ScopeType;
 public final class Pk extends RootCommand {
   private static final int HELP_WIDTH = 100;
 
+  /** What Java puts into an argument for bytes that the charset of the locale lacks. */
+  private static final char UNDECODABLE = '\uFFFD';
+
   private Pk(Map<String, String> environment, Prompt prompt) {
     super(environment, prompt);
   }
@@ -99,7 +105,10 @@ public final class Pk extends RootCommand {
   /** Runs a command and ends the JVM with its exit status. */
   public static void main(String[] args) {
     Logging.configure(List.of(args).contains("--debug"));
-    PrintWriter out = new PrintWriter(System.out, true, Charset.defaultCharset());
+    // Programs read what does not go to a terminal, and JSON and XML are UTF-8.
+    Charset charset =
+        Boolean.getBoolean("pk.terminal") ? Charset.defaultCharset() : StandardCharsets.UTF_8;
+    PrintWriter out = new PrintWriter(System.out, true, charset);
     PrintWriter err = new PrintWriter(System.err, true, Charset.defaultCharset());
     int status = run(System.getenv(), out, err, args);
     Interruption.commandEnded();
@@ -119,6 +128,11 @@ public final class Pk extends RootCommand {
       PrintWriter out,
       PrintWriter err,
       String... args) {
+    if (Arrays.stream(args).anyMatch(argument -> argument.indexOf(UNDECODABLE) >= 0)) {
+      err.println(
+          "pk: an argument has characters that the locale does not know: write it in UTF-8, and set LC_ALL=C.UTF-8");
+      return ExitStatus.NOT_UNDERSTOOD;
+    }
     Pk pk = new Pk(environment, prompt);
     return new CommandLine(pk)
         .setOut(out)

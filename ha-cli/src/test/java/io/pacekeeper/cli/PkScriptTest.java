@@ -132,6 +132,13 @@ class PkScriptTest {
   }
 
   @Test
+  void withoutALocaleTheJvmGetsOneWithUtf8() throws Exception {
+    program(folder.resolve("jdk/bin/java"), "echo \"$LC_ALL\"");
+
+    assertThat(pk("status").out()).isEqualTo("C.UTF-8\n");
+  }
+
+  @Test
   void aMissingJavaIsNamed() throws Exception {
     environment.put("JAVA_HOME", folder.resolve("nothing").toString());
 

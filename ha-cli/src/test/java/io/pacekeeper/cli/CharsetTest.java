@@ -1,0 +1,60 @@
+package io.pacekeeper.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.api.Companion;
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.zookeeper.ZooKeeperNode;
+import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code pk} reads and writes does not depend on the locale. */
+class CharsetTest {
+  private static final String CITY = "Z\u00fcrich";
+
+  @Test
+  void jsonIsUtf8InAJvmThatKnowsOnlyAscii(@TempDir Path folder) throws Exception {
+    Path output = folder.resolve("status.json");
+    try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
+      zooKeeper.start();
+      try (HaNode node =
+          ZooKeeperNode.builder(zooKeeper.connectString())
+              .cluster("shop")
+              .node("node1")
+              .companion(Companion.OFF)
+              .attribute("city", CITY)
+              .join()) {
+        ProcessBuilder pk =
+            new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Pk.class.getName(),
+                "status",
+                "--json");
+        pk.environment().put("LC_ALL", "C");
+        pk.environment().put("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString());
+
+        assertThat(pk.redirectOutput(output.toFile()).start().waitFor(60, TimeUnit.SECONDS))
+            .isTrue();
+      }
+    }
+
+    assertThat(Files.readString(output)).contains(CITY);
+  }
+
+  @Test
+  void anArgumentThatTheJvmCouldNotDecodeIsRefused() {
+    Run run = Run.pk(Map.of(), "node", "attribute", "node1", "city=Z\uFFFD\uFFFDrich");
+
+    assertThat(run.status()).isEqualTo(ExitStatus.NOT_UNDERSTOOD);
+    assertThat(run.err()).contains("LC_ALL=C.UTF-8").hasLineCount(1);
+  }
+}
