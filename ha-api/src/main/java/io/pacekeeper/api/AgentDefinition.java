@@ -46,7 +46,7 @@ public record AgentDefinition(String name, SortedMap<String, String> parameters)
     }
     if (length > MOST_CHARACTERS) {
       throw new IllegalArgumentException(
-          "the parameters of %s have %d characters: leave at most %d"
+          "the parameters of %s have %s characters: leave at most %s"
               .formatted(name, length, MOST_CHARACTERS));
     }
   }

@@ -156,7 +156,7 @@ final class StatusText {
         .capacity()
         .forEach(
             (name, amount) ->
-                words.add("%s %d of %d taken".formatted(name, amount.taken(), amount.total())));
+                words.add("%s %s of %s taken".formatted(name, amount.taken(), amount.total())));
     return padded(node.name(), nameWidth) + "  " + String.join(", ", words);
   }
 

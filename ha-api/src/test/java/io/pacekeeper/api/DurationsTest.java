@@ -130,7 +130,7 @@ class DurationsTest {
   }
 
   private static String inParts(Duration duration) {
-    return "%dd %dh %dmin %ds %dms"
+    return "%sd %sh %smin %ss %sms"
         .formatted(
             duration.toDaysPart(),
             duration.toHoursPart(),

@@ -295,7 +295,7 @@ final class EvidenceCluster implements AutoCloseable {
       if (!process.isAlive()) {
         String[] said = node.getValue().output().strip().split("\n");
         ended.add(
-            "%s, exit status %d: %s"
+            "%s, exit status %s: %s"
                 .formatted(node.getKey(), process.exitValue(), said[said.length - 1]));
       }
     }

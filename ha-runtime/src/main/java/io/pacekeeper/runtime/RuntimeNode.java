@@ -159,7 +159,7 @@ final class RuntimeNode implements HaNode {
         attributes.remove(name);
       } else if (attributes.size() >= MOST_ATTRIBUTES && !attributes.containsKey(name)) {
         throw new IllegalArgumentException(
-            "at most %d attributes can be set while a node runs: remove one before setting %s"
+            "at most %s attributes can be set while a node runs: remove one before setting %s"
                 .formatted(MOST_ATTRIBUTES, name));
       } else {
         attributes.put(name, value);
@@ -175,12 +175,12 @@ final class RuntimeNode implements HaNode {
   private static void requireAttribute(String name, String value) {
     if (name.isBlank() || name.contains(" ") || name.length() > LONGEST_ATTRIBUTE) {
       throw new IllegalArgumentException(
-          "the name of an attribute must have 1 to %d characters and no spaces, but it is '%s'"
+          "the name of an attribute must have 1 to %s characters and no spaces, but it is '%s'"
               .formatted(LONGEST_ATTRIBUTE, name));
     }
     if (value.length() > LONGEST_ATTRIBUTE) {
       throw new IllegalArgumentException(
-          "the value of an attribute must have at most %d characters, but that of %s has %d"
+          "the value of an attribute must have at most %s characters, but that of %s has %s"
               .formatted(LONGEST_ATTRIBUTE, name, value.length()));
     }
     if (!value.isEmpty()) {

@@ -90,7 +90,7 @@ final class LeaseRenewals {
           long half = beat.lease.length().toNanos() / 2;
           if (beat.lease.state() == State.HELD && nowNanos - beat.writtenNanos - half >= 0) {
             String text =
-                "%s has not renewed its lease for %d ms or longer: if it does not soon, its services are started elsewhere"
+                "%s has not renewed its lease for %s ms or longer: if it does not soon, its services are started elsewhere"
                     .formatted(node, Duration.ofNanos(half).toMillis());
             warnings.put(node, text);
           }

@@ -180,7 +180,7 @@ public final class ZooKeeperClusterClient implements AutoCloseable {
       layer.awaitConnected();
     }
     throw new HaException(
-        "%s could not be changed in %d attempts: other clients keep changing it"
+        "%s could not be changed in %s attempts: other clients keep changing it"
             .formatted(key.path(), MOST_ATTEMPTS));
   }
 
@@ -235,7 +235,7 @@ public final class ZooKeeperClusterClient implements AutoCloseable {
     ConfigDocument config = stored == null ? null : stored.as(ConfigDocument.class);
     if (config != null && config.featureSet() < needed) {
       throw new HaException(
-          "the cluster is at feature set %d, and this needs %d: upgrade all nodes first"
+          "the cluster is at feature set %s, and this needs %s: upgrade all nodes first"
               .formatted(config.featureSet(), needed));
     }
   }

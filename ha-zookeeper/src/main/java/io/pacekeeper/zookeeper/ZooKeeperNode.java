@@ -172,7 +172,7 @@ public final class ZooKeeperNode {
       Path folder = companionLog;
       if (folder != null) {
         String name =
-            "companion-%s-%d.log"
+            "companion-%s-%s.log"
                 .formatted(NodeFiles.name(cluster, node), ProcessHandle.current().pid());
         settings.put(CompanionLaunch.LOG, folder.resolve(name).toString());
       }

@@ -91,7 +91,7 @@ class CertificateTest {
   private static String companionLog(String cluster, String node) throws Exception {
     return Files.readString(
         folder.resolve(
-            "companion-%s-%s-%d.log".formatted(cluster, node, ProcessHandle.current().pid())));
+            "companion-%s-%s-%s.log".formatted(cluster, node, ProcessHandle.current().pid())));
   }
 
   @Test

@@ -59,7 +59,7 @@ class ClonesAtRestTest {
   @ParameterizedTest
   @CsvSource({"3, false, false", "3, true, false", "3, false, true", "2, true, true"})
   void onlyTheNodeThatComesBackStartsAnInstance(int size, boolean promotable, boolean inCode) {
-    String cluster = "rest-%d-%s-%s".formatted(size, promotable, inCode);
+    String cluster = "rest-%s-%s-%s".formatted(size, promotable, inCode);
     ChangeNote note = new ChangeNote("test", "", Instant.now());
     try {
       for (int i = 1; i <= size; i++) {

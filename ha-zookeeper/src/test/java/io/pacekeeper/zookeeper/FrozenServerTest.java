@@ -88,7 +88,7 @@ class FrozenServerTest {
     } finally {
       server.thaw();
     }
-    System.out.printf("%s frozen: no renewal for up to %d ms%n", what, longest);
+    System.out.printf("%s frozen: no renewal for up to %s ms%n", what, longest);
     assertThat(history).as("while the %s was frozen", what).isEqualTo(before);
     ensemble.awaitWhole();
   }

@@ -140,6 +140,6 @@ class LoginTest {
 
   private static Path companionLog(HaNode node) {
     return folder.resolve(
-        "companion-shop-%s-%d.log".formatted(node.name(), ProcessHandle.current().pid()));
+        "companion-shop-%s-%s.log".formatted(node.name(), ProcessHandle.current().pid()));
   }
 }

@@ -215,7 +215,7 @@ final class CrashSeries {
         double within = sorted.get((int) Math.ceil(sorted.size() * 0.99) - 1);
         Summary summary = Summary.of(sorted);
         lines.add(
-            "| %s | %d | %s | %s | %s | %s | %d |"
+            "| %s | %s | %s | %s | %s | %s | %s |"
                 .formatted(
                     contender.title(),
                     resources,

@@ -36,7 +36,7 @@ final class Ensemble implements AutoCloseable {
     StringBuilder peers = new StringBuilder();
     for (int i = 0; i < count && count > 1; i++) {
       peers.append(
-          "server.%d=127.0.0.1:%d:%d%n"
+          "server.%s=127.0.0.1:%s:%s%n"
               .formatted(i + 1, ports.get(count + i), ports.get(2 * count + i)));
     }
     for (int i = 0; i < count; i++) {
@@ -65,7 +65,7 @@ final class Ensemble implements AutoCloseable {
         admin.enableServer=false
         dataDir=%s
         clientPortAddress=127.0.0.1
-        clientPort=%d
+        clientPort=%s
         """
         .formatted(data, port);
   }

@@ -96,7 +96,7 @@ record Options(
   private static int number(String text, int least) {
     if (!text.matches("\\d{1,6}") || Integer.parseInt(text) < least) {
       throw new IllegalArgumentException(
-          "not a number from %d to 999999: '%s'".formatted(least, text));
+          "not a number from %s to 999999: '%s'".formatted(least, text));
     }
     return Integer.parseInt(text);
   }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -125,7 +126,9 @@ final class Outcome {
   }
 
   private static String title(int resources, String what) {
-    return (resources == 1 ? "1 service" : String.format("%,d services", resources)) + ", " + what;
+    return (resources == 1 ? "1 service" : String.format(Locale.ROOT, "%,d services", resources))
+        + ", "
+        + what;
   }
 
   private static String line(String... cells) {

@@ -1,6 +1,7 @@
 package io.pacekeeper.benchmarks.policy;
 
 import io.pacekeeper.core.policy.model.PolicyInput;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -36,6 +37,6 @@ record Case(int resources, int nodes, int constraints, boolean nodeLost) {
   /** Says in words what has happened. */
   String situation() {
     return (nodeLost ? "one node lost" : "from nothing")
-        + (constraints == 0 ? "" : ", %,d constraints".formatted(constraints));
+        + (constraints == 0 ? "" : String.format(Locale.ROOT, ", %,d constraints", constraints));
   }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +87,7 @@ public final class DecisionReport {
       }
     }
     print("");
-    print("Load average at the end: %.1f".formatted(load()));
+    print(String.format(Locale.ROOT, "Load average at the end: %.1f", load()));
   }
 
   private static ChainedOptionsBuilder options(String benchmark) {
@@ -104,9 +105,9 @@ public final class DecisionReport {
   }
 
   private static String row(Case each, RunResult result, @Nullable Double theirs) {
-    String peer = " more than %,d s | |".formatted(LIMIT_SECONDS);
+    String peer = String.format(Locale.ROOT, " more than %,d s | |", LIMIT_SECONDS);
     if (theirs != null) {
-      peer = " %,.0f | %,.0f |".formatted(theirs, theirs / processor(result));
+      peer = String.format(Locale.ROOT, " %,.0f | %,.0f |", theirs, theirs / processor(result));
     }
     return row(each, each.situation(), result, peer);
   }
@@ -114,17 +115,18 @@ public final class DecisionReport {
   private static String row(Case each, String situation, RunResult result, String peer) {
     Result<?> time = result.getPrimaryResult();
     double processor = processor(result);
-    return "| %,d | %d | %s | %.1f \u00b1 %.1f | %.1f | %.1f | %.1f |%s"
-        .formatted(
-            each.resources(),
-            each.nodes(),
-            situation,
-            time.getScore(),
-            time.getScoreError(),
-            processor,
-            1000 * processor / each.resources(),
-            secondary(result, "alloc.rate.norm") / 1e6,
-            peer.isEmpty() ? " | |" : peer);
+    return String.format(
+        Locale.ROOT,
+        "| %,d | %d | %s | %.1f \u00b1 %.1f | %.1f | %.1f | %.1f |%s",
+        each.resources(),
+        each.nodes(),
+        situation,
+        time.getScore(),
+        time.getScoreError(),
+        processor,
+        1000 * processor / each.resources(),
+        secondary(result, "alloc.rate.norm") / 1e6,
+        peer.isEmpty() ? " | |" : peer);
   }
 
   private static double processor(RunResult result) {
@@ -141,13 +143,14 @@ public final class DecisionReport {
   }
 
   private static String machine(String[] arguments) throws IOException, InterruptedException {
-    return "`benchmarks/decision%s` at %s, JDK %s, %s; load average before: %.1f"
-        .formatted(
-            arguments.length == 0 ? "" : " " + String.join(" ", arguments),
-            output("git", "describe", "--always", "--dirty"),
-            Runtime.version(),
-            output("bash", "-c", "grep -m1 'model name' /proc/cpuinfo | cut -d: -f2").strip(),
-            load());
+    return String.format(
+        Locale.ROOT,
+        "`benchmarks/decision%s` at %s, JDK %s, %s; load average before: %.1f",
+        arguments.length == 0 ? "" : " " + String.join(" ", arguments),
+        output("git", "describe", "--always", "--dirty"),
+        Runtime.version(),
+        output("bash", "-c", "grep -m1 'model name' /proc/cpuinfo | cut -d: -f2").strip(),
+        load());
   }
 
   private static double load() {

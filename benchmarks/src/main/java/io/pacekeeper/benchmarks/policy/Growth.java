@@ -57,13 +57,13 @@ public final class Growth {
       } catch (StackOverflowError e) {
         return line + "  the stack ended at " + sizes.get(at);
       }
-      line.append("%10.2f".formatted(millis));
+      line.append(String.format(Locale.ROOT, "%10.2f", millis));
       if (at > 0) {
         exponent = Math.log(millis / before) / Math.log((double) sizes.get(at) / sizes.get(at - 1));
       }
       before = millis;
     }
-    return line + "   n^%.2f".formatted(exponent);
+    return line + String.format(Locale.ROOT, "   n^%.2f", exponent);
   }
 
   /** Returns how many milliseconds a decision takes, at best. */

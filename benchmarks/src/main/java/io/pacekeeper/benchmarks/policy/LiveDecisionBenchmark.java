@@ -19,6 +19,7 @@ import io.pacekeeper.zookeeper.json.CodeList;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -131,7 +132,7 @@ public class LiveDecisionBenchmark {
         LocationConstraint.byRule(Rule.parse("zone eq z" + r % 4 + " and disk gt 10"), 10);
     LocationConstraint node = LocationConstraint.onNode(node(r % Math.max(1, nodes)), 20);
     return new ResourceDefinition(
-        "resource-%05d".formatted(r),
+        String.format(Locale.ROOT, "resource-%05d", r),
         r % 3,
         1,
         TargetRole.STARTED,
@@ -147,7 +148,7 @@ public class LiveDecisionBenchmark {
   }
 
   private static String node(int n) {
-    return "node%02d".formatted(n);
+    return String.format(Locale.ROOT, "node%02d", n);
   }
 
   private static NodeState state(

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -76,11 +77,12 @@ final class MeasuredCluster {
   }
 
   static String node(int number) {
-    return "node%04d".formatted(number);
+    return String.format(Locale.ROOT, "node%04d", number);
   }
 
   private static ResourceDefinition definition(int number) {
-    return Resource.whileOpen("orders-shard-%05d".formatted(number), activation -> () -> {})
+    return Resource.whileOpen(
+            String.format(Locale.ROOT, "orders-shard-%05d", number), activation -> () -> {})
         .stickiness(100)
         .monitor(Duration.ofMinutes(1), Duration.ofSeconds(20))
         .build()

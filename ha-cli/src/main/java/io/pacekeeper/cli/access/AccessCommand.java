@@ -47,7 +47,7 @@ public final class AccessCommand extends CommandGroup {
         ? ""
         : lists == 1
             ? "; one access list rewritten"
-            : "; %d access lists rewritten".formatted(lists);
+            : "; %s access lists rewritten".formatted(lists);
   }
 
   /** {@code pk access list}. */
@@ -81,7 +81,7 @@ public final class AccessCommand extends CommandGroup {
                       differing.get(0),
                       differing.size() == 1
                           ? ""
-                          : " and %d more znodes".formatted(differing.size() - 1)));
+                          : " and %s more znodes".formatted(differing.size() - 1)));
         }
       }
       return ExitStatus.DONE;

@@ -141,7 +141,7 @@ final class ClusterDestroy implements Callable<Integer> {
       }
     }
     throw new HaException(
-        "the cluster was stopped, but could not be deleted in %d attempts because others keep changing it; try again"
+        "the cluster was stopped, but could not be deleted in %s attempts because others keep changing it; try again"
             .formatted(MOST_ATTEMPTS));
   }
 

@@ -130,7 +130,7 @@ final class ClusterNode extends CommandGroup {
       HostDocument host = current.host();
       if (host != null && host.featureSet() < config.featureSet()) {
         throw new HaException(
-            "%s is too old for the cluster: Pacekeeper %s supports feature sets up to %d, but the cluster is at %d; upgrade it first"
+            "%s is too old for the cluster: Pacekeeper %s supports feature sets up to %s, but the cluster is at %s; upgrade it first"
                 .formatted(node, host.version(), host.featureSet(), config.featureSet()));
       }
     }
@@ -223,7 +223,7 @@ final class ClusterNode extends CommandGroup {
         throws InterruptedException {
       ManualConfirmation confirmation = new ManualConfirmation(client, node);
       out.println(
-          "%s: unclean; checking for %d ms whether it renews its lease"
+          "%s: unclean; checking for %s ms whether it renews its lease"
               .formatted(node, confirmation.watchFor().toMillis()));
       String incarnation = confirmation.confirm(CommandAuthor.name());
       out.println(node + ": confirmed dead by hand, incarnation " + incarnation);

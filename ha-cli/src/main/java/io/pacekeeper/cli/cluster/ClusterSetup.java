@@ -122,7 +122,7 @@ final class ClusterSetup implements Callable<Integer> {
       }
     }
     throw new HaException(
-        "the cluster could not be set up in %d attempts; try again".formatted(MOST_ATTEMPTS));
+        "the cluster could not be set up in %s attempts; try again".formatted(MOST_ATTEMPTS));
   }
 
   /** A cluster of these nodes that nobody has been in is one of which the setup was interrupted. */

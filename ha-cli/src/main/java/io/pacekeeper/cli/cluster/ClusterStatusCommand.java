@@ -37,7 +37,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
       out.println(
           listed == null
               ? "Open: every node may join. Feature set: " + config.featureSet() + "."
-              : "Closed: %d nodes. Feature set: %d.".formatted(listed.size(), config.featureSet()));
+              : "Closed: %s nodes. Feature set: %s.".formatted(listed.size(), config.featureSet()));
       SortedSet<String> nodes = snapshot.nodes();
       for (NodeSnapshot node : snapshot.nodes(nodes)) {
         out.println(
@@ -53,7 +53,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
         HostDocument host = stored.as(HostDocument.class);
         if (host != null && !nodes.contains(stored.key().node())) {
           out.println(
-              "Waiting JVM: %2$s (host %3$s, pid %4$d) %1$s"
+              "Waiting JVM: %2$s (host %3$s, pid %4$s) %1$s"
                   .formatted(host.waitsFor(), stored.key().node(), host.host(), host.pid()));
         }
       }

@@ -80,7 +80,7 @@ final class LeaseExpiryWait {
       }
       if (now - until >= 0) {
         throw new HaException(
-            "not all nodes stopped within %d ms; nothing was deleted; try again"
+            "not all nodes stopped within %s ms; nothing was deleted; try again"
                 .formatted(limit.toMillis()));
       }
       if (wake - now > 0 && changes.tryAcquire(wake - now, TimeUnit.NANOSECONDS)) {

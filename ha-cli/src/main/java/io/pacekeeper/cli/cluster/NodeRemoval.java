@@ -68,7 +68,7 @@ final class NodeRemoval {
       }
     }
     throw new HaException(
-        "the data of %s could not be deleted in %d attempts because others keep changing it; try again"
+        "the data of %s could not be deleted in %s attempts because others keep changing it; try again"
             .formatted(node, MOST_ATTEMPTS));
   }
 

@@ -85,9 +85,9 @@ record NodeSnapshot(
   /** Returns where its JVM runs, in brackets; empty if none shows itself. */
   String place() {
     if (state() == State.STARTED && member != null) {
-      return " (host %s, pid %d)".formatted(member.host(), member.pid());
+      return " (host %s, pid %s)".formatted(member.host(), member.pid());
     }
-    return host == null ? "" : " (host %s, pid %d)".formatted(host.host(), host.pid());
+    return host == null ? "" : " (host %s, pid %s)".formatted(host.host(), host.pid());
   }
 
   /** Returns how it is, as a part of a sentence that begins with its name. */

@@ -175,7 +175,7 @@ final class ParticipationProgress {
     if (node.state() != NodeSnapshot.State.STARTED
         && host != null
         && host.featureSet() < config.featureSet()) {
-      return "%s: Pacekeeper %s supports feature sets up to %d"
+      return "%s: Pacekeeper %s supports feature sets up to %s"
           .formatted(
               host.waitsFor().isEmpty() ? "is too old" : host.waitsFor(),
               host.version(),
@@ -195,7 +195,7 @@ final class ParticipationProgress {
 
   private void late(NodeSnapshot node, boolean started, Duration limit) {
     String line =
-        "has not %s within %d ms: it %s; the request stays in force"
+        "has not %s within %s ms: it %s; the request stays in force"
             .formatted(started ? "started" : "stopped", limit.toMillis(), node.describe());
     out.println(node.name() + ": " + line);
     failed.add(node.name() + " " + line);

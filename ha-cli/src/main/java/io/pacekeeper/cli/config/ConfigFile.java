@@ -78,12 +78,12 @@ record ConfigFile(
     try {
       if (Files.size(path) > LARGEST) {
         throw new HaException(
-            "%s is larger than %d bytes, the limit of ZooKeeper".formatted(path, LARGEST));
+            "%s is larger than %s bytes, the limit of ZooKeeper".formatted(path, LARGEST));
       }
       json = MAPPER.readTree(TextFile.read(path));
     } catch (JsonProcessingException e) {
       throw new HaException(
-          "%s is not JSON, at line %d: %s"
+          "%s is not JSON, at line %s: %s"
               .formatted(
                   path,
                   e.getLocation() == null ? 0 : e.getLocation().getLineNr(),

@@ -283,7 +283,7 @@ public final class Demo {
     NodeProcess dead = cluster.deadUnasked(running);
     if (dead != null) {
       throw new DemoFailure(
-          "the JVM of %s ended unexpectedly with exit status %d"
+          "the JVM of %s ended unexpectedly with exit status %s"
               .formatted(dead.node(), dead.exitStatus()));
     }
   }

@@ -35,12 +35,12 @@ record ServiceMove(String service, String from, String to, long gapNanos) {
 
   /** Returns the line for whoever measures. */
   String result(String step) {
-    return "RESULT %s resource=%s from=%s to=%s gap_ms=%d"
+    return "RESULT %s resource=%s from=%s to=%s gap_ms=%s"
         .formatted(step, service, from, to, gapMillis());
   }
 
   /** Returns the line for people. */
   String describe() {
-    return "%s: %s -> %s, %d ms without service".formatted(service, from, to, gapMillis());
+    return "%s: %s -> %s, %s ms without service".formatted(service, from, to, gapMillis());
   }
 }

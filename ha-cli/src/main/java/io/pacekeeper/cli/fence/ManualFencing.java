@@ -133,7 +133,7 @@ final class ManualFencing {
       changes.drainPermits();
     }
     throw new HaException(
-        "%s is not confirmed dead after %d ms; the request stays in force: see pk fence history %s, or cancel it with pk fence withdraw %s"
+        "%s is not confirmed dead after %s ms; the request stays in force: see pk fence history %s, or cancel it with pk fence withdraw %s"
             .formatted(node, limit.toMillis(), node, node));
   }
 
@@ -187,7 +187,7 @@ final class ManualFencing {
   private String means(FencingSetup setup, Request request, LeaseDocument lease) {
     return request.scope() == Scope.HOST
         ? DisplayText.word(request.action()) + " by " + setup.means(node)
-        : "it has no fencing device, so its lease is ended: the node stops everything, or its companion kills it, within %d ms"
+        : "it has no fencing device, so its lease is ended: the node stops everything, or its companion kills it, within %s ms"
             .formatted(lease.length().plus(lease.margin()).toMillis());
   }
 

@@ -120,7 +120,7 @@ public final class NodeCommand extends CommandGroup {
       String all = String.join(", ", names);
       if (!empty) {
         throw new HaException(
-            "%s %s still active on %s after %d ms; the standby stays in force; to see why, run pk resource explain %s"
+            "%s %s still active on %s after %s ms; the standby stays in force; to see why, run pk resource explain %s"
                 .formatted(
                     String.join(", ", left),
                     left.size() == 1 ? "is" : "are",

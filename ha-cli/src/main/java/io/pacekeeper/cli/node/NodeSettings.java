@@ -102,7 +102,7 @@ abstract class NodeSettings<V> implements Callable<Integer> {
                 }
               });
           if (after.size() > MOST) {
-            throw new HaException("a node can have at most %d %s set".formatted(MOST, kind));
+            throw new HaException("a node can have at most %s %s set".formatted(MOST, kind));
           }
           return after.equals(values(before)) ? before : with(before, after, note);
         });

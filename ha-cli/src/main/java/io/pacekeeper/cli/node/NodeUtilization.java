@@ -68,7 +68,7 @@ final class NodeUtilization extends NodeSettings<Integer> {
             .forEach(
                 (name, amount) ->
                     out.println(
-                        "    %s=%d (%d used)".formatted(name, amount.total(), amount.taken())));
+                        "    %s=%s (%s used)".formatted(name, amount.total(), amount.taken())));
       }
     }
     if (!view.cib().options().placement().countsCapacity()) {

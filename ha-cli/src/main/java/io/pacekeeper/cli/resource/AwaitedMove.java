@@ -86,7 +86,7 @@ record AwaitedMove(CommandSpec spec, String resource) {
 
   HaException late(String to, Duration limit, String outcome) {
     return new HaException(
-        "%s is not on %s after %d ms; %s; to see why, run pk resource explain %s"
+        "%s is not on %s after %s ms; %s; to see why, run pk resource explain %s"
             .formatted(resource, to, limit.toMillis(), outcome, resource));
   }
 }

@@ -124,7 +124,7 @@ final class NodeRequests {
               without(before, old -> old.at().plus(OLD).isBefore(request.at()));
           if (after.size() >= RequestsDocument.LIMIT) {
             throw new HaException(
-                "%s has %d unanswered requests; try again in %d minutes, when they expire"
+                "%s has %s unanswered requests; try again in %s minutes, when they expire"
                     .formatted(node, after.size(), OLD.toMinutes()));
           }
           if (after.stream().noneMatch(known -> known.id().equals(request.id()))) {

@@ -60,7 +60,7 @@ final class ResourceRepair {
     String silent = NodeRequests.silent(nodes, replies);
     if (silent != null) {
       throw new HaException(
-          "%s did not answer within %d ms: its JVM is paused or disconnected; the request was withdrawn"
+          "%s did not answer within %s ms: its JVM is paused or disconnected; the request was withdrawn"
               .formatted(silent, limit.toMillis()));
     }
     return replies.values().stream().allMatch(reply -> reply.answer().done())

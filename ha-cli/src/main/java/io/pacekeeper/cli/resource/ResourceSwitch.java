@@ -97,7 +97,7 @@ final class ResourceSwitch {
       for (String resource : ids(client.view())) {
         if (!waiting.await(List.of(resource), limit, view -> reached.test(view, resource))) {
           throw new HaException(
-              "%s is not %s after %d ms%s; to see why, run pk resource explain %s"
+              "%s is not %s after %s ms%s; to see why, run pk resource explain %s"
                   .formatted(resource, state, limit.toMillis(), complaint, resource));
         }
         spec.commandLine().getOut().println(resource + " is " + state);
@@ -304,7 +304,7 @@ final class ResourceSwitch {
                 });
         if (!started) {
           throw new HaException(
-              "%s was stopped, and has not started again after %d ms; to see why, run pk resource explain %s"
+              "%s was stopped, and has not started again after %s ms; to see why, run pk resource explain %s"
                   .formatted(resource, limit.toMillis(), resource));
         }
         out.println(resource + " was restarted");
@@ -348,7 +348,7 @@ final class ResourceSwitch {
       letStart(client, stopped, owner);
       if (!done) {
         throw new HaException(
-            "%s has not stopped after %d ms, so the restart was cancelled; to see why, run pk resource explain %s"
+            "%s has not stopped after %s ms, so the restart was cancelled; to see why, run pk resource explain %s"
                 .formatted(resource, limit.toMillis(), resource));
       }
     }

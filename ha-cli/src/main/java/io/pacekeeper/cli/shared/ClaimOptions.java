@@ -51,7 +51,7 @@ public final class ClaimOptions {
   private static String text(String what, String text, int longest) {
     if (text.length() > longest || text.chars().anyMatch(Character::isISOControl)) {
       throw new HaException(
-          "--%s takes one line of at most %d characters, not %d"
+          "--%s takes one line of at most %s characters, not %s"
               .formatted(what, longest, text.length()));
     }
     return text;

@@ -54,7 +54,7 @@ public final class ConfigChecks {
     int needed = FeatureNeeds.of(config);
     if (config.featureSet() < needed) {
       throw new HaException(
-          "the cluster is at feature set %d, and this needs %d: upgrade all nodes first"
+          "the cluster is at feature set %s, and this needs %s: upgrade all nodes first"
               .formatted(config.featureSet(), needed));
     }
     return config;

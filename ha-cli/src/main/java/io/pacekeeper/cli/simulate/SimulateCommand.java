@@ -207,7 +207,7 @@ public final class SimulateCommand implements Callable<Integer> {
   private CibLimits limits() {
     if (megabytes < 1 || megabytes > MOST_MEGABYTES) {
       throw invalid(
-          "--max-size must be 1 to %d megabytes, not %d".formatted(MOST_MEGABYTES, megabytes));
+          "--max-size must be 1 to %s megabytes, not %s".formatted(MOST_MEGABYTES, megabytes));
     }
     CibLimits limits =
         CibLimits.DEFAULT

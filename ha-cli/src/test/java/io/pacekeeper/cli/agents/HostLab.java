@@ -115,7 +115,7 @@ final class HostLab implements AutoCloseable {
     await().atMost(PATIENCE).until(() -> Files.exists(file(host + ".on")) || !isOn(host));
     assertThat(isOn(host)).as(log(host)).isTrue();
     shell(
-        "ip link add %s master %s up type veth peer name eth0 netns %d"
+        "ip link add %s master %s up type veth peer name eth0 netns %s"
             .formatted(cable(host), bridge, init(host)));
     on(
         host,

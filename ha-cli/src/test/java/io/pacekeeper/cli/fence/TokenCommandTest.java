@@ -197,7 +197,7 @@ class TokenCommandTest {
     assertThat(raised.out())
         .isEqualTo(
             """
-            every new token is larger than %d (%s)
+            every new token is larger than %s (%s)
             these resources keep their smaller token until they are restarted: ledger on node1
             """
                 .formatted(

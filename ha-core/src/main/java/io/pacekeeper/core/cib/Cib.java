@@ -103,7 +103,7 @@ public record Cib(
             .count();
     return online >= wanted
         ? null
-        : "min-members is %d, and %d %s online"
+        : "min-members is %s, and %s %s online"
             .formatted(wanted, online, online == 1 ? "node is" : "nodes are");
   }
 

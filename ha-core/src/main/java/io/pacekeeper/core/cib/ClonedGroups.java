@@ -89,7 +89,7 @@ final class ClonedGroups {
     ResourceDefinition first = members.get(0);
     if (featureSet < FeatureSet.CLONED_GROUPS && !kind(first).contains(true)) {
       warnings.add(
-          "group %s is cloned, and is active once as long as the cluster works at feature set %d: bring every node to a version that knows feature set %d"
+          "group %s is cloned, and is active once as long as the cluster works at feature set %s: bring every node to a version that knows feature set %s"
               .formatted(group, featureSet, FeatureSet.CLONED_GROUPS));
       return null;
     }

@@ -105,7 +105,7 @@ final class EditedDefinition {
     }
     if (found.size() != 1) {
       throw new IllegalArgumentException(
-          "the resource has %d monitors of what is %s, and only that of a resource with one can be changed"
+          "the resource has %s monitors of what is %s, and only that of a resource with one can be changed"
               .formatted(
                   found.size(), operation.equals(PROMOTED_MONITOR) ? "promoted" : "not promoted"));
     }

@@ -144,7 +144,7 @@ public record EffectiveResources(
     if (config.featureSet() < FeatureSet.AGENTS
         && definitions.values().stream().anyMatch(one -> one.agent() != null)) {
       warnings.add(
-          "no external agent runs as long as the cluster works at feature set %d: bring every node to a version that knows feature set %d"
+          "no external agent runs as long as the cluster works at feature set %s: bring every node to a version that knows feature set %s"
               .formatted(config.featureSet(), FeatureSet.AGENTS));
     }
     if (config.featureSet() < FeatureSet.FULL_POLICY) {
@@ -170,7 +170,7 @@ public record EffectiveResources(
       return definition;
     }
     warnings.add(
-        "resource %s is cloned, and is stopped as long as the cluster works at feature set %d: bring every node to a version that knows feature set %d"
+        "resource %s is cloned, and is stopped as long as the cluster works at feature set %s: bring every node to a version that knows feature set %s"
             .formatted(definition.id(), config.featureSet(), FeatureSet.CLONES));
     EditedDefinition edited = new EditedDefinition(definition);
     edited.targetRole = TargetRole.STOPPED;
@@ -185,7 +185,7 @@ public record EffectiveResources(
       return definition;
     }
     warnings.add(
-        "resource %s %s as long as the cluster works at feature set %d: bring every node to a version that knows feature set %d"
+        "resource %s %s as long as the cluster works at feature set %s: bring every node to a version that knows feature set %s"
             .formatted(
                 definition.id(),
                 stopped ? "is stopped" : "has no live migration, notifications or multiple-active",
@@ -213,7 +213,7 @@ public record EffectiveResources(
         && !options.placement().equals(PlacementOptions.DEFAULTS)) {
       // An older DC would decide differently, and each DC would undo what another did.
       warnings.add(
-          "neither capacity nor health counts as long as the cluster works at feature set %d: bring every node to a version that knows feature set %d"
+          "neither capacity nor health counts as long as the cluster works at feature set %s: bring every node to a version that knows feature set %s"
               .formatted(config.featureSet(), FeatureSet.PLACEMENT));
       options = options.withPlacement(PlacementOptions.DEFAULTS);
     }

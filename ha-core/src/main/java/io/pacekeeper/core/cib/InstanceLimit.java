@@ -46,7 +46,7 @@ final class InstanceLimit {
       for (ResourceDefinition clone : members) {
         if (instances(clone) > most) {
           warnings.add(
-              "resource %s is to have %d instances, but a cluster has at most %d numbered ones, so it gets %d: lower its clone-max"
+              "resource %s is to have %s instances, but a cluster has at most %s numbered ones, so it gets %s: lower its clone-max"
                   .formatted(clone.id(), instances(clone), MOST, most));
           EditedDefinition edited = new EditedDefinition(clone);
           edited.instances("clone-max", Integer.toString(most));

@@ -96,7 +96,7 @@ final class PlacementProperties {
   }
 
   private static String text(Thresholds thresholds) {
-    return thresholds.isOn() ? "%d%%,%d%%".formatted(thresholds.yellow(), thresholds.red()) : OFF;
+    return thresholds.isOn() ? "%s%%,%s%%".formatted(thresholds.yellow(), thresholds.red()) : OFF;
   }
 
   private static Thresholds thresholds(String value) {

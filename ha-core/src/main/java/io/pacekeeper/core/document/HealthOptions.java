@@ -60,7 +60,7 @@ public record HealthOptions(
       }
       if (yellow > 0 && red > 0 && yellow >= red) {
         throw new IllegalArgumentException(
-            "yellow, from %d%%, must begin before red, from %d%%".formatted(yellow, red));
+            "yellow, from %s%%, must begin before red, from %s%%".formatted(yellow, red));
       }
     }
 

@@ -209,7 +209,7 @@ final class ActionReasons {
       List<Integer> group = roster.groupOf(r);
       return effectiveScore(group == null ? r : group.get(0), current) < 0
           ? whyNot(r, current)
-          : "other nodes are preferred for the %d instances".formatted(others);
+          : "other nodes are preferred for the %s instances".formatted(others);
     }
     return whyNot(r, current) + ", and no other node can run it";
   }

@@ -45,7 +45,7 @@ public final class Moves {
     all.add(location);
     if (all.size() > MOST) {
       throw new HaException(
-          "there can be at most %d moves and bans; remove some with pk resource clear"
+          "there can be at most %s moves and bans; remove some with pk resource clear"
               .formatted(MOST));
     }
     return directives.withLocations(all, note);

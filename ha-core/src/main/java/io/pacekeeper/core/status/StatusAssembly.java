@@ -354,7 +354,7 @@ record StatusAssembly(
       HostDocument host = documents.get(key, HostDocument.class);
       if (host != null && !cib.nodes().containsKey(key.node())) {
         warnings.add(
-            "%s is not in the cluster, but its JVM runs (%s pid %d): it %s"
+            "%s is not in the cluster, but its JVM runs (%s pid %s): it %s"
                 .formatted(key.node(), host.host(), host.pid(), host.waitsFor()));
       }
     }

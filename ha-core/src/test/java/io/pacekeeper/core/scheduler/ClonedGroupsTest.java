@@ -40,15 +40,15 @@ class ClonedGroupsTest {
     }
     for (int i = 0; i < MEMBERS.size(); i++) {
       String id = MEMBERS.get(i);
-      lines.append("resource %s group=g:%d cloned%s".formatted(id, i, max));
+      lines.append("resource %s group=g:%s cloned%s".formatted(id, i, max));
       lines.append(oneOf(random, "", "", " stickiness=0", " stickiness=100")).append('\n');
       if (random.nextInt(3) == 0) {
-        lines.append("location %s node%d ".formatted(id, 1 + random.nextInt(nodes)));
+        lines.append("location %s node%s ".formatted(id, 1 + random.nextInt(nodes)));
         lines.append(oneOf(random, "10", "200", "-5", "-INFINITY")).append('\n');
       }
       for (int n = 1; n <= nodes; n++) {
         if (random.nextBoolean()) {
-          lines.append("state %s node%d ".formatted(id, n));
+          lines.append("state %s node%s ".formatted(id, n));
           lines.append(
               oneOf(
                   random,

@@ -11,6 +11,7 @@ import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.ClusterOptions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -59,7 +60,7 @@ class DenseColocationsTest {
   }
 
   private static String name(int service) {
-    return "service%02d".formatted(service);
+    return String.format(Locale.ROOT, "service%02d", service);
   }
 
   private static NodeState node(String name, SortedMap<String, ResourceDefinition> services) {

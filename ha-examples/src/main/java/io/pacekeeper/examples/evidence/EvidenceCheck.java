@@ -50,7 +50,7 @@ public record EvidenceCheck(List<Activation> activations, List<String> violation
     }
 
     private String describe() {
-      return "%s (token %d, %d to %s)"
+      return "%s (token %s, %s to %s)"
           .formatted(node, token, from, hasEnded() ? Long.toString(to) : "now");
     }
   }

@@ -102,7 +102,7 @@ final class EnsembleFaults {
           long more = complaints(server) - before;
           return new Proof(
               free.equals("0") && more > 0,
-              "%d times 'No space left on device' in its log | %s"
+              "%s times 'No space left on device' in its log | %s"
                   .formatted(more, ensemble.modes()));
         },
         () -> {

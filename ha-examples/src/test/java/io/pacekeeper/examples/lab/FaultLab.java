@@ -58,7 +58,7 @@ public final class FaultLab {
             options.kinds(),
             options.steps());
     System.out.printf(
-        "seed %d, %d minutes, %d nodes, lease %d s, commit %s%n%s",
+        "seed %s, %s minutes, %s nodes, lease %s s, commit %s%n%s",
         options.seed(),
         options.minutes(),
         options.nodes(),
@@ -214,7 +214,7 @@ public final class FaultLab {
       if (!explained) {
         String[] said = life.output().strip().split("\n");
         journal.unexplained(
-            "step %d (%s): %s ended, exit status %d: %s"
+            "step %s (%s): %s ended, exit status %s: %s"
                 .formatted(
                     step.number(),
                     step.label(),

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Breaks what a schedule says: nodes here, ZooKeeper in {@link EnsembleFaults}. */
@@ -76,7 +77,7 @@ final class Faults {
     return killed(
         FaultKind.NODE_AND_COMPANION_KILLED,
         victim,
-        "SIGKILL to companion %d and JVM of ".formatted(companion));
+        "SIGKILL to companion %s and JVM of ".formatted(companion));
   }
 
   private static Injected killed(FaultKind kind, NodeLife victim, String words) {
@@ -138,7 +139,11 @@ final class Faults {
       journal.killedAfter(kind, seconds);
       return new Proof(
           wasStopped && kind == FaultKind.PAUSED_LONG && victim.exitStatus() == SIGKILLED,
-          "gone %.2f s after it stopped, exit status %d".formatted(seconds, victim.exitStatus()));
+          String.format(
+              Locale.ROOT,
+              "gone %.2f s after it stopped, exit status %d",
+              seconds,
+              victim.exitStatus()));
     }
     return new Proof(
         victim.isStopped() && kind == FaultKind.PAUSED_SHORT, "alive, and no thread runs");
@@ -162,7 +167,7 @@ final class Faults {
     return new Injected(
         FaultKind.FROZEN_TOGETHER,
         victim.name(),
-        "JVM of %s and companion %d: %s".formatted(describe(victim), companion, state),
+        "JVM of %s and companion %s: %s".formatted(describe(victim), companion, state),
         () ->
             new Proof(
                 !state.startsWith("NOT") && !state.equals("THAWED") && victim.isAlive(),
@@ -191,7 +196,8 @@ final class Faults {
     journal.thawed(
         new Journal.Thaw(victim.name(), frozen, thawing, active, seconds),
         gone
-            ? "gone after %.3f s, exit status %d".formatted(seconds, victim.exitStatus())
+            ? String.format(
+                Locale.ROOT, "gone after %.3f s, exit status %d", seconds, victim.exitStatus())
             : "lives on");
   }
 
@@ -241,7 +247,7 @@ final class Faults {
       if (activation.node().equals(node) && !activation.hasEnded()) {
         long wrong = wrongMillis(activation.resource());
         seen.add(
-            "%s writes with a clock that is wrong by %d ms"
+            "%s writes with a clock that is wrong by %s ms"
                 .formatted(activation.resource(), wrong));
         if (Math.abs(wrong - offset * 1000L) < 2000) {
           return new Proof(true, seen.get(seen.size() - 1));
@@ -262,6 +268,6 @@ final class Faults {
   }
 
   private static String describe(NodeLife life) {
-    return "%s (%d)".formatted(life.name(), life.pid());
+    return "%s (%s)".formatted(life.name(), life.pid());
   }
 }

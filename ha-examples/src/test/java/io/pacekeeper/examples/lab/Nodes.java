@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -64,7 +65,8 @@ final class Nodes implements AutoCloseable {
   }
 
   void start(String name) {
-    Path log = options.folder().resolve("%s-%02d.log".formatted(name, lives.size() + 1));
+    Path log =
+        options.folder().resolve(String.format(Locale.ROOT, "%s-%02d.log", name, lives.size() + 1));
     List<String> java =
         List.of(
             EvidenceNode.class.getName(),

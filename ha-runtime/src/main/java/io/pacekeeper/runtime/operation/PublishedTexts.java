@@ -46,7 +46,7 @@ final class PublishedTexts {
     Names.requireValid("published value", key);
     if (value.length() > LONGEST_VALUE) {
       throw new IllegalArgumentException(
-          "%s can publish up to %d characters as '%s', but these are %d: publish where to find them"
+          "%s can publish up to %s characters as '%s', but these are %s: publish where to find them"
               .formatted(resource, LONGEST_VALUE, key, value.length()));
     }
     String before = values.get(key);
@@ -55,14 +55,14 @@ final class PublishedTexts {
     }
     if (before == null && values.size() >= MOST_KEYS) {
       throw new IllegalArgumentException(
-          "%s can publish up to %d values: publish an empty one under another key before '%s'"
+          "%s can publish up to %s values: publish an empty one under another key before '%s'"
               .formatted(resource, MOST_KEYS, key));
     }
     int grows = size(key, value) - size(key, before == null ? "" : before);
     if (onNode.addAndGet(grows) > MOST_ON_NODE && grows > 0) {
       onNode.addAndGet(-grows);
       throw new IllegalStateException(
-          "%s cannot publish '%s': the services of a node can publish %d characters together"
+          "%s cannot publish '%s': the services of a node can publish %s characters together"
               .formatted(resource, key, MOST_ON_NODE));
     }
     size += grows;

@@ -460,7 +460,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
     if (state != null && state.length > MigrationPolicy.MAX_STATE_BYTES) {
       return new Input.OperationReturned(
           id,
-          "its state has %d bytes, and the limit is %d; store it elsewhere and return its address"
+          "its state has %s bytes, and the limit is %s; store it elsewhere and return its address"
               .formatted(state.length, MigrationPolicy.MAX_STATE_BYTES));
     }
     return new Input.OperationReturned(

@@ -201,7 +201,7 @@ public final class NothingStartsBeforeWhatItNeeds implements Invariant {
     if (!holds && orders.stream().noneMatch(order -> isMet(need, order))) {
       throw new InvariantViolation(
           NothingStartsBeforeWhatItNeeds.class,
-          "%s starts %s with token %d, but the %s of %s that it needs%s is not done by any of the orders %s, or is to be undone"
+          "%s starts %s with token %s, but the %s of %s that it needs%s is not done by any of the orders %s, or is to be undone"
               .formatted(
                   began.process(),
                   began.resource(),

@@ -302,7 +302,7 @@ public final class TestCluster implements AutoCloseable {
     if (!run(world.longestWait(), () -> activeOn(service).stream().anyMatch(right))) {
       throw new AssertionError(
           record.withHistory(
-              "%s is not active on %s within %d minutes. %s"
+              "%s is not active on %s within %s minutes. %s"
                   .formatted(service, where, world.longestWait().toMinutes(), explain(service))));
     }
     return activeOn(service).stream().filter(right).findFirst().orElseThrow();
@@ -326,7 +326,7 @@ public final class TestCluster implements AutoCloseable {
     if (!run(world.longestWait(), condition)) {
       throw new AssertionError(
           record.withHistory(
-              "what the test waits for did not happen within %d minutes"
+              "what the test waits for did not happen within %s minutes"
                   .formatted(world.longestWait().toMinutes())));
     }
   }

@@ -96,6 +96,6 @@ class ClustersComeToRestTest {
     String resources =
         cib.resources().values().stream().map(Object::toString).collect(Collectors.joining("\n"));
     String text = ClusterSimulation.of(cib, List.of(), RandomCluster.NOW).summary();
-    return "seed %d does not come to rest:%n%s%n%s".formatted(seed, resources, text);
+    return "seed %s does not come to rest:%n%s%n%s".formatted(seed, resources, text);
   }
 }

@@ -40,7 +40,7 @@ final class TokenTable {
 
   /** Returns the SQL that creates a table. Not every database has the type {@code bigint}. */
   static String ddl(String name) {
-    return "create table %s (%s varchar(%d) not null primary key, token numeric(19) not null)"
+    return "create table %s (%s varchar(%s) not null primary key, token numeric(19) not null)"
         .formatted(SqlName.requireTable(name), RESOURCE, Writer.MAX_RESOURCE_LENGTH);
   }
 

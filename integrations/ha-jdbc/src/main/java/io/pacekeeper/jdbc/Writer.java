@@ -13,12 +13,12 @@ record Writer(String resource, long token) {
   Writer {
     if (resource.isBlank() || resource.length() > MAX_RESOURCE_LENGTH) {
       throw new IllegalArgumentException(
-          "a resource is named by 1 to %d characters, but it is '%s'"
+          "a resource is named by 1 to %s characters, but it is '%s'"
               .formatted(MAX_RESOURCE_LENGTH, resource));
     }
     if (token <= 0) {
       throw new IllegalArgumentException(
-          "a fencing token is larger than 0, but that of %s is %d".formatted(resource, token));
+          "a fencing token is larger than 0, but that of %s is %s".formatted(resource, token));
     }
   }
 

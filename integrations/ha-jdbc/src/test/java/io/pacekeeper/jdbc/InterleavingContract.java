@@ -200,7 +200,7 @@ abstract class InterleavingContract {
     writer.pause();
     Database.execute(
         connection,
-        "update account set history = '%s %d', fencing_token = %d".formatted(read, token, token));
+        "update account set history = '%s %s', fencing_token = %s".formatted(read, token, token));
     writer.pause();
   }
 

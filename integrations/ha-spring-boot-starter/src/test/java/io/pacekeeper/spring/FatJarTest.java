@@ -117,7 +117,7 @@ class FatJarTest {
           .atMost(SOON)
           .untilAsserted(
               () -> assertThat(bookings("node2")).as(() -> output("node2")).isPositive());
-      System.out.printf("taken over after %d ms%n", (System.nanoTime() - killed) / 1_000_000);
+      System.out.printf("taken over after %s ms%n", (System.nanoTime() - killed) / 1_000_000);
 
       second.destroy();
       assertThat(second.waitFor()).as("the status after SIGTERM").isEqualTo(143);

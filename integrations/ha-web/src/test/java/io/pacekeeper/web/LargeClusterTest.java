@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
@@ -123,7 +124,7 @@ class LargeClusterTest {
             .toList();
     MemoryCluster cluster = new MemoryCluster((node, step) -> step.get());
     for (int number = 0; number < 50; number++) {
-      String node = "node%02d".formatted(number);
+      String node = String.format(Locale.ROOT, "node%02d", number);
       cluster.add(
           node,
           new Controller(

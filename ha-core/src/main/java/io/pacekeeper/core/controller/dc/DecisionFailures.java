@@ -63,7 +63,7 @@ final class DecisionFailures {
   private static String describe(Throwable problem) {
     for (StackTraceElement frame : problem.getStackTrace()) {
       if (frame.getClassName().startsWith(OWN_CODE)) {
-        return "%s in %s.%s, line %d"
+        return "%s in %s.%s, line %s"
             .formatted(problem, frame.getClassName(), frame.getMethodName(), frame.getLineNumber());
       }
     }

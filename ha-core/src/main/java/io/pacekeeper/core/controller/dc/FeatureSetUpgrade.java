@@ -42,7 +42,7 @@ final class FeatureSetUpgrade {
             "the DC",
             now.wall(),
             self.node(),
-            "the cluster works at feature set %d, which every member knows".formatted(all));
+            "the cluster works at feature set %s, which every member knows".formatted(all));
     return new Transaction.Set(
         DocumentKey.CONFIG, stored.version(), config.withFeatureSet(all).with(note));
   }
@@ -75,7 +75,7 @@ final class FeatureSetUpgrade {
       MemberDocument member = stored.as(MemberDocument.class);
       if (member != null && member.featureSet() < config.featureSet()) {
         warnings.add(
-            "%s is too old for the cluster: its version of Pacekeeper (%s) knows feature sets up to %d, and the cluster works at %d; nothing is run on it until it is upgraded"
+            "%s is too old for the cluster: its version of Pacekeeper (%s) knows feature sets up to %s, and the cluster works at %s; nothing is run on it until it is upgraded"
                 .formatted(
                     stored.key().node(),
                     member.version(),

@@ -184,7 +184,7 @@ final class NotificationPlanner {
   @Nullable String warning() {
     return tooLarge.isEmpty()
         ? null
-        : "no notifications are sent for %s, because instances times nodes exceed %d: lower clone-max"
+        : "no notifications are sent for %s, because instances times nodes exceed %s: lower clone-max"
             .formatted(String.join(", ", tooLarge), MOST_ENTRIES);
   }
 }

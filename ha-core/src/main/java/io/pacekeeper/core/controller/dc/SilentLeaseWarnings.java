@@ -71,7 +71,7 @@ final class SilentLeaseWarnings {
     }
     told.put(node, since);
     String text =
-        "%s has not renewed its lease for %d ms: if it does not within %d ms more, its services are started elsewhere"
+        "%s has not renewed its lease for %s ms: if it does not within %s ms more, its services are started elsewhere"
             .formatted(
                 node,
                 Duration.ofNanos(now.nanos() - since).toMillis(),

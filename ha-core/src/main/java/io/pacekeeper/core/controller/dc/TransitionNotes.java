@@ -179,7 +179,7 @@ final class TransitionNotes {
         oneNode ? first.node() : null,
         actions == 1 ? deeds.getOrDefault(first, List.of("")).get(0) : null,
         number.token(),
-        "transition %s, %d action%s: %s"
+        "transition %s, %s action%s: %s"
             .formatted(number, actions, actions == 1 ? "" : "s", String.join("; ", words)));
   }
 }

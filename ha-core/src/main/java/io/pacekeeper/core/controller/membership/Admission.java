@@ -104,14 +104,14 @@ record Admission(Verdict verdict, String waitsFor, String reason) {
       return new Admission(
           Verdict.REFUSED,
           "is too old for the cluster, which works at feature set " + works,
-          "its version of Pacekeeper (%s) is too old: it knows feature sets up to %d, and the cluster works at %d: run a newer version%s"
+          "its version of Pacekeeper (%s) is too old: it knows feature sets up to %s, and the cluster works at %s: run a newer version%s"
               .formatted(version, knows.newestFeatureSet(), works, example(self, works)));
     }
     if (works < knows.oldestFeatureSet()) {
       return new Admission(
           Verdict.REFUSED,
           "is too new for the cluster, which works at feature set " + works,
-          "its version of Pacekeeper (%s) is too new: it knows feature sets from %d on, and the cluster works at %d: run an older version%s, or first upgrade the other nodes to a version that knows both"
+          "its version of Pacekeeper (%s) is too new: it knows feature sets from %s on, and the cluster works at %s: run an older version%s, or first upgrade the other nodes to a version that knows both"
               .formatted(version, knows.oldestFeatureSet(), works, example(self, works)));
     }
     return GRANTED;

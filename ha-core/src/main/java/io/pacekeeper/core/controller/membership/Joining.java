@@ -360,7 +360,7 @@ public final class Joining {
         && stop.compareTo(lease.stopBudget()) > 0
         && !stop.equals(OperationDefinition.DEFAULT_TIMEOUT)) {
       warn(
-          "the stop timeout of %s is %d ms, but if the lease of %d ms cannot be renewed, the JVM is halted after %d ms of stopping: make the lease %d ms or longer, or the timeout shorter"
+          "the stop timeout of %s is %s ms, but if the lease of %s ms cannot be renewed, the JVM is halted after %s ms of stopping: make the lease %s ms or longer, or the timeout shorter"
               .formatted(
                   definition.id(),
                   stop.toMillis(),

@@ -120,7 +120,7 @@ final class Capacity {
       int place = place(name);
       int left = free[node][place];
       if (needed[place] != NOT_NAMED && needed[place] > left) {
-        lacking.add("%d %s needed, %d left".formatted(needed[place], name, left));
+        lacking.add("%s %s needed, %s left".formatted(needed[place], name, left));
       }
     }
     return String.join(", ", lacking);

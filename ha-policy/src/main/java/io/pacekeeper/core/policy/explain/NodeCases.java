@@ -315,7 +315,7 @@ public final class NodeCases {
     }
     int[] counts = choice.counts();
     if (counts[node.index()] != counts[target.index()]) {
-      return "has as high a score, but more resources (%d, and %s has %d)"
+      return "has as high a score, but more resources (%s, and %s has %s)"
           .formatted(counts[node.index()], best, counts[target.index()]);
     }
     return stays

@@ -47,7 +47,7 @@ record PromotionCases(
           + against(part, node).stream().map(Cause::words).collect(Collectors.joining("; "));
     }
     if (whole.promotedCount() >= whole.promotedMax()) {
-      return "not promoted: promoted-max is %d, and %s comes first"
+      return "not promoted: promoted-max is %s, and %s comes first"
           .formatted(whole.promotedMax(), String.join(", ", promotedOn()));
     }
     return "not promoted";
@@ -95,7 +95,7 @@ record PromotionCases(
     }
     return lowest >= Score.INFINITY
         ? "a promoted-max above " + whole.promotedMax()
-        : "a promotion score higher by more than %d, or a promoted-max above %d"
+        : "a promotion score higher by more than %s, or a promoted-max above %s"
             .formatted(lowest - score, whole.promotedMax());
   }
 }

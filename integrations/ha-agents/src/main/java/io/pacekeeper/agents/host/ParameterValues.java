@@ -65,7 +65,7 @@ final class ParameterValues {
       // The message below covers it.
     }
     throw new AgentFailure(
-        "%s cannot be read from %s: make that a readable text file of at most %d bytes"
+        "%s cannot be read from %s: make that a readable text file of at most %s bytes"
             .formatted(name, file, MOST_FILE_BYTES),
         Recovery.ELSEWHERE);
   }

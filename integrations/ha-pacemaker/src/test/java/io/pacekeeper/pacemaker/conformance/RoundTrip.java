@@ -72,7 +72,7 @@ final class RoundTrip {
       alike += equal ? 1 : 0;
     }
     System.out.printf(
-        "of %d: %d read as the same, %d taken by Pacemaker, %d decided alike%n",
+        "of %s: %s read as the same, %s taken by Pacemaker, %s decided alike%n",
         all, same, taken, alike);
   }
 }

@@ -95,22 +95,22 @@ final class ClusterText {
       case "location" ->
           constraints.append(
               String.format(
-                  "<rsc_location id=\"l%d\" rsc=\"%s\" node=\"%s\" score=\"%s\"%s/>%n",
+                  "<rsc_location id=\"l%s\" rsc=\"%s\" node=\"%s\" score=\"%s\"%s/>%n",
                   ids++, words.get(0), words.get(1), words.get(2), attributes(words, 3)));
       case "colocation" ->
           constraints.append(
               String.format(
-                  "<rsc_colocation id=\"c%d\" rsc=\"%s\" with-rsc=\"%s\" score=\"%s\"%s/>%n",
+                  "<rsc_colocation id=\"c%s\" rsc=\"%s\" with-rsc=\"%s\" score=\"%s\"%s/>%n",
                   ids++, words.get(0), words.get(1), words.get(2), attributes(words, 3)));
       case "order" ->
           constraints.append(
               String.format(
-                  "<rsc_order id=\"o%d\" first=\"%s\" then=\"%s\"%s/>%n",
+                  "<rsc_order id=\"o%s\" first=\"%s\" then=\"%s\"%s/>%n",
                   ids++, words.get(0), words.get(1), attributes(words, 2)));
       case "ticket" ->
           constraints.append(
               String.format(
-                  "<rsc_ticket id=\"t%d\" ticket=\"%s\" rsc=\"%s\" loss-policy=\"%s\"/>%n",
+                  "<rsc_ticket id=\"t%s\" ticket=\"%s\" rsc=\"%s\" loss-policy=\"%s\"/>%n",
                   ids++, words.get(0), words.get(1), words.get(2)));
       case "show" -> {
         // is for whoever shows what was decided
@@ -128,7 +128,7 @@ final class ClusterText {
 
   private void together(List<String> words) {
     constraints.append(
-        String.format("<rsc_colocation id=\"c%d\" score=\"%s\">%n", ids++, words.get(0)));
+        String.format("<rsc_colocation id=\"c%s\" score=\"%s\">%n", ids++, words.get(0)));
     List<String> rest = words.subList(1, words.size());
     for (String set : String.join(" ", rest).split(" ; ", -1)) {
       set(List.of(set.split(" ", -1)));
@@ -139,7 +139,7 @@ final class ClusterText {
   private void set(List<String> words) {
     List<String> members = words.stream().filter(word -> !word.contains("=")).toList();
     constraints.append(
-        String.format("<resource_set id=\"s%d\"%s>%n", ids++, attributes(words, members.size())));
+        String.format("<resource_set id=\"s%s\"%s>%n", ids++, attributes(words, members.size())));
     members.forEach(member -> constraints.append("<resource_ref id=\"" + member + "\"/>\n"));
     constraints.append("</resource_set>\n");
   }
@@ -164,12 +164,12 @@ final class ClusterText {
     if (values.isEmpty()) {
       return "";
     }
-    StringBuilder text = new StringBuilder(String.format("<%s id=\"s%d\">", element, ids++));
+    StringBuilder text = new StringBuilder(String.format("<%s id=\"s%s\">", element, ids++));
     values.forEach(
         (name, value) ->
             text.append(
                 String.format(
-                    "<nvpair id=\"n%d\" name=\"%s\" value=\"%s\"/>", ids++, name, value)));
+                    "<nvpair id=\"n%s\" name=\"%s\" value=\"%s\"/>", ids++, name, value)));
     return text.append("</").append(element).append(">\n").toString();
   }
 
@@ -215,7 +215,7 @@ final class ClusterText {
         (task, onFailure) ->
             text.append(
                 String.format(
-                    "<op id=\"p%d\" name=\"%s\" interval=\"%s\" on-fail=\"%s\""
+                    "<op id=\"p%s\" name=\"%s\" interval=\"%s\" on-fail=\"%s\""
                         + " enabled=\"false\"/>%n",
                     ids++, task, operations.getOrDefault(task, "0"), onFailure)));
     onFail.keySet().forEach(task -> operations.putIfAbsent(task, "0"));
@@ -224,7 +224,7 @@ final class ClusterText {
           String[] parts = name.split("@", 2);
           text.append(
               String.format(
-                  "<op id=\"p%d\" name=\"%s\" interval=\"%s\"", ids++, parts[0], interval));
+                  "<op id=\"p%s\" name=\"%s\" interval=\"%s\"", ids++, parts[0], interval));
           text.append(parts.length > 1 ? " role=\"" + parts[1] + '"' : "");
           String value = onFail.get(name);
           text.append(value == null ? "/>\n" : " on-fail=\"" + value + "\"/>\n");
@@ -279,11 +279,11 @@ final class ClusterText {
             interval));
     entry.append(
         String.format(
-            " transition-key=\"%s\" transition-magic=\"%s:%s;%s\" call-id=\"%d\" rc-code=\"%s\"",
+            " transition-key=\"%s\" transition-magic=\"%s:%s;%s\" call-id=\"%s\" rc-code=\"%s\"",
             transition, status, result, transition, call, result));
     entry.append(
         String.format(
-            " op-status=\"%s\"%s last-rc-change=\"%d\" op-digest=\"%s\"",
+            " op-status=\"%s\"%s last-rc-change=\"%s\" op-digest=\"%s\"",
             status,
             values.containsKey("nodeless") ? "" : " on_node=\"" + node + '"',
             age == null ? 1_690_000_000 + ids : NOW - Integer.parseInt(age),
@@ -318,7 +318,7 @@ final class ClusterText {
         (name, value) ->
             xml.append(
                 String.format(
-                    "<nvpair id=\"n%d\" name=\"%s\" value=\"%s\"/>%n", ids++, name, value)));
+                    "<nvpair id=\"n%s\" name=\"%s\" value=\"%s\"/>%n", ids++, name, value)));
     xml.append("</cluster_property_set></crm_config>\n<nodes>\n");
     StringBuilder status = new StringBuilder();
     int number = 0;
@@ -354,19 +354,19 @@ final class ClusterText {
     type += values.containsKey("score") ? " score=\"" + values.remove("score") + '"' : "";
     values.remove("online");
     Map<String, String> capacity = taken(values, "capacity.");
-    xml.append(String.format("<node id=\"%d\" uname=\"%s\"%s>%n", id, name, type));
+    xml.append(String.format("<node id=\"%s\" uname=\"%s\"%s>%n", id, name, type));
     xml.append(set("instance_attributes", values)).append(set("utilization", capacity));
     xml.append("</node>\n");
     if (unseen) {
       return;
     }
-    status.append(String.format("<node_state id=\"%d\" uname=\"%s\" %s>%n", id, name, state));
+    status.append(String.format("<node_state id=\"%s\" uname=\"%s\" %s>%n", id, name, state));
     Map<String, String> attributes = transients.get(name);
     if (attributes != null) {
-      status.append(String.format("<transient_attributes id=\"%d\">%n", id));
+      status.append(String.format("<transient_attributes id=\"%s\">%n", id));
       status.append(set("instance_attributes", attributes)).append("</transient_attributes>\n");
     }
-    status.append(String.format("<lrm id=\"%d\"><lrm_resources>%n", id));
+    status.append(String.format("<lrm id=\"%s\"><lrm_resources>%n", id));
     history
         .getOrDefault(name, Map.of())
         .forEach(
