@@ -24,6 +24,7 @@ import io.pacekeeper.cli.simulate.SimulateCommand;
 import io.pacekeeper.cli.status.HistoryCommand;
 import io.pacekeeper.cli.status.StatusCommand;
 import io.pacekeeper.cli.status.WebCommand;
+import io.pacekeeper.runtime.companion.LaunchMechanism;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -104,6 +105,8 @@ public final class Pk extends RootCommand {
 
   /** Runs a command and ends the JVM with its exit status. */
   public static void main(String[] args) {
+    // First, and for pk host run, which has to outlive updates of the JDK.
+    LaunchMechanism.preferFork();
     Logging.configure(List.of(args).contains("--debug"));
     // Programs read what does not go to a terminal, and JSON and XML are UTF-8.
     Charset charset =

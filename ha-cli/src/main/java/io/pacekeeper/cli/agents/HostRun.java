@@ -8,7 +8,6 @@ import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.LocalHost;
 import io.pacekeeper.cli.shared.Logging;
 import io.pacekeeper.cli.shared.RootCommand;
-import io.pacekeeper.runtime.companion.LaunchMechanism;
 import io.pacekeeper.runtime.external.AgentSettings;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.nio.file.Path;
@@ -73,7 +72,6 @@ public final class HostRun implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    LaunchMechanism.preferFork();
     ConnectionSettings connection = ((RootCommand) spec.root().userObject()).settings();
     if (connection.credentials() == null && !noCredentials) {
       throw new HaException(

@@ -17,8 +17,9 @@ public final class LaunchMechanism {
   private LaunchMechanism() {}
 
   /**
-   * Chooses {@code FORK} unless the user has made a choice. The JDK reads the choice once, when it
-   * starts the first program. Only for a JVM that Pacekeeper owns: a fork of a large heap is slow.
+   * Chooses {@code FORK} unless the user has made a choice. Call it first in {@code main}: JDK 25
+   * reads the choice once, as early as in {@code System.getenv}. Only for a JVM that Pacekeeper
+   * owns, because a fork of a large heap is slow.
    */
   public static void preferFork() {
     if (isLinux() && System.getProperty(PROPERTY) == null) {
