@@ -27,16 +27,17 @@ public final class Utf8Environment {
     return (utf8 ? builder : throughShell(builder)).start();
   }
 
+  /** Returns whether a variable survives a shell, which drops those with other names. */
+  public static boolean isShellName(String name) {
+    return SHELL_NAME.matcher(name).matches();
+  }
+
   /** Escapes the values, and has a shell restore them. No value is a part of a command line. */
   static ProcessBuilder throughShell(ProcessBuilder builder) throws IOException {
     StringBuilder script = new StringBuilder();
     for (Map.Entry<String, String> variable : builder.environment().entrySet()) {
       String name = variable.getKey();
       if (variable.getValue().chars().anyMatch(c -> c > Byte.MAX_VALUE)) {
-        if (!SHELL_NAME.matcher(name).matches()) {
-          throw new IOException(
-              "the value of " + name + " is not ASCII: start the JVM with LC_ALL=C.UTF-8");
-        }
         variable.setValue(escaped(variable.getValue()));
         // The dot keeps line ends, which the shell would cut off.
         script.append("%1$s=$(printf '%%b.' \"$%1$s\"); %1$s=${%1$s%%.}; ".formatted(name));
@@ -44,6 +45,13 @@ public final class Utf8Environment {
     }
     if (script.isEmpty()) {
       return builder;
+    }
+    for (String name : builder.environment().keySet()) {
+      if (!isShellName(name)) {
+        throw new IOException(
+            "the variable %s cannot be passed beside values that are not ASCII: start the JVM with LC_ALL=C.UTF-8"
+                .formatted(name));
+      }
     }
     List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", script + "exec \"$@\"", "sh"));
     command.addAll(builder.command());

@@ -32,12 +32,14 @@ class Utf8EnvironmentTest {
   }
 
   @Test
-  void aValueThatNoShellCanRestoreIsRefused() {
+  void aVariableThatTheShellWouldDropIsRefused() {
     ProcessBuilder builder = new ProcessBuilder("true");
-    builder.environment().put("a;b", VALUE);
+    builder.environment().clear();
+    builder.environment().put("CITY", VALUE);
+    builder.environment().put("a-b", "c");
 
     assertThatThrownBy(() -> Utf8Environment.throughShell(builder))
-        .hasMessage("the value of a;b is not ASCII: start the JVM with LC_ALL=C.UTF-8");
+        .hasMessageContainingAll("a-b", "LC_ALL=C.UTF-8");
   }
 
   /** Starts a program that prints its variable. */

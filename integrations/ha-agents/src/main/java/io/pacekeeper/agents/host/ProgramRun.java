@@ -30,8 +30,7 @@ record ProgramRun(
   static final String PATH = "/usr/sbin:/usr/bin:/sbin:/bin";
 
   /** The program waits for a line, so that it cannot act before its process id is noted. */
-  private static final List<String> LAUNCHER =
-      List.of("setsid", "/bin/sh", "-c", "umask 022; read -r _ && exec \"$@\"", "agent");
+  private static final String LAUNCHER = "umask 022; read -r _ && exec ";
 
   /** How much of the end of each output is kept. The longest metadata have 20 KiB. */
   private static final int KEPT_BYTES = 128 * 1024;
@@ -82,15 +81,27 @@ record ProgramRun(
   }
 
   private ProcessBuilder builder() {
-    ProcessBuilder builder =
-        new ProcessBuilder(Stream.concat(LAUNCHER.stream(), command.stream()).toList())
-            .directory(new File("/"));
+    ProcessBuilder builder = new ProcessBuilder().directory(new File("/"));
     Map<String, String> variables = builder.environment();
     variables.clear();
     variables.putAll(Map.of("PATH", PATH, "LC_ALL", "C", "HOME", System.getProperty("user.home")));
-
-    variables.putAll(environment);
-    return builder;
+    // The shell would drop a name with a hyphen or a dot, so env sets it afterwards.
+    StringBuilder restored = new StringBuilder();
+    environment.forEach(
+        (name, value) -> {
+          if (Utf8Environment.isShellName(name)) {
+            variables.put(name, value);
+          } else {
+            String alias = "PACEKEEPER_" + variables.size();
+            variables.put(alias + "_NAME", name);
+            variables.put(alias + "_VALUE", value);
+            restored.append("\"$%1$s_NAME=$%1$s_VALUE\" ".formatted(alias));
+          }
+        });
+    String script = LAUNCHER + (restored.isEmpty() ? "" : "env " + restored) + "\"$@\"";
+    return builder.command(
+        Stream.concat(Stream.of("setsid", "/bin/sh", "-c", script, "agent"), command.stream())
+            .toList());
   }
 
   private Result await(Process process, Tail out, Tail err)

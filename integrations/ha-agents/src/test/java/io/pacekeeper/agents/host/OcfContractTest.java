@@ -67,6 +67,19 @@ class OcfContractTest {
         .allMatch(line -> line.matches("(OCF_|HA_|PK_|PATH|HOME|LC_ALL|PWD|OLDPWD|SHLVL|_=).*"));
   }
 
+  @Test
+  void anAgentGetsParametersWhoseNamesAndValuesAreNotPlainAscii() throws Exception {
+    AgentDefinition agent =
+        host.install(AGENT, "tr '\\0' '\\n' </proc/$$/environ >env")
+            .with("ssl-ca", "$(touch x) Z\u00fcrich")
+            .with("log.level", "");
+
+    host.run(Resource.of("web", agent), Operation.MONITOR);
+
+    assertThat(host.lines("env"))
+        .contains("OCF_RESKEY_ssl-ca=$(touch x) Z\u00fcrich", "OCF_RESKEY_log.level=");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "1,HERE",
