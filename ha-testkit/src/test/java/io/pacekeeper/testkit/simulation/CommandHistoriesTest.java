@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
+import io.pacekeeper.api.LossPolicy;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.testkit.chaos.Chaos;
 import io.pacekeeper.testkit.invariant.Happening;
+import io.pacekeeper.testkit.invariant.NobodyIsFencedWithoutCause;
 import io.pacekeeper.testkit.invariant.NothingForbiddenBegins;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -60,6 +62,7 @@ class CommandHistoriesTest {
     boolean racing = seed % 2 == 0;
     SimulatedCluster cluster = new SimulatedCluster(options(random, racing), random);
     cluster.history().keep(new NothingForbiddenBegins());
+    cluster.history().keep(new NobodyIsFencedWithoutCause());
     cluster.history().keep((happening, world) -> count(happening));
     List<String> lines = new ArrayList<>();
     if (SEED != null) {
@@ -92,8 +95,11 @@ class CommandHistoriesTest {
   }
 
   private static void run(SimulatedCluster cluster, SeededRandom random, boolean racing) {
-    if (random.chance(0.5)) {
-      cluster.hosts().declareAddresses();
+    // A node with an external resource has no plan.
+    if (random.chance(racing ? 0.2 : 0.6)) {
+      LossPolicy policy =
+          random.pick(List.of(LossPolicy.STOP, LossPolicy.FREEZE, LossPolicy.FENCE));
+      cluster.hosts().declare("address1", address -> address.ticket(RandomCommands.TICKET, policy));
     }
     RandomCommands commands = new RandomCommands(cluster);
     cluster.skipWarmup();
@@ -108,6 +114,7 @@ class CommandHistoriesTest {
     }
     commands.end();
     chaos.end();
+    cluster.hosts().behave();
     commands.grantTicket();
     cluster.runUntil(Duration.ofSeconds(90), () -> cluster.unrest(Duration.ZERO) == null);
     assertThat(cluster.unrest(Duration.ZERO)).as("90 s after the last fault").isNull();
@@ -136,6 +143,7 @@ class CommandHistoriesTest {
       cluster.behaviour().misbehave(random.pick(List.of(0.0, 0.2)), 0, 0.4);
     }
     chaos.begin();
+    cluster.hosts().misbehave();
     commands.begin();
     cluster.runFor(Duration.ofMillis(random.between(2_000, 10_000)));
   }
