@@ -126,7 +126,9 @@ public final class NodeConfirmations {
   /** Returns how long it takes at most to see that an open node has not renewed its lease. */
   public Duration longestLease() {
     return Duration.ofNanos(
-        Maps.filterKeys(leases, open::containsKey).values().stream()
+        open.keySet().stream()
+            .map(leases::get)
+            .filter(Objects::nonNull)
             .mapToLong(LeaseObservation::waitNanos)
             .max()
             .orElse(0));

@@ -1,13 +1,11 @@
 package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.Activation;
-import io.pacekeeper.api.MigrationPolicy;
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.Role;
-import io.pacekeeper.core.controller.AgentResult;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
@@ -34,9 +32,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ThreadedOperationRunner implements OperationRunner {
   private static final Logger LOG = LoggerFactory.getLogger(ThreadedOperationRunner.class);
-
-  /** Longer reasons are cut, because they are stored in the node's report. */
-  private static final int LONGEST_REASON = 300;
 
   private final LogContext log;
   private final OperationGuard guard;
@@ -211,7 +206,9 @@ public final class ThreadedOperationRunner implements OperationRunner {
       answer = perform(call);
     } catch (AgentFailure e) {
       thrown = e;
-      answer = new Input.OperationReturned(operation.id(), shortened(e.reason()), null, e.result());
+      answer =
+          new Input.OperationReturned(
+              operation.id(), OperationAnswers.shortened(e.reason()), null, e.result());
     } catch (Throwable e) {
       thrown = e;
       LOG.warn(
@@ -222,7 +219,8 @@ public final class ThreadedOperationRunner implements OperationRunner {
               ? callback.name()
               : operation.operation().name().toLowerCase(Locale.ROOT),
           e);
-      answer = new Input.OperationReturned(operation.id(), shortened(e.toString()));
+      answer =
+          new Input.OperationReturned(operation.id(), OperationAnswers.shortened(e.toString()));
     }
     if (callback instanceof Callback.Probe) {
       probed(operation, answer, mailbox);
@@ -354,11 +352,6 @@ public final class ThreadedOperationRunner implements OperationRunner {
     return resource == null ? null : resource::newAgent;
   }
 
-  private static Input found(Effect.RunOperation operation, Found found) {
-    return new Input.OperationReturned(
-        operation.id(), null, null, new AgentResult(found, AgentResult.Recovery.HERE));
-  }
-
   private @Nullable Input stop(Effect.RunOperation operation) throws Exception {
     String id = operation.resource();
     ActiveResource stopping = active.get(id);
@@ -430,7 +423,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
     if (monitored != null && operation.callback() instanceof Callback.Probe) {
       Supplier<ResourceAgent> code = code(operation, monitored.activation);
       if (code == null) {
-        return found(operation, Found.MISSING);
+        return OperationAnswers.found(operation, Found.MISSING);
       }
       monitored.agent = code.get();
     }
@@ -443,28 +436,17 @@ public final class ThreadedOperationRunner implements OperationRunner {
       return permission.denial(operation);
     }
     if (agent instanceof ExternalCalls external) {
-      return found(operation, external.run());
+      return OperationAnswers.found(operation, external.run());
     }
     if (operation.callback() instanceof Callback.Notify notify) {
       agent.notified(notify.notification());
       return new Input.OperationReturned(operation.id(), null);
     }
     if (operation.callback() instanceof Callback.MigrateTo) {
-      return handedOver(operation.id(), agent.migrateTo());
+      return OperationAnswers.handedOver(operation.id(), agent.migrateTo());
     }
     return new Input.OperationReturned(
         operation.id(), agent.monitor() ? null : "monitor returned false");
-  }
-
-  private static Input handedOver(long id, byte @Nullable [] state) {
-    if (state != null && state.length > MigrationPolicy.MAX_STATE_BYTES) {
-      return new Input.OperationReturned(
-          id,
-          "its state has %s bytes, and the limit is %s; store it elsewhere and return its address"
-              .formatted(state.length, MigrationPolicy.MAX_STATE_BYTES));
-    }
-    return new Input.OperationReturned(
-        id, null, state == null ? null : Base64.getEncoder().encodeToString(state));
   }
 
   /** Waits for the companion if the resource may run only once. */
@@ -487,11 +469,6 @@ public final class ThreadedOperationRunner implements OperationRunner {
 
   private static boolean isEnd(Effect.RunOperation operation) {
     return operation.operation() == Operation.STOP || operation.operation() == Operation.DEMOTE;
-  }
-
-  private static String shortened(String reason) {
-    String text = reason.replaceAll("\\s+", " ");
-    return text.length() <= LONGEST_REASON ? text : text.substring(0, LONGEST_REASON) + "...";
   }
 
   /** Whether the application's code may be called. */

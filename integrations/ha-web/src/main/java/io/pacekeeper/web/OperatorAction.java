@@ -45,10 +45,10 @@ import java.util.stream.Stream;
  * @param claim who asks, why, and until when
  */
 record OperatorAction(String verb, String resource, String node, Claim claim) {
-  /** The first feature set whose nodes follow such changes. */
   /** Longer than the default lease with its margin, and shorter than the browser waits. */
   private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(25);
 
+  /** The first feature set whose nodes follow such changes. */
   private static final int FEATURE_SET = 2;
 
   private static final int LONGEST_REASON = 200;

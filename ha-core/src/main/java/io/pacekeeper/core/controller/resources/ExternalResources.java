@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.resources;
 
+import java.util.NavigableSet;
 import io.pacekeeper.core.controller.AgentResult;
 import io.pacekeeper.core.controller.AgentResult.Recovery;
 import io.pacekeeper.core.controller.Effect;
@@ -59,7 +60,7 @@ public final class ExternalResources {
   private ExternalDuties duties = ExternalDuties.NONE;
   private SortedMap<String, Probe> results = new TreeMap<>();
   private SortedSet<String> leftRunning = new TreeSet<>();
-  private SortedSet<String> unprobed = new TreeSet<>();
+  private NavigableSet<String> unprobed = new TreeSet<>();
   private boolean probing;
   private long wakeAtNanos = Long.MAX_VALUE;
 

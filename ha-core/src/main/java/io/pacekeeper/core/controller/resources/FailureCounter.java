@@ -57,7 +57,7 @@ final class FailureCounter {
       long delay = delay(service, now);
       if (delay > 0 && !fatal) {
         description =
-            "%s (%d times in a row, so it is started again after %d ms)"
+            "%s (%s times in a row, so it is started again after %s ms)"
                 .formatted(reason, service.soonFailed, Duration.ofNanos(delay).toMillis());
       }
     }

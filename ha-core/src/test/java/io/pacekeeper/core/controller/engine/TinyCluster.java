@@ -393,19 +393,7 @@ final class TinyCluster {
 
   /** Returns the orders that were written, in their order. */
   List<OrdersDocument> orders() {
-    List<OrdersDocument> orders = new ArrayList<>();
-    for (TinyStore.Write write : writes) {
-      for (Transaction.Step step : write.transaction().steps()) {
-        Document document =
-            step instanceof Transaction.Set set
-                ? set.document()
-                : step instanceof Transaction.Create create ? create.document() : null;
-        if (document instanceof OrdersDocument order) {
-          orders.add(order);
-        }
-      }
-    }
-    return orders;
+    return documents.orders();
   }
 
   /** Returns the highest place in its term of an order in the store. */

@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.engine;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import java.util.ArrayList;
@@ -154,5 +155,22 @@ final class TinyStore {
       throw new AssertionError("a write that does not compare");
     }
     return version;
+  }
+
+  /** Returns the orders that were written, in their order. */
+  List<OrdersDocument> orders() {
+    List<OrdersDocument> orders = new ArrayList<>();
+    for (Write write : writes) {
+      for (Transaction.Step step : write.transaction().steps()) {
+        Document document =
+            step instanceof Transaction.Set set
+                ? set.document()
+                : step instanceof Transaction.Create create ? create.document() : null;
+        if (document instanceof OrdersDocument order) {
+          orders.add(order);
+        }
+      }
+    }
+    return orders;
   }
 }

@@ -1,0 +1,37 @@
+package io.pacekeeper.runtime.operation;
+
+import io.pacekeeper.api.MigrationPolicy;
+import io.pacekeeper.core.controller.AgentResult;
+import io.pacekeeper.core.controller.AgentResult.Found;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
+import java.util.Base64;
+import org.jspecify.annotations.Nullable;
+
+/** Puts what an operation has returned into a form that fits into the node's report. */
+final class OperationAnswers {
+  private static final int LONGEST_REASON = 300;
+
+  private OperationAnswers() {}
+
+  static Input found(Effect.RunOperation operation, Found found) {
+    return new Input.OperationReturned(
+        operation.id(), null, null, new AgentResult(found, AgentResult.Recovery.HERE));
+  }
+
+  static Input handedOver(long id, byte @Nullable [] state) {
+    if (state != null && state.length > MigrationPolicy.MAX_STATE_BYTES) {
+      return new Input.OperationReturned(
+          id,
+          "its state has %s bytes, and the limit is %s; store it elsewhere and return its address"
+              .formatted(state.length, MigrationPolicy.MAX_STATE_BYTES));
+    }
+    return new Input.OperationReturned(
+        id, null, state == null ? null : Base64.getEncoder().encodeToString(state));
+  }
+
+  static String shortened(String reason) {
+    String text = reason.replaceAll("\\s+", " ");
+    return text.length() <= LONGEST_REASON ? text : text.substring(0, LONGEST_REASON) + "...";
+  }
+}
