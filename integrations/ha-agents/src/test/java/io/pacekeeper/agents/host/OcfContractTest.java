@@ -72,12 +72,12 @@ class OcfContractTest {
     AgentDefinition agent =
         host.install(AGENT, "tr '\\0' '\\n' </proc/$$/environ >env")
             .with("ssl-ca", "$(touch x) Z\u00fcrich")
-            .with("log.level", "");
+            .with("log.level", "5");
 
     host.run(Resource.of("web", agent), Operation.MONITOR);
 
     assertThat(host.lines("env"))
-        .contains("OCF_RESKEY_ssl-ca=$(touch x) Z\u00fcrich", "OCF_RESKEY_log.level=");
+        .contains("OCF_RESKEY_ssl-ca=$(touch x) Z\u00fcrich", "OCF_RESKEY_log.level=5");
   }
 
   @ParameterizedTest
