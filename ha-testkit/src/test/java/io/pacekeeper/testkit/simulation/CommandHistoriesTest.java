@@ -43,7 +43,7 @@ class CommandHistoriesTest {
   void nothingBeginsThatASuccessfulCommandHasForbidden() {
     long from = Long.getLong("pacekeeper.from", 1);
     long histories =
-        Long.getLong("pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 500 : 30);
+        Long.getLong("pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 2_000 : 40);
     LongStream seeds =
         SEED == null ? LongStream.range(from, from + histories) : LongStream.of(SEED);
 
@@ -59,7 +59,7 @@ class CommandHistoriesTest {
 
   private Optional<String> failure(long seed) {
     SeededRandom random = new SeededRandom(seed);
-    boolean racing = seed % 2 == 0;
+    boolean racing = seed % 4 != 0;
     SimulatedCluster cluster = new SimulatedCluster(options(random, racing), random);
     cluster.history().keep(new NothingForbiddenBegins());
     cluster.history().keep(new NobodyIsFencedWithoutCause());
@@ -129,7 +129,7 @@ class CommandHistoriesTest {
             cluster.store().log().documents().keySet().stream()
                 .anyMatch(key -> key.kind() == DocumentKey.Kind.PLAN));
     chaos.race();
-    cluster.queue().after(random.logBetween(1_000_000, 200_000_000), commands::issue);
+    cluster.queue().after(random.between(0, 300_000_000), commands::issue);
     cluster.runFor(Duration.ofMillis(random.chance(0.1) ? 4_000 : 400));
   }
 
