@@ -3,9 +3,13 @@ package io.pacekeeper.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.annotation.Clone;
+import io.pacekeeper.api.annotation.Demote;
 import io.pacekeeper.api.annotation.HaResource;
+import io.pacekeeper.api.annotation.Promotable;
+import io.pacekeeper.api.annotation.Promote;
 import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.Stop;
 import jakarta.annotation.PostConstruct;
@@ -156,11 +160,67 @@ class StartedBySpringTest {
   @Clone
   static class SmartClone extends Smart {}
 
-  @Test
-  void aCloneMayRunEverywhereSoItOnlyGetsAWarning() {
-    contexts.start(SmartClone.class);
+  @Promotable
+  static class SmartReplica extends Smart {
+    @Promote
+    public void lead() {}
+
+    @Demote
+    public void follow() {}
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {SmartClone.class, SmartReplica.class})
+  void aCloneMayRunEverywhereSoItOnlyGetsAWarning(Class<?> bean) {
+    contexts.start(bean);
 
     assertThat(contexts.warnings()).singleElement().asString().contains("isAutoStartup()");
+  }
+
+  @HaResource("leader")
+  @Promotable
+  abstract static class Leader implements SmartLifecycle {
+    @Start
+    public void start(Activation activation) {}
+
+    @Stop
+    public void close() {}
+
+    @Override
+    public void start() {
+      STARTS.incrementAndGet();
+    }
+
+    @Demote
+    @Override
+    public void stop() {}
+
+    @Override
+    public boolean isRunning() {
+      return false;
+    }
+  }
+
+  static class StartPromotes extends Leader {
+    @Promote
+    @Override
+    public void start() {
+      super.start();
+    }
+  }
+
+  static class PromotionCallsStart extends Leader {
+    @Promote
+    public void lead() {
+      start();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {StartPromotes.class, PromotionCallsStart.class})
+  void aPromotableCloneIsRefusedUnlessSpringCallsItsStartMethod(Class<?> bean) {
+    assertThat(contexts.refusal(bean)).endsWith("let isAutoStartup() return false");
+    assertThat(STARTS).hasValue(0);
   }
 
   static class Constructed extends Service {

@@ -1,7 +1,10 @@
 package io.pacekeeper.spring;
 
+import io.pacekeeper.runtime.annotation.AnnotatedMethod;
+import io.pacekeeper.runtime.annotation.AnnotatedResource;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -103,10 +106,23 @@ final class LifecycleGuard implements SmartInitializingSingleton, Lifecycle, Pha
     String message =
         "%s has @HaResource, but Spring calls its start() on every instance of the application %s: %s"
             .formatted(type.getName(), when, remedy);
-    if (!resources.read(type).definition().isAnonymousClone()) {
+    if (!mayStartEverywhere(resources.read(type))) {
       throw new IllegalStateException(message);
     }
     LOG.warn("{}", message);
+  }
+
+  /**
+   * The start() of a promotable clone may do the work of the promoted role, unless it is @Start.
+   */
+  private static boolean mayStartEverywhere(AnnotatedResource resource) {
+    List<AnnotatedMethod> starts =
+        resource.methods().stream()
+            .filter(one -> one.method().getName().equals("start") && one.parameters().isEmpty())
+            .toList();
+    return starts.isEmpty()
+        ? resource.definition().isAnonymousClone() && !resource.definition().isPromotable()
+        : starts.stream().allMatch(one -> SpringAnnotations.mayRunEverywhere(resource, one));
   }
 
   @Override

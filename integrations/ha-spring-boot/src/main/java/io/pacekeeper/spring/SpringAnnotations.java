@@ -76,7 +76,7 @@ final class SpringAnnotations {
     }
   }
 
-  private static boolean mayRunEverywhere(AnnotatedResource resource, AnnotatedMethod method) {
+  static boolean mayRunEverywhere(AnnotatedResource resource, AnnotatedMethod method) {
     return resource.definition().isAnonymousClone() && method.annotation() == Start.class;
   }
 
