@@ -1,10 +1,13 @@
 package io.pacekeeper.runtime.annotation;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,8 +20,17 @@ final class SpringProxies {
   private static final Logger LOG = LoggerFactory.getLogger(SpringProxies.class);
   private static final String PROXY = "org.springframework.aop.SpringProxy";
   private static final String SCOPED = "org.springframework.aop.scope.ScopedObject";
-  private static final String ASYNC = "org.springframework.scheduling.annotation.Async";
-  private static final String CACHEABLE = "org.springframework.cache.annotation.Cacheable";
+  private static final String CACHING = "org.springframework.cache.annotation.Caching";
+
+  // Spring treats the standard annotations like its own.
+  private static final Set<String> ASYNC =
+      Set.of(
+          "org.springframework.scheduling.annotation.Async",
+          "jakarta.ejb.Asynchronous",
+          "jakarta.enterprise.concurrent.Asynchronous");
+  private static final Set<String> CACHEABLE =
+      Set.of(
+          "org.springframework.cache.annotation.Cacheable", "javax.cache.annotation.CacheResult");
 
   private SpringProxies() {}
 
@@ -57,20 +69,55 @@ final class SpringProxies {
     if (Modifier.isFinal(real.getModifiers())) {
       return "it is final, so it would run on Spring's proxy and not on the bean: remove final";
     }
-    List<AnnotatedElement> places =
-        List.of(real, method.method(), proxied, real.getDeclaringClass());
-    if (has(places, ASYNC)) {
+    Set<Annotation> annotations = annotations(proxied, method);
+    if (annotations.stream().map(SpringProxies::name).anyMatch(ASYNC::contains)) {
       return "with @Async it would return before it has run: put @Async on other methods only";
     }
-    if (has(places, CACHEABLE)) {
+    if (annotations.stream().anyMatch(SpringProxies::caches)) {
       return "with @Cacheable it would not run every time: put @Cacheable on other methods only";
     }
     return null;
   }
 
-  private static boolean has(List<AnnotatedElement> places, String annotation) {
-    return places.stream()
-        .flatMap(place -> Arrays.stream(place.getAnnotations()))
-        .anyMatch(one -> one.annotationType().getName().equals(annotation));
+  /**
+   * Returns the annotations that Spring can find for a method: those of all supertypes and of their
+   * declarations of the method, and the annotations of these annotations.
+   */
+  private static Set<Annotation> annotations(Class<?> proxied, AnnotatedMethod method) {
+    Set<Annotation> found = new HashSet<>();
+    for (Class<?> owner : Hierarchy.of(proxied).types()) {
+      collect(owner, found);
+      for (Method declared : owner.getDeclaredMethods()) {
+        if (declared.getName().equals(method.method().getName())
+            && AnnotatedMethod.of(proxied, method.annotation(), declared).isSameCallAs(method)) {
+          collect(declared, found);
+        }
+      }
+    }
+    return found;
+  }
+
+  private static void collect(AnnotatedElement place, Set<Annotation> found) {
+    for (Annotation annotation : place.getDeclaredAnnotations()) {
+      if (found.add(annotation)) {
+        collect(annotation.annotationType(), found);
+      }
+    }
+  }
+
+  private static boolean caches(Annotation annotation) {
+    if (!name(annotation).equals(CACHING)) {
+      return CACHEABLE.contains(name(annotation));
+    }
+    try {
+      Method cacheable = annotation.annotationType().getMethod("cacheable");
+      return Array.getLength(cacheable.invoke(annotation)) > 0;
+    } catch (ReflectiveOperationException e) {
+      return true; // It may cache.
+    }
+  }
+
+  private static String name(Annotation annotation) {
+    return annotation.annotationType().getName();
   }
 }
