@@ -11,7 +11,7 @@ import io.pacekeeper.runtime.annotation.MethodCalls;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -83,27 +83,56 @@ final class ResourceBean {
       }
     }
 
-    /** Advice may answer for a monitor or a notification, because nothing runs twice then. */
+    /**
+     * Advice may answer for a monitor or a notification, because nothing runs twice then. If it
+     * gives no answer, the last call of the real method counts.
+     */
     private @Nullable Object observe(
         AnnotatedMethod method, @Nullable Object[] arguments, AdvisedBean.Body real)
         throws Throwable {
-      AtomicBoolean ended = new AtomicBoolean();
+      AtomicReference<@Nullable Outcome> last = new AtomicReference<>();
       Object answer =
           bean.call(
               method,
               arguments,
               given -> {
-                Object result = real.run(given);
-                ended.set(true);
-                return result;
+                try {
+                  Object result = real.run(given);
+                  last.set(new Outcome(result, null));
+                  return result;
+                } catch (Throwable e) {
+                  last.set(new Outcome(null, e));
+                  throw e;
+                }
               });
-      if (!ended.get() && skipped.add(method)) {
+      Outcome outcome = last.get();
+      boolean needsResult = method.result() == boolean.class;
+      if (!(needsResult && answer instanceof Boolean)) {
+        if (outcome != null) {
+          return outcome.get();
+        }
+        if (needsResult) {
+          throw new IllegalStateException(
+              method
+                  + ", but its advice has returned without a result: take the method out of that advice");
+        }
+      }
+      if ((outcome == null || outcome.thrown != null) && skipped.add(method)) {
         LOG.warn(
             "{}, but its advice has answered in its place, so a failure can go unnoticed: take the"
                 + " method out of that advice",
             method);
       }
       return answer;
+    }
+  }
+
+  private record Outcome(@Nullable Object result, @Nullable Throwable thrown) {
+    @Nullable Object get() throws Throwable {
+      if (thrown != null) {
+        throw thrown;
+      }
+      return result;
     }
   }
 }
