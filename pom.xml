@@ -81,6 +81,7 @@
     <spring-boot.version>4.2.0</spring-boot.version>
     <spring-boot3.version>3.5.16</spring-boot3.version>
     <!-- 3.9.6 is listed, but its parent pom is not: it cannot be resolved. -->
+    <undertow.version>2.3.24.Final</undertow.version>
     <zookeeper.version>3.9.5</zookeeper.version>
 
     <!-- The newest pair that loads on JDK 17 and on 25: later ones of either need 21. -->

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request as it arrived, before a filter or the container applied forwarded headers to it.
  *
- * <p>The Servlet API cannot tell who is at the other end of the socket, so this class asks Tomcat
- * and Jetty. It uses reflection, because containers hide their classes from applications. If that
- * fails, the peer is unknown, and has no rights.
+ * <p>The Servlet API cannot tell who is at the other end of the socket, so this class asks Tomcat,
+ * Jetty and Undertow. It uses reflection, because containers hide their classes from applications.
+ * If that fails, the peer is unknown, and has no rights.
  *
  * @param request the container's request, without the wrappers of filters
  * @param peer the other end of the socket, or null if it is unknown
@@ -35,6 +35,10 @@ record Arrival(
   /** Tomcat's valve sets this for each peer that it believes, even if there is no header. */
   private static final String TOMCAT_VALVE = "org.apache.tomcat.request.forwarded";
 
+  private static final String TOMCAT = "org.apache.catalina.";
+  private static final String JETTY = "org.eclipse.jetty.";
+  private static final String UNDERTOW = "io.undertow.";
+
   private static final Pattern FORWARDING =
       Pattern.compile("(?i)forwarded|via|x-forwarded-.*|x-real-ip|x-proxied-https|proxy-ssl-id");
 
@@ -45,10 +49,13 @@ record Arrival(
       request = inner;
     }
     String host = request.getHeader("Host");
-    String container = request.getClass().getName();
     try {
-      if (container.startsWith("org.eclipse.jetty.")) {
+      if (isIn(request, JETTY)) {
         return inJetty(request);
+      }
+      if (isIn(request, UNDERTOW)) {
+        return new Arrival(
+            request, ip(get(undertowConnection(request), "getPeerAddress")), host, false);
       }
       if (request.getAttribute(TOMCAT_VALVE) != null) {
         return behindTomcatValve(request);
@@ -56,13 +63,26 @@ record Arrival(
     } catch (ReflectiveOperationException | InaccessibleObjectException e) {
       return new Arrival(request, null, host, false);
     }
-    boolean unchanged = container.startsWith("org.apache.catalina.") || !hasForwarding(request);
+    boolean unchanged = isIn(request, TOMCAT) || !hasForwarding(request);
     return new Arrival(request, unchanged ? address(request.getRemoteAddr()) : null, host, false);
   }
 
   /** Returns whether the connection itself has TLS. {@code isSecure()} believes headers. */
   boolean hasTls() {
-    return request.getServletConnection().isSecure();
+    if (isIn(request, UNDERTOW)) {
+      // Its handlers can take the scheme and the cipher suite from headers, but not the session.
+      try {
+        Object connection = undertowConnection(request);
+        return method(connection, "getSslSession").invoke(connection) != null;
+      } catch (ReflectiveOperationException e) {
+        return false;
+      }
+    }
+    boolean secure = request.getServletConnection().isSecure();
+    // Another container may take that from X-Forwarded-Proto, too.
+    return (isIn(request, TOMCAT) || isIn(request, JETTY))
+        ? secure
+        : secure && request.getAttribute("jakarta.servlet.request.cipher_suite") != null;
   }
 
   /** Returns whether the peer says that it speaks for somebody else. */
@@ -114,9 +134,22 @@ record Arrival(
     Object headers = get(core, "getHeaders");
     return new Arrival(
         request,
-        peer instanceof InetSocketAddress socket ? socket.getAddress() : null,
+        ip(peer),
         (String) method(headers, "get", String.class).invoke(headers, "Host"),
         false);
+  }
+
+  private static Object undertowConnection(HttpServletRequest request)
+      throws ReflectiveOperationException {
+    return get(get(request, "getExchange"), "getConnection");
+  }
+
+  private static boolean isIn(HttpServletRequest request, String container) {
+    return request.getClass().getName().startsWith(container);
+  }
+
+  private static @Nullable InetAddress ip(Object peer) {
+    return peer instanceof InetSocketAddress socket ? socket.getAddress() : null;
   }
 
   private static Object get(Object target, String getter) throws ReflectiveOperationException {

@@ -197,7 +197,7 @@ class PageAccessTest {
   @Test
   void otherMachinesNeedTlsAndAPasswordThatZooKeeperChecks() throws Exception {
     InetSocketAddress loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    SSLContext tls = selfSigned();
+    SSLContext tls = selfSigned(folder);
     try (ClusterPage page = shop.page().host("shop.example").build();
         PageServer secure = PageServer.start(page, loopback, tls);
         HaNode node = Shop.builder(shop.zooKeeper, "open", "solo").chroot("/open").join();
@@ -222,7 +222,7 @@ class PageAccessTest {
         .with("Origin", "https://shop.example");
   }
 
-  private static SSLContext selfSigned() throws Exception {
+  static SSLContext selfSigned(Path folder) throws Exception {
     String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
     assertThat(
             new ProcessBuilder(
