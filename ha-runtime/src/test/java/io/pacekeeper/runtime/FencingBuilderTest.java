@@ -84,6 +84,26 @@ class FencingBuilderTest {
     }
   }
 
+  @Test
+  void aDeviceThatCannotBeCheckedDoesNotKeepTheNodeFromJoining() {
+    FencingDevice silent =
+        new FencingDevice() {
+          @Override
+          public FencingResult off(FencingTarget target) {
+            return FencingResult.succeeded();
+          }
+
+          @Override
+          public Optional<String> fixedHost() {
+            throw new IllegalArgumentException("the agent does not answer");
+          }
+        };
+    try (FakeStore store = new FakeStore();
+        HaNode node = builder(store).fencingDevice(IPMI, silent).join()) {
+      assertThat(node.name()).isEqualTo("node1");
+    }
+  }
+
   private static FencingDeviceDefinition.Builder ipmi() {
     return FencingDeviceDefinition.builder("ipmi");
   }

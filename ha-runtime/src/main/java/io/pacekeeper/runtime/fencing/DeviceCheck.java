@@ -2,11 +2,14 @@ package io.pacekeeper.runtime.fencing;
 
 import io.pacekeeper.api.fencing.FencingDevice;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Refuses a device that would switch off one host and confirm the death of a node on another. The
@@ -14,18 +17,30 @@ import org.jspecify.annotations.Nullable;
  * it may have been stored without a check.
  */
 public final class DeviceCheck {
+  private static final Logger LOG = LoggerFactory.getLogger(DeviceCheck.class);
   private static final Pattern OUTLET = Pattern.compile("0|[1-9]\\d*");
   private static final Pattern ADDRESS = Pattern.compile("\\d+(\\.\\d+){3}");
 
   private DeviceCheck() {}
 
   /**
-   * Checks that a device can fence the nodes of its definition. May run the device's program.
+   * Checks that a device can fence the nodes of its definition. May run the device's program. If
+   * that fails, this only warns, because the device's monitors and calls then fail, too.
    *
    * @throws IllegalArgumentException if it cannot
    */
   public static void require(FencingDeviceDefinition definition, FencingDevice device) {
-    String problem = problem(definition, device);
+    String fixed;
+    try {
+      fixed = device.fixedHost().orElse(null);
+    } catch (RuntimeException e) {
+      LOG.warn(
+          "the fencing device {} cannot be checked, and fences nothing until it can: {}",
+          definition.id(),
+          Objects.requireNonNullElse(e.getMessage(), e.toString()));
+      return;
+    }
+    String problem = problem(definition, fixed);
     if (problem != null) {
       throw new IllegalArgumentException(problem);
     }
@@ -33,7 +48,11 @@ public final class DeviceCheck {
 
   /** Returns why a device cannot fence the nodes of its definition, or null if it can. */
   static @Nullable String problem(FencingDeviceDefinition definition, FencingDevice device) {
-    String fixed = device.fixedHost().orElse(null);
+    return problem(definition, device.fixedHost().orElse(null));
+  }
+
+  private static @Nullable String problem(
+      FencingDeviceDefinition definition, @Nullable String fixed) {
     if (fixed == null) {
       return null;
     }

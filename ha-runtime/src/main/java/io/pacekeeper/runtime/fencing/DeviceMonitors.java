@@ -8,7 +8,9 @@ import io.pacekeeper.api.fencing.FencingTarget;
 import io.pacekeeper.core.controller.Input;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -160,25 +162,34 @@ public final class DeviceMonitors {
    * Returns the calls that check a device: its definition, then the device or each other host's.
    */
   private Deque<Check> checks(Monitored monitored) {
-    FencingDeviceDefinition definition = monitored.definition;
-    Duration timeout = timeout(definition);
     Deque<Check> checks = new ArrayDeque<>();
+    // Both questions may run the device's program, so they must not be asked under the lock. The
+    // queue is read again only after this call has returned.
     checks.add(
         new Check(
             "",
             () -> {
-              String problem = DeviceCheck.problem(definition, monitored.device);
-              return problem == null ? FencingResult.succeeded() : FencingResult.failed(problem);
+              String problem = DeviceCheck.problem(monitored.definition, monitored.device);
+              if (problem != null) {
+                return FencingResult.failed(problem);
+              }
+              checks.addAll(monitors(monitored.definition, monitored.device));
+              return FencingResult.succeeded();
             }));
-    if (!monitored.device.monitorsEachHost()) {
-      checks.add(new Check("", () -> monitored.device.monitor(timeout)));
-      return checks;
+    return checks;
+  }
+
+  private List<Check> monitors(FencingDeviceDefinition definition, FencingDevice device) {
+    Duration timeout = timeout(definition);
+    if (!device.monitorsEachHost()) {
+      return List.of(new Check("", () -> device.monitor(timeout)));
     }
     Set<String> hosts = DeviceCheck.nodes(definition);
     hosts.remove(node); // A host may be unable to reach its own management board.
+    List<Check> checks = new ArrayList<>();
     for (String host : hosts) {
       FencingTarget target = new FencingTarget(host, definition.port(host), timeout);
-      checks.add(new Check("for " + host + ": ", () -> monitored.device.monitor(target)));
+      checks.add(new Check("for " + host + ": ", () -> device.monitor(target)));
     }
     return checks;
   }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,6 +33,19 @@ class WrongHostTest {
     @Override
     public FencingResult off(FencingTarget target) {
       return FencingResult.succeeded();
+    }
+  }
+
+  /** An agent whose metadata cannot be read. */
+  private static final class Silent implements FencingDevice {
+    @Override
+    public FencingResult off(FencingTarget target) {
+      return FencingResult.succeeded();
+    }
+
+    @Override
+    public Optional<String> fixedHost() {
+      throw new IllegalArgumentException("the agent does not answer");
     }
   }
 
@@ -64,6 +78,52 @@ class WrongHostTest {
   }
 
   @Test
+  void aDeviceThatCannotBeCheckedConfirmsNothingAndIsReported() {
+    FencingSettings own =
+        new FencingSettings(
+            FencingDefinition.of(
+                List.of(FencingDeviceDefinition.builder("silent").hosts("node1").build()),
+                List.of()),
+            Map.of("silent", new Silent()),
+            4);
+    DeviceMonitors checks = new DeviceMonitors("node9", own, calls, event -> {}, news::add);
+    checks.begin();
+
+    await().until(() -> !news.isEmpty());
+    assertThat(news).singleElement().asString().contains("the agent does not answer");
+    assertThat(off(new ThreadedFencer(own, calls, checks, () -> true), "node1", "silent").detail())
+        .contains("the agent does not answer");
+  }
+
+  @Test
+  void aDeviceWhoseMetadataHangsDoesNotDelayTheOthers() throws InterruptedException {
+    CountDownLatch asked = new CountDownLatch(1);
+    CompletableFuture<Boolean> answer = new CompletableFuture<>();
+    monitors.add(
+        FencingDeviceDefinition.builder("hanging").build(),
+        new FencingDevice() {
+          @Override
+          public FencingResult off(FencingTarget target) {
+            return FencingResult.succeeded();
+          }
+
+          @Override
+          public boolean monitorsEachHost() {
+            asked.countDown();
+            return answer.join();
+          }
+        });
+    try {
+      asked.await();
+      assertThat(CompletableFuture.supplyAsync(() -> off("node1", "strip").isSuccess()))
+          .succeedsWithin(Duration.ofSeconds(10))
+          .isEqualTo(true);
+    } finally {
+      answer.complete(false);
+    }
+  }
+
+  @Test
   void codeThatWasDeclaredForOneNodeIsNotCalledForAnother() {
     assertThat(off("node1", "single").isSuccess()).isTrue();
     assertThat(off("node2", "single").detail()).contains("has declared single only for node1");
@@ -76,8 +136,12 @@ class WrongHostTest {
     assertThat(off("node1", "ping", "strip").isSuccess()).isTrue();
   }
 
-  /** Calls the first device of a level. */
   private FencingResult off(String node, String... level) {
+    return off(fencer, node, level);
+  }
+
+  /** Calls the first device of a level. */
+  private static FencingResult off(ThreadedFencer fencer, String node, String... level) {
     CompletableFuture<Input> answer = new CompletableFuture<>();
     fencer.fence(
         new FencingCall(
