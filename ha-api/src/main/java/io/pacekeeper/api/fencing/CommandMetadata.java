@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,12 @@ record CommandMetadata(String program, Set<String> known) {
    */
   private static final Pattern SERVES_MANY_HOSTS = Pattern.compile(".*/fence_(powerman|vmware)");
 
+  private static final List<String> ADDRESS = List.of("ip", "ipaddr");
+  private static final List<String> PLUG = List.of("plug", "port");
+
+  /** Outlets of a power strip. The name or id of a virtual machine is the same at every address. */
+  private static final Pattern OUTLETS = Pattern.compile("\\d{1,2}(,\\d{1,2})*");
+
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final int MOST_BYTES = 1024 * 1024;
   private static final Pattern PARAMETER =
@@ -34,7 +41,10 @@ record CommandMetadata(String program, Set<String> known) {
 
   /** Asks a program, if it is a fence agent. Another one might take the question for an order. */
   static CommandMetadata of(String program) throws IOException {
-    if (!isNamed(program, "fence_") || !hasMetadata(Path.of(program))) {
+    String text = isNamed(program, "fence_") ? beginning(Path.of(program)) : "";
+    // An agent either uses the Python library of the fence agents, or contains its metadata.
+    boolean usesLibrary = text.contains("from fencing import");
+    if (!usesLibrary && !text.contains("<resource-agent")) {
       return new CommandMetadata(program, Set.of());
     }
     CommandRun run =
@@ -47,23 +57,25 @@ record CommandMetadata(String program, Set<String> known) {
     if (!run.isOver()) {
       throw new IOException(run.unknown());
     }
+    // The library always understands the question. Another script may expect it in another form.
+    if (usesLibrary && run.exitStatus() != 0) {
+      throw new IOException("the agent exits with status " + run.exitStatus());
+    }
     return new CommandMetadata(
         program,
         PARAMETER
             .matcher(run.output())
             .results()
-            .map(one -> one.group(1))
+            .map(one -> plain(one.group(1)))
             .collect(Collectors.toSet()));
   }
 
-  /** An agent either uses the Python library of the fence agents, or contains its metadata. */
-  private static boolean hasMetadata(Path program) throws IOException {
+  private static String beginning(Path program) throws IOException {
     if (!Files.isReadable(program)) {
-      return false;
+      return "";
     }
     try (InputStream in = Files.newInputStream(program)) {
-      String text = new String(in.readNBytes(MOST_BYTES), StandardCharsets.ISO_8859_1);
-      return text.contains("from fencing import") || text.contains("<resource-agent");
+      return new String(in.readNBytes(MOST_BYTES), StandardCharsets.ISO_8859_1);
     }
   }
 
@@ -84,17 +96,53 @@ record CommandMetadata(String program, Set<String> known) {
     if (hasArguments) {
       return Optional.of("");
     }
-    // The agent of a management board ignores the plug, unless port_as_ip is on.
-    boolean byAddress =
-        known.contains("port_as_ip")
-            && !SERVES_MANY_HOSTS.matcher(program).matches()
-            && !parameters.getOrDefault("port_as_ip", "").matches("(?i)1|yes|on|true");
+    Map<String, String> set = new HashMap<>();
+    parameters.forEach((name, value) -> set.put(plain(name), value));
+    set.keySet().retainAll(known);
+    String selector = known.contains(plain(port)) ? plain(port) : "";
     Optional<String> fixed =
-        (byAddress ? Stream.of("ip", "ipaddr") : Stream.of("plug", "port", "uuid"))
-            .filter(name -> known.contains(name) && parameters.containsKey(name))
-            .findFirst()
-            .map(parameters::get);
-    boolean learnsTarget = Stream.of(port, "plug", "port", "nodename").anyMatch(known::contains);
+        known.contains("port_as_ip") && !SERVES_MANY_HOSTS.matcher(program).matches()
+            ? fixedBoard(set, selector)
+            : fixedPlug(set, selector);
+    boolean learnsTarget =
+        Stream.of(selector, "plug", "port", "nodename").anyMatch(known::contains);
     return fixed.isPresent() || learnsTarget ? fixed : Optional.of("");
+  }
+
+  /** The agent of a management board ignores the plug, unless port_as_ip makes it the address. */
+  private Optional<String> fixedBoard(Map<String, String> set, String selector) {
+    // Several hosts can be behind one board: as systems of Redfish, or bridged or virtual in IPMI.
+    boolean behindBoard =
+        selector.equals("systems_uri")
+            || (known.contains("ipmitool_path") && Set.of("target", "ipport").contains(selector));
+    if (behindBoard && !set.containsKey(selector)) {
+      return Optional.empty();
+    }
+    String portAsIp = set.get("port_as_ip");
+    if (portAsIp != null) {
+      // Some versions of the library take any value for "on".
+      Optional<String> plug = first(set, PLUG);
+      if (plug.isPresent() || (PLUG.contains(selector) && portAsIp.matches("(?i)1|yes|on|true"))) {
+        return plug;
+      }
+    }
+    return first(set, ADDRESS);
+  }
+
+  /** A fixed outlet is no fixed host if each node has its own power strip. */
+  private static Optional<String> fixedPlug(Map<String, String> set, String selector) {
+    boolean ownStrip = ADDRESS.contains(selector) && first(set, ADDRESS).isEmpty();
+    return first(set, PLUG)
+        .filter(plug -> !(ownStrip && OUTLETS.matcher(plug).matches()))
+        .or(() -> first(set, List.of("uuid")));
+  }
+
+  private static Optional<String> first(Map<String, String> set, List<String> names) {
+    return names.stream().filter(set::containsKey).findFirst().map(set::get);
+  }
+
+  /** The agents take a dash in a name for an underscore. */
+  private static String plain(String name) {
+    return name.replace('-', '_');
   }
 }

@@ -1,6 +1,7 @@
 package io.pacekeeper.agents.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pacekeeper.agents.FenceAgent;
@@ -54,6 +55,62 @@ class FenceTargetTest {
 
     assertThat(agent.fixedHost().orElse("any")).isEqualTo(expected);
     assertThat(command.fixedHost().orElse("any")).isEqualTo(expected);
+  }
+
+  /** Only asks for metadata. */
+  @Tag("thorough")
+  @ParameterizedTest
+  @CsvSource({
+    "fence_redfish, systems_uri, ip=board, any",
+    "fence_redfish, systems-uri, ip=board, any",
+    "fence_redfish, systems-uri, ip=board systems_uri=/1, board",
+    "fence_redfish, ip, systems_uri=/1, any",
+    "fence_redfish, username, ip=board, board",
+    "fence_redfish, ipport, ip=board:443, board:443",
+    "fence_redfish, target, ip=board, board",
+    "fence_ipmilan, target, ip=board, any",
+    "fence_ipmilan, ipport, ip=board, any",
+    "fence_ipmilan, systems_uri, ip=board, board",
+    "fence_ipmilan, ip, ipaddr=board, board",
+    "fence_ipmilan, port, ip=board port_as_ip=1, any",
+    "fence_ipmilan, username, ip=board port_as_ip=1, board",
+    "fence_ipmilan, ip, plug=board port-as-ip=0, board",
+    "fence_apc, ip, plug=1, any",
+    "fence_apc, ipaddr, 'port=1,2', any",
+    "fence_apc, ip, plug=1 ipaddr=strip, 1",
+    "fence_apc, port, plug=1 ip=strip, 1",
+    "fence_apc, username, plug=1 ip=strip, 1",
+    "fence_vmware_rest, ip, plug=vm1, vm1",
+    "fence_pve, ip, plug=100, 100",
+    "fence_openstack, plug, uuid=7, 7"
+  })
+  void aCommandServesSeveralNodesOnlyIfItsPortParameterSelectsTheHost(
+      String name, String port, String parameters, String expected) {
+    assumeTrue(AgentCatalog.ofHost().has(name), "skipped: fence-agents is not installed");
+    CommandFencingDevice.Builder device = command(name).portParameter(port);
+    for (String parameter : parameters.split(" ", -1)) {
+      String[] parts = parameter.split("=", 2);
+      device.parameter(parts[0], parts[1]);
+    }
+
+    assertThat(device.build().fixedHost().orElse("any")).isEqualTo(expected);
+  }
+
+  @Test
+  void anAgentWhoseMetadataFailsIsNotBelievedAndIsAskedAgain() throws Exception {
+    host.install(
+        "fence_flaky",
+        """
+        # from fencing import
+        [ -e mended ] || exit 1
+        echo '<parameter name="plug"/>'
+        """);
+    FencingDevice device =
+        CommandFencingDevice.command(folder + "/fence_flaky").parameter("plug", "3").build();
+
+    assertThatThrownBy(device::fixedHost).hasMessageContaining("exits with status 1");
+    Files.createFile(folder.resolve("mended"));
+    assertThat(device.fixedHost()).contains("3");
   }
 
   @Test
