@@ -93,6 +93,32 @@ class CompanionTest {
     }
   }
 
+  /** Such a JVM runs no shutdown hook and stops nothing. */
+  @Test
+  void whatAJvmRanThatExitsOnOutOfMemoryStartsElsewhereWithoutWaitingForItsLease()
+      throws Exception {
+    List<String> by = Debugger.listeningWith("-XX:+ExitOnOutOfMemoryError");
+    try (EvidenceCluster cluster = EvidenceCluster.startBy(by, folder, PATIENT, "node1", "node2")) {
+      cluster.awaitCompanions("node1", "node2");
+      String victim = cluster.busyNode(false);
+      long exhausted;
+
+      try (Debugger debugger = Debugger.attach(cluster.output(victim))) {
+        exhausted = System.nanoTime();
+        debugger.exhaustHeap();
+      }
+      // Its companion may see it gone, and others act on that, before this JVM does.
+      cluster.note(victim, exhausted);
+
+      assertThat(cluster.process(victim).waitFor(SOON.toMillis(), TimeUnit.MILLISECONDS)).isTrue();
+      assertThat(cluster.output(victim)).contains("Terminating due to java.lang.OutOfMemoryError");
+      cluster.awaitEverythingActiveOnce();
+      assertThat(System.nanoTime() - exhausted).isLessThan(SOON.toNanos());
+      assertThat(cluster.check().violations()).isEmpty();
+      assertConfirmed(cluster, victim);
+    }
+  }
+
   static Stream<Duration> leases() {
     return LongRun.times(1, 2) == 1
         ? Stream.of(Duration.ofSeconds(4))

@@ -1,5 +1,6 @@
 package io.pacekeeper.examples;
 
+import com.sun.jdi.ArrayType;
 import com.sun.jdi.Bootstrap;
 import com.sun.jdi.ThreadReference;
 import com.sun.jdi.VMDisconnectedException;
@@ -18,14 +19,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Stops threads of another JVM one by one, which otherwise goes on. */
+/** Stops single threads of another JVM, or makes it run out of memory. */
 final class Debugger implements AutoCloseable {
   /** Has a JVM that is started by this command listen for one, and its companion not. */
-  static final List<String> LISTENING =
-      List.of(
-          "env",
-          "JAVA_TOOL_OPTIONS=-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,"
-              + "address=127.0.0.1:0");
+  static final List<String> LISTENING = listeningWith("");
 
   private static final Pattern PORT =
       Pattern.compile("Listening for transport dt_socket at address: (\\d+)");
@@ -34,6 +31,15 @@ final class Debugger implements AutoCloseable {
 
   private Debugger(VirtualMachine vm) {
     this.vm = vm;
+  }
+
+  /** Returns a command like {@link #LISTENING} that gives the JVM more options. */
+  static List<String> listeningWith(String options) {
+    return List.of(
+        "env",
+        "JAVA_TOOL_OPTIONS=-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,"
+            + "address=127.0.0.1:0 "
+            + options);
   }
 
   /** Attaches to a JVM that says in its output where it listens. */
@@ -51,6 +57,15 @@ final class Debugger implements AutoCloseable {
     arguments.get("hostname").setValue("127.0.0.1");
     arguments.get("port").setValue(matcher.group(1));
     return new Debugger(connector.attach(arguments));
+  }
+
+  /** Allocates more than the heap of a {@link ChildJvm} holds. */
+  void exhaustHeap() {
+    try {
+      ((ArrayType) vm.classesByName("byte[]").get(0)).newInstance(1 << 30);
+    } catch (VMDisconnectedException e) {
+      // It has ended before it could answer.
+    }
   }
 
   /** Stops the one thread of this name. */

@@ -51,6 +51,9 @@ class WedgedJvmTest {
   /** How much later the end of a JVM may be seen here than by its companion. */
   private static final Duration SEEN_LATE = Duration.ofMillis(500);
 
+  /** How long a companion gives its JVM to halt by itself. */
+  private static final Duration HALT_PATIENCE = Duration.ofSeconds(2);
+
   private static final String[] NODES = {"node1", "node2", "node3"};
   private static final String CONTROLLER = "ha-" + EvidenceCluster.NAME + "-controller";
   private static final String GUARD = "ha-" + EvidenceCluster.NAME + "-guard";
@@ -125,6 +128,26 @@ class WedgedJvmTest {
       debugger.suspend(GUARD);
       debugger.suspend(CONTROLLER);
       awaitElsewhere("controller and guard", victim, since, LEASE);
+      assertThat(cluster.process(victim).exitValue()).isEqualTo(KILLED);
+    }
+  }
+
+  @Test
+  void aNodeWhoseGuardDoesNotRunGoesOnUntilItMustHaltAndIsThenKilledByItsCompanion()
+      throws Exception {
+    String victim = "node7";
+    cluster.joinWith(victim, "--deadlock", "stop");
+    EvidenceCluster.patiently().until(() -> cluster.active().containsKey(victim));
+    cluster.awaitCompanions(victim);
+    try (Debugger debugger = debug(victim)) {
+      debugger.suspend(GUARD);
+      EvidenceCluster.pass(SHAPE.leaseAndMargin());
+      assertThat(cluster.active()).containsKey(victim);
+
+      long since = System.nanoTime();
+      standby(victim, true);
+
+      awaitElsewhere("guard", victim, since, TIMEOUT.plus(HALT_PATIENCE));
       assertThat(cluster.process(victim).exitValue()).isEqualTo(KILLED);
     }
   }

@@ -122,6 +122,28 @@ class TestClusterTest {
   }
 
   @Test
+  void aServiceThatHangsWithoutAMonitorStaysWhereItIs() {
+    Resource hanging =
+        Resource.whileRunning(
+                "worker",
+                activation -> {
+                  calls.add("hangs");
+                  new CountDownLatch(1).await();
+                })
+            .build();
+    try (TestCluster cluster = TestCluster.inMemory(2)) {
+      cluster.start(node -> node.resource(hanging));
+      String first = cluster.awaitActive("worker");
+      cluster.await(() -> calls.contains("hangs"));
+
+      cluster.advance(Duration.ofMinutes(10));
+
+      assertThat(cluster.activeOn("worker")).containsExactly(first);
+      assertThat(calls).containsOnlyOnce("hangs");
+    }
+  }
+
+  @Test
   void theApplicationSeesTheNodeAsInProduction(TestCluster cluster) throws Exception {
     HaNode node = cluster.node(cluster.awaitActive("ledger"));
     node.addListener(

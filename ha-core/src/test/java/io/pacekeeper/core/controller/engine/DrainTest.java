@@ -220,6 +220,39 @@ class DrainTest {
     hasLeft(node);
   }
 
+  @Test
+  void atTheDrainTimeoutItStopsWhatIsLeftAndOnlyThenDoesThatStartElsewhere() {
+    ResourceDefinition db = resource("db").build().definition();
+    ResourceDefinition app =
+        resource("app").after("db").stop(Duration.ofMinutes(5), OnFail.FENCE).build().definition();
+    Node node = cluster.join("n1", db);
+    pass(2000);
+    Node slow = cluster.join("n2", app);
+    Node successor = cluster.join("n3", db);
+    pass(2000);
+    assertThat(slow.active).containsOnlyKeys("app");
+    // The cluster cannot move db while the stop of app runs.
+    slow.holdsOperations = true;
+    node.holdsOperations = true;
+
+    leave(node);
+    pass(29_500);
+    assertThat(node.held).isEmpty();
+    pass(1000);
+    assertThat(node.held)
+        .extracting(Effect.RunOperation::operation)
+        .containsExactly(Operation.STOP);
+
+    slow.holdsOperations = false;
+    slow.finish(slow.held.remove(0));
+    pass(3000);
+    assertThat(successor.active).isEmpty();
+    node.finish(node.held.remove(0));
+    pass(500);
+    hasLeft(node);
+    assertThat(successor.active).containsOnlyKeys("db");
+  }
+
   /** Its thread hangs in System.exit until the JVM's shutdown hooks have ended. */
   @Test
   void aCallbackThatEndsTheJvmIsNotWaitedForButItsResourceIsActiveUntilTheJvmIsGone() {
@@ -247,6 +280,7 @@ class DrainTest {
     assertThat(node.halted).isNull();
     assertThat(node.finished).isNull();
     assertThat(cluster.lease("n1").state()).isEqualTo(State.HELD);
+    assertThat(cluster.node("n2").active).as("the successor waits").containsOnlyKeys("mail");
 
     node.kill();
     node.expireSession();

@@ -55,6 +55,16 @@ class FailureTimeoutTest {
   }
 
   @Test
+  void aFailureIsForgottenNoLaterIfTheClockIsSetForward() {
+    Node node = failed();
+
+    cluster.start = cluster.start.plus(Duration.ofHours(1));
+    pass(61_000);
+
+    assertThat(node.active).containsOnlyKeys("a");
+  }
+
+  @Test
   void forgettingCostsOneWrite() {
     failed();
     pass(62_000);
