@@ -55,11 +55,12 @@ class FailureTimeoutTest {
   }
 
   @Test
-  void aFailureIsForgottenNoLaterIfTheClockIsSetForward() {
+  void aFailureIsForgottenAtTheNextDecisionIfTheClockIsSetForward() {
     Node node = failed();
 
     cluster.start = cluster.start.plus(Duration.ofHours(1));
-    pass(61_000);
+    cluster.join("n2");
+    pass(2000);
 
     assertThat(node.active).containsOnlyKeys("a");
   }
