@@ -386,7 +386,11 @@ final class EngineInput {
 
   private void addColocation(int r, ColocationConstraint colocation) {
     String with = roster.engineRef(colocation.with());
-    if (with != null && !with.equals(roster.engineTop(r))) {
+    boolean counts = history.supposed().hasSay(r, colocation);
+    // The colocation of a member also places the rest of its group, so it cannot be left out.
+    if (with != null
+        && !with.equals(roster.engineTop(r))
+        && (counts || roster.groupOf(r) != null)) {
       constraints.add(
           new ColocationDefinition(
               nextId("colocation"),
@@ -396,7 +400,7 @@ final class EngineInput {
               word(colocation.role()),
               word(colocation.withRole()),
               null,
-              null,
+              counts ? null : "false",
               null,
               null,
               List.of(),

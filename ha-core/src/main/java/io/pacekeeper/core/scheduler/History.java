@@ -2,7 +2,6 @@ package io.pacekeeper.core.scheduler;
 
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.cib.FailedProbes;
 import io.pacekeeper.core.cib.FailureTimeout;
 import io.pacekeeper.core.cib.NodeState;
@@ -23,10 +22,13 @@ import io.pacekeeper.core.scheduler.ResourceStatus.Unclean;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,8 +43,17 @@ final class History {
   private final @Nullable String[] standbyBy;
   private final @Nullable Instant nextExpiry;
 
+  private final BlockedResources blocked;
+  private final SupposedPlaces supposed;
+
   private History(
-      ResourceStatus[] statuses, @Nullable String[] standbyBy, @Nullable Instant nextExpiry) {
+      ResourceStatus[] statuses,
+      @Nullable String[] standbyBy,
+      @Nullable Instant nextExpiry,
+      BlockedResources blocked,
+      SupposedPlaces supposed) {
+    this.blocked = blocked;
+    this.supposed = supposed;
     this.statuses = statuses;
     this.standbyBy = standbyBy;
     this.nextExpiry = nextExpiry;
@@ -63,6 +74,14 @@ final class History {
 
   ResourceStatus of(int resource) {
     return statuses[resource];
+  }
+
+  BlockedResources blocked() {
+    return blocked;
+  }
+
+  SupposedPlaces supposed() {
+    return supposed;
   }
 
   /** Returns the resource that put a node in standby by its failure, or null. */
@@ -93,6 +112,9 @@ final class History {
     private final Set<String> staying;
     private final @Nullable Notes[] notes;
     private final @Nullable String[] standbyBy;
+    private final Map<Integer, Hold> failedProbes = new TreeMap<>();
+    private final Map<Integer, BitSet> unprobedOn = new HashMap<>();
+    private final Map<Integer, Integer> orderedOn = new HashMap<>();
     private @Nullable Instant nextExpiry;
 
     Reader(Roster roster, Instant now, Set<String> staying) {
@@ -121,7 +143,13 @@ final class History {
         statuses[r] = status(r, notes[r]);
       }
       StuckResources.hold(roster, statuses);
-      return new History(statuses, standbyBy, nextExpiry);
+      BlockedResources blocked = BlockedResources.hold(roster, statuses, failedProbes);
+      return new History(
+          statuses,
+          standbyBy,
+          nextExpiry,
+          blocked,
+          new SupposedPlaces(roster, statuses, unprobedOn, orderedOn));
     }
 
     private Notes note(int r) {
@@ -183,6 +211,10 @@ final class History {
         return null;
       }
       ResourceDefinition definition = roster.resources.get(r);
+      if (state.failedProbe() != null
+          && roster.nodes.get(n).resource(definition.id()).isUnprobed()) {
+        return null; // It blocks the resource. A ban would also move what that is tied to.
+      }
       Instant expiry = FailureTimeout.expiry(definition, state);
       if (expiry != null) {
         if (!now.isBefore(expiry)) {
@@ -220,18 +252,23 @@ final class History {
       boolean pending = node.membership() == Membership.PENDING;
       boolean unprobed = unknown && state.token() == 0 && roster.resources.get(r).agent() != null;
       Failure probe = unprobed ? FailedProbes.find(node.resources(), name) : null;
-      if (probe != null && isWantedNowhere(roster.resources.get(r))) {
-        return; // Nothing starts it, so it need not be held, and can stop where it is known to run.
+      if (unprobed) {
+        unprobedOn.computeIfAbsent(r, any -> new BitSet()).set(n);
       }
       if (probe != null) {
-        note.unsure =
+        failedProbes.put(
+            r,
             new Hold(
                 n,
                 "could be active on " + node.name() + ", which cannot tell: " + probe.reason(),
                 FailedProbes.remedy(name, node.name()),
-                true);
+                true));
+        return;
       }
       if (unprobed || ((unknown || pending) && !isOneByItself(r, name, pending))) {
+        if (!unprobed) {
+          orderedOn.putIfAbsent(r, n);
+        }
         if (note.unsure == null) {
           note.unsure =
               new Hold(
@@ -265,12 +302,6 @@ final class History {
               ? Certainty.KNOWN
               : pending && phase == Phase.UNKNOWN ? Certainty.NONE : Certainty.UNANSWERED;
       note.active.add(new Place(name, n, phase, failure, state.promotion(), certainty));
-    }
-
-    private boolean isWantedNowhere(ResourceDefinition definition) {
-      return definition.targetRole() == TargetRole.STOPPED
-          || roster.options.stopAllResources()
-          || Tickets.missing(definition, roster.tickets) != null;
     }
 
     private boolean isCloned(int r) {

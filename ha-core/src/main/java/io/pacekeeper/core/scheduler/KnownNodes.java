@@ -47,7 +47,7 @@ final class KnownNodes {
     KnownNodes nodes = new KnownNodes(roster, status);
     for (int r = 0; r < roster.resources.size(); r++) {
       if (!independent.contains(r)) {
-        nodes.add(r, history.of(r));
+        nodes.add(r, history.of(r), history.supposed().node(r));
       }
     }
     List<KnownNode> known = new ArrayList<>();
@@ -57,15 +57,15 @@ final class KnownNodes {
     return known;
   }
 
-  private void add(int r, ResourceStatus resource) {
+  private void add(int r, ResourceStatus resource, int supposedOn) {
     Hold hold = resource.hold();
     for (Place place : resource.active()) {
       boolean alone = (hold != null || isInMaintenance(place.node())) && place.isFailed();
       // As nothing is done with it, what depends on it would restart again and again.
       add(r, place, alone ? Response.NONE : response(place));
     }
-    if (hold != null && hold.unsure() && resource.active().isEmpty() && roster.isUp(hold.node())) {
-      add(r, supposed(r, hold.node()), Response.NONE);
+    if (supposedOn != Decision.NOWHERE) {
+      add(r, supposed(r, supposedOn), Response.NONE);
     }
     for (NodeFailures failures : resource.failures()) {
       facts

@@ -155,7 +155,7 @@ final class Withholding {
       }
     }
     Place own = history.of(r).place(step.name(), step.node());
-    if (own != null && isUnsure(r, own)) {
+    if ((own != null && isUnsure(r, own)) || history.blocked().holds(step, own)) {
       return true;
     }
     return switch (step.operation()) {

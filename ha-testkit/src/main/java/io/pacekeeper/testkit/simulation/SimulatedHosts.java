@@ -166,7 +166,7 @@ public final class SimulatedHosts {
     return true;
   }
 
-  private List<SimulatedMachine> hosts(String address) {
+  List<SimulatedMachine> hosts(String address) {
     return machines.values().stream().filter(one -> one.addresses.contains(address)).toList();
   }
 

@@ -22,11 +22,12 @@ import org.junit.jupiter.api.Test;
 /**
  * Random histories without a fault: nodes restart in order, an administrator cleans up and hands a
  * ticket over, and probes fail as after a typing error. Other histories meet a fault too soon to
- * show that nobody is fenced without one.
+ * show that nobody is fenced without one, and that a failed probe does not defeat a ticket.
  */
 class CalmHistoriesTest {
   private static final String TICKET = "calm-site";
   private static final String ADDRESS = "site-address";
+  private static final String FOLLOWER = "site-follower";
 
   @Test
   void nobodyIsFencedOrHalts() {
@@ -44,7 +45,10 @@ class CalmHistoriesTest {
     SimulatedCluster cluster = new SimulatedCluster(SimulationOptions.draw(random), random);
     cluster.history().keep(new NobodyIsFencedWithoutCause());
     cluster.hosts().declareAddresses();
-    cluster.hosts().declare(ADDRESS, address -> address.ticket(TICKET, LossPolicy.FENCE));
+    cluster
+        .hosts()
+        .declare(ADDRESS, address -> address.ticket(TICKET, LossPolicy.FENCE).group("site", 0));
+    cluster.hosts().declare(FOLLOWER, address -> address.group("site", 1));
     cluster.skipWarmup();
     try {
       cluster.configure();
@@ -89,6 +93,8 @@ class CalmHistoriesTest {
     if (status == TicketStatus.GRANTED) {
       ticket(cluster, TicketStatus.STANDBY);
       cluster.runFor(Duration.ofSeconds(2));
+      cluster.runUntil(Duration.ofSeconds(60), () -> cluster.hosts().hosts(ADDRESS).isEmpty());
+      assertThat(cluster.hosts().hosts(ADDRESS)).as("hosts that run without the ticket").isEmpty();
     } else if (status == TicketStatus.REVOKED && cluster.random().chance(0.5)) {
       ticket(cluster, TicketStatus.GRANTED);
     } else if (hasStopped(cluster)) {

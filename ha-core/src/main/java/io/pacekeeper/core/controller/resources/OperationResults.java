@@ -114,7 +114,8 @@ final class OperationResults {
         }
       }
     }
-    if (!Objects.equals(before, service.failure)) {
+    // A probe that could not tell says nothing against this node.
+    if (!Objects.equals(before, service.failure) && service.failedProbe == null) {
       failures.escalate(service, result.agent().recovery());
     }
     table.count(service, wasActive);

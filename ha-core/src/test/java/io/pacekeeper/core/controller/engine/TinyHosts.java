@@ -16,9 +16,11 @@ import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ReportDocument.Machine;
+import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -112,6 +115,21 @@ final class TinyHosts {
     cluster.write(
         DocumentKey.CONFIG, change.apply(cluster.read(DocumentKey.CONFIG, ConfigDocument.class)));
     pass(1);
+  }
+
+  void override(String resource, String name, String value) {
+    configure(
+        config ->
+            config.withOverrides(
+                new TreeMap<>(Map.of(resource, new TreeMap<>(Map.of(name, value))))));
+  }
+
+  void ticket(String name, TicketStatus status) {
+    configure(config -> config.withTicket(name, status));
+  }
+
+  ResourceState state(String resource, String node) {
+    return view().cib().nodes().get(node).resource(resource);
   }
 
   List<String> warnings() {

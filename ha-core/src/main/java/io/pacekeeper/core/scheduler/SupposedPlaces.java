@@ -1,0 +1,114 @@
+package io.pacekeeper.core.scheduler;
+
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import io.pacekeeper.api.ColocationConstraint;
+import io.pacekeeper.core.scheduler.ResourceStatus.Hold;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Where the engine is told that a resource runs which is not known to run anywhere, but could. If
+ * that is only because it is not probed, the place is a guess, and must not move anything else.
+ */
+final class SupposedPlaces {
+  private final Roster roster;
+  private final ResourceStatus[] statuses;
+  private final Map<Integer, BitSet> unprobedOn;
+  private final Map<Integer, Integer> orderedOn;
+  private final Map<Integer, Integer> guesses = new HashMap<>();
+
+  /**
+   * Chooses the places.
+   *
+   * @param unprobedOn the nodes that have not probed a resource, or could not
+   * @param orderedOn a node on which a resource could be active for another reason
+   */
+  SupposedPlaces(
+      Roster roster,
+      ResourceStatus[] statuses,
+      Map<Integer, BitSet> unprobedOn,
+      Map<Integer, Integer> orderedOn) {
+    this.roster = roster;
+    this.statuses = statuses;
+    this.unprobedOn = unprobedOn;
+    this.orderedOn = orderedOn;
+    if (!unprobedOn.isEmpty()) {
+      ListMultimap<Integer, Integer> partners = partners();
+      unprobedOn.forEach(
+          (r, nodes) -> {
+            if (heldOn(r) != Decision.NOWHERE && !orderedOn.containsKey(r)) {
+              guesses.put(r, guess(r, nodes, partners.get(r)));
+            }
+          });
+    }
+  }
+
+  /** Returns the node on which a resource is supposed to be, or {@link Decision#NOWHERE}. */
+  int node(int r) {
+    int held = heldOn(r);
+    return held == Decision.NOWHERE
+        ? held
+        : guesses.getOrDefault(r, orderedOn.getOrDefault(r, held));
+  }
+
+  /**
+   * Returns whether a colocation of a resource may influence the other one. That of a guess may
+   * only keep a volume under the database that could be using it.
+   */
+  boolean hasSay(int r, ColocationConstraint colocation) {
+    Integer node = guesses.get(r);
+    return node == null
+        || (colocation.score() > 0
+            && unprobedOn.getOrDefault(r, new BitSet()).get(node)
+            && activeOn(roster.members(colocation.with())).get(node)
+            && roster.resources.get(r).constraints().orders().stream()
+                .anyMatch(order -> order.first().equals(colocation.with())));
+  }
+
+  private int heldOn(int r) {
+    Hold hold = statuses[r].hold();
+    return hold != null
+            && hold.unsure()
+            && statuses[r].active().isEmpty()
+            && roster.isUp(hold.node())
+        ? hold.node()
+        : Decision.NOWHERE;
+  }
+
+  /** Prefers the node of its group, and then one of those that it has to be together with. */
+  private int guess(int r, BitSet candidates, List<Integer> partners) {
+    List<Integer> group = roster.groupOf(r);
+    BitSet ofGroup = activeOn(group == null ? List.of() : group);
+    BitSet best = ofGroup.isEmpty() ? activeOn(partners) : (BitSet) ofGroup.clone();
+    best.and(candidates);
+    if (!best.isEmpty()) {
+      return best.nextSetBit(0);
+    }
+    return ofGroup.isEmpty() ? heldOn(r) : ofGroup.nextSetBit(0);
+  }
+
+  private BitSet activeOn(List<Integer> resources) {
+    BitSet nodes = new BitSet();
+    resources.forEach(r -> statuses[r].active().forEach(place -> nodes.set(place.node())));
+    return nodes;
+  }
+
+  /** Returns which resources are to be on the same node, in both directions. */
+  private ListMultimap<Integer, Integer> partners() {
+    ListMultimap<Integer, Integer> partners = ArrayListMultimap.create();
+    for (int r = 0; r < statuses.length; r++) {
+      for (ColocationConstraint colocation : roster.resources.get(r).constraints().colocations()) {
+        if (colocation.score() > 0) {
+          for (int other : roster.members(colocation.with())) {
+            partners.put(r, other);
+            partners.put(other, r);
+          }
+        }
+      }
+    }
+    return partners;
+  }
+}
