@@ -27,7 +27,8 @@ public final class FailedProbes {
 
   /** Returns what ends the block. */
   public static String remedy(String resource, String node) {
-    return "correct that on %s, or with pk resource update %s; the node probes again by itself"
+    return ("correct that on %1$s, or with pk resource update %2$s; the node probes again by itself."
+            + " Or end the node, stop %2$s on its host, and run pk fence confirm %1$s")
         .formatted(node, resource);
   }
 }

@@ -43,6 +43,19 @@ record ExternalDuties(
     return self.effective() == effective && self.declarations() == declarations ? this : of(self);
   }
 
+  /** Returns whether the cluster has a resource with an agent that this node does not run. */
+  boolean isLeftToOthers(String id) {
+    ResourceDefinition definition = effective == null ? null : effective.definitions().get(id);
+    return definition != null && definition.agent() != null && !resources.containsKey(id);
+  }
+
+  /** Returns the cluster's definition of a resource, or the given one if its agent is another. */
+  ResourceDefinition newest(ResourceDefinition former) {
+    ResourceDefinition now = effective == null ? null : effective.definitions().get(former.id());
+    AgentDefinition agent = now == null ? null : now.agent();
+    return now != null && agent != null && runs(former, agent) ? now : former;
+  }
+
   private static ExternalDuties of(NodeContext self) {
     ConfigDocument config = self.config();
     boolean allowed = config == null || config.featureSet() >= FeatureSet.AGENTS;

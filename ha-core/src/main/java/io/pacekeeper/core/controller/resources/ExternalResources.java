@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller.resources;
 
 import java.util.NavigableSet;
+import com.google.common.collect.Iterables;
 import io.pacekeeper.core.controller.AgentResult;
 import io.pacekeeper.core.controller.AgentResult.Recovery;
 import io.pacekeeper.core.controller.Effect;
@@ -61,6 +62,10 @@ public final class ExternalResources {
   private SortedMap<String, Probe> results = new TreeMap<>();
   private SortedSet<String> leftRunning = new TreeSet<>();
   private NavigableSet<String> unprobed = new TreeSet<>();
+  
+  /** The resources that the node no longer runs, and still probes because they may be active. */
+  private final SortedMap<String, ResourceDefinition> formerDuties = new TreeMap<>();
+
   private boolean probing;
   private long wakeAtNanos = Long.MAX_VALUE;
 
@@ -71,13 +76,42 @@ public final class ExternalResources {
 
   /** Takes in which resources this node looks after. */
   public void follow(NodeContext self) {
+    ExternalDuties before = duties;
     duties = duties.updated(self);
+    keepProbing(before);
     wakeAtNanos = Long.MAX_VALUE;
     table.stopRanks = duties.stopRanks();
     if (!duties.resources().isEmpty()) {
       table.members = self.documents.all(DocumentKey.Kind.MEMBER).size();
     }
     summarize();
+  }
+
+  /** A resource that may be active here must not start elsewhere because this node's duty ends. */
+  private void keepProbing(ExternalDuties before) {
+    if (!before.resources().equals(duties.resources())) {
+      before.resources().forEach((id, definition) -> {
+        if (results.get(id) == Probe.PENDING) {
+          formerDuties.put(id, definition);
+        }
+      });
+    }
+    formerDuties.replaceAll((id, definition) -> duties.newest(definition));
+    formerDuties.keySet().removeIf(id -> !duties.isLeftToOthers(id));
+  }
+
+  /** Returns the resources that this node probes. */
+  private Iterable<ResourceDefinition> watched() {
+    return Iterables.concat(duties.resources().values(), formerDuties.values());
+  }
+
+  /** Returns whether this node has yet to probe a resource, and will do so. */
+  public boolean willProbe(String id) {
+    return results.get(id) == Probe.PENDING && (isWatched(id) || duties.others().get(id) == Probe.PENDING);
+  }
+
+  private boolean isWatched(String id) {
+    return duties.resources().containsKey(id) || formerDuties.containsKey(id);
   }
 
   /**
@@ -108,7 +142,7 @@ public final class ExternalResources {
   }
 
   void advance(Moment now, Conditions given) {
-    for (ResourceDefinition definition : duties.resources().values()) {
+    for (ResourceDefinition definition : watched()) {
       for (Service service : instances(definition)) {
         if (service.run == null) {
           update(service, definition, now, given);
@@ -169,27 +203,31 @@ public final class ExternalResources {
     if (failed == null) {
       return;
     }
-    if (failed.stop() == Stop.DUE) {
+    if (failed.stop() == Stop.DUE
+        && duties.resources().containsKey(definition.id())
+        && isManaged(definition, given)
+        && !isNeeded(definition, given)) {
       service.failedProbe = failed.with(Stop.UNTRIED);
-      if (isManaged(definition, given) && !isNeeded(definition, given)) {
-        Duration timeout = ExternalStates.stopTime(Set.of(definition.id()), id -> definition);
-        run(service, new Callback.Probe(true), timeout, now, given);
-        return;
-      }
-    }
-    if (now.nanos() - failed.againAtNanos() >= 0) {
+      Duration timeout = ExternalStates.stopTime(Set.of(definition.id()), id -> definition);
+      run(service, new Callback.Probe(true), timeout, now, given);
+    } else if (now.nanos() - failed.againAtNanos() >= 0) {
       probe(service, definition, now, given);
     } else {
       wakeAtNanos = WakeTimes.earlier(wakeAtNanos, failed.againAtNanos());
     }
   }
 
-  /** Returns whether something on this node would have to stop before the resource. */
+  /** Returns whether something that may be active on this node has to stop before the resource. */
   private boolean isNeeded(ResourceDefinition definition, Conditions given) {
     Map<String, ResourceDefinition> active = new HashMap<>();
     for (Service other : table.services.values()) {
       if (other.isPossiblyActive()) {
         active.put(other.resource, given.definition(other));
+      }
+    }
+    for (ResourceDefinition other : watched()) {
+      if (instances(other).stream().anyMatch(one -> one.failedProbe != null || isDue(one, other))) {
+        active.put(other.id(), other);
       }
     }
     return new StopOrder(active.values(), active.keySet()).waits(definition);
@@ -323,7 +361,7 @@ public final class ExternalResources {
   private boolean summarize() {
     SortedMap<String, Probe> next = new TreeMap<>();
     boolean open = false;
-    for (ResourceDefinition definition : duties.resources().values()) {
+    for (ResourceDefinition definition : watched()) {
       List<Service> instances = instances(definition);
       List<Service> due = instances.stream().filter(one -> isDue(one, definition)).toList();
       due.stream().map(one -> one.id).filter(InstanceName::isNumbered).forEach(unprobed::add);
@@ -334,14 +372,16 @@ public final class ExternalResources {
       // All results come together, so that the placement does not depend on which probe is fastest.
       next.replaceAll((id, result) -> results.get(id) == Probe.PENDING ? Probe.PENDING : result);
     }
-    next.putAll(duties.others());
+    next.entrySet().removeIf(one -> one.getValue() != Probe.PENDING && formerDuties.containsKey(one.getKey()));
+    formerDuties.keySet().retainAll(next.keySet());
+    duties.others().forEach(next::putIfAbsent);
     if (!duties.resources().keySet().containsAll(results.keySet())) {
       keepUntilStopped(next);
     }
     // What an earlier JVM has left stays open even if this one no longer looks after it.
     leftRunning.stream()
         .map(InstanceName::resource)
-        .filter(id -> !duties.resources().containsKey(id))
+        .filter(id -> !isWatched(id))
         .forEach(id -> next.put(id, Probe.PENDING));
     unprobed.removeIf(name -> !next.containsKey(InstanceName.resource(name)));
     if (!next.equals(results)) {
@@ -356,7 +396,7 @@ public final class ExternalResources {
    */
   private void keepUntilStopped(SortedMap<String, Probe> next) {
     for (Service service : table.services.values()) {
-      if (service.external == null || duties.resources().containsKey(service.resource)) {
+      if (service.external == null || isWatched(service.resource)) {
         continue;
       }
       if (service.isPossiblyActive()) {

@@ -7,11 +7,14 @@ import io.pacekeeper.api.LossPolicy;
 import io.pacekeeper.api.MultipleActive;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.TinyHosts.Trouble;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
+import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument.Host;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,11 +34,53 @@ class FailedProbeTest {
     hosts.start("n1", "n2");
   }
 
-  private void override(String resource, String name, String value) {
-    hosts.configure(
-        config ->
-            config.withOverrides(
-                new TreeMap<>(Map.of(resource, new TreeMap<>(Map.of(name, value))))));
+  private void theDutyOfN1Ends(String how) {
+    if (how.equals("removed")) {
+      hosts.cluster.node("n1").tell(new Input.ResourceRemoved("daemon"));
+    } else {
+      hosts.declare(Resource.of("daemon", new AgentDefinition("ocf:test:Other")));
+      hosts.leave("n2");
+      hosts.start("n2");
+    }
+    hosts.pass(5);
+  }
+
+  private void aDaemonIsHiddenOnN1(Trouble trouble) {
+    hosts.declare(agent("daemon"));
+    hosts.running.add("daemon@n1");
+    hosts.troubles.put("daemon@n1", trouble);
+    hosts.start("n1", "n2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"removed,DENIED", "replaced,DENIED", "removed,SLOW"})
+  void aNodeThatNoLongerRunsAResourceProbesItUntilItKnows(String how, Trouble trouble) {
+    aDaemonIsHiddenOnN1(trouble);
+
+    theDutyOfN1Ends(how);
+    assertThat(hosts.calls).isEmpty();
+
+    hosts.troubles.clear();
+    hosts.pass(11);
+    assertThat(hosts.calls).containsExactly("stop daemon@n1", "start daemon@n2");
+    assertThat(hosts.warnings()).noneMatch(line -> line.contains("blocked"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"removed", "replaced"})
+  void ifThatProbeCannotBeMendedTheStatusNamesAWayOut(String how) {
+    aDaemonIsHiddenOnN1(Trouble.DENIED);
+    theDutyOfN1Ends(how);
+    assertThat(hosts.warnings())
+        .anyMatch(line -> line.contains("permission denied") && line.contains("fence confirm n1"));
+
+    hosts.leave("n1");
+    assertThat(hosts.calls).isEmpty();
+    hosts.running.clear();
+    hosts.cluster.write(DocumentKey.lease("n1"), hosts.cluster.lease("n1").dead(Host.OFF));
+    hosts.pass(1);
+
+    assertThat(hosts.running).containsExactly("daemon@n2");
   }
 
   @ParameterizedTest
@@ -103,7 +148,7 @@ class FailedProbeTest {
     hosts.pass(20);
     assertThat(hosts.calls).isEmpty();
 
-    override("daemon", "is-managed", "true");
+    hosts.override("daemon", "is-managed", "true");
     hosts.pass(11);
 
     assertThat(hosts.running).containsExactly("daemon@n1");
@@ -120,6 +165,29 @@ class FailedProbeTest {
     assertThat(hosts.calls).isEmpty();
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"DENIED", "SLOW"})
+  void norFromWhatMayRunThere(Trouble trouble) {
+    hosts.declare(agent("volume"), agent("database").after("volume"));
+    hosts.troubles.putAll(Map.of("volume@n1", Trouble.STALE, "database@n1", trouble));
+
+    hosts.start("n1");
+    hosts.pass(12);
+
+    assertThat(hosts.calls).isEmpty();
+  }
+
+  @Test
+  void twoSuchStopsKeepTheOrderOfTheirResources() {
+    hosts.declare(agent("base"), agent("top").after("base"));
+    hosts.troubles.putAll(Map.of("base@n1", Trouble.STALE, "top@n1", Trouble.STALE));
+
+    hosts.start("n1");
+
+    assertThat(hosts.calls)
+        .containsExactly("stop top@n1", "stop base@n1", "start base@n1", "start top@n1");
+  }
+
   @Test
   void whatNeedsABlockedResourceDoesNotStart() {
     hosts.declare(agent("volume"), agent("database").after("volume"), agent("other"));
@@ -131,15 +199,20 @@ class FailedProbeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"group", "colocation"})
-  void aBlockedNewResourceLeavesThoseAloneThatItWasAddedTo(String tie) {
+  @CsvSource({
+    "group,n3,DENIED", "group,n3,BROKEN", "group,n1,DENIED", "group,n1,BROKEN",
+    "colocation,n3,DENIED", "colocation,n3,BROKEN", "colocation,n1,DENIED", "colocation,n1,BROKEN",
+    "colocation,n3,SLOW", "apart,n1,BROKEN"
+  })
+  void aBlockedNewResourceLeavesThoseAloneThatItWasAddedTo(
+      String tie, String node, Trouble trouble) {
     Resource.Builder site = agent("site").prefers("n1", 5).stickiness(1);
     Resource.Builder typo = agent("typo");
     if (tie.equals("group")) {
       site.group("web", 0);
       typo.group("web", 1);
     } else {
-      typo.colocate("site", Score.INFINITY);
+      typo.colocate("site", tie.equals("apart") ? -Score.INFINITY : Score.INFINITY);
     }
     hosts.declare(site);
     hosts.start("n1", "n2", "n3");
@@ -147,11 +220,44 @@ class FailedProbeTest {
     hosts.calls.clear();
 
     hosts.declare(site, typo);
-    hosts.troubles.put("typo@n3", Trouble.DENIED);
+    hosts.troubles.put("typo@" + node, trouble);
+    if (node.equals("n1")) {
+      hosts.cluster.node("n1").tell(new Input.ResourceAdded(typo.build().definition()));
+    }
     hosts.start("n3");
-    hosts.pass(20);
+    hosts.pass(12);
+
+    assertThat(hosts.state("typo", node).isUnprobed()).isTrue();
+    assertThat(hosts.calls).noneMatch(call -> call.contains("site") || call.startsWith("start"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"database,n1", "database,n1 n2", "volume,n1", "volume,n1 n2"})
+  void aDatabaseAndItsVolumeStayTogetherWhenOneOfThemIsBlocked(String blocked, String nodes) {
+    hosts.declare(
+        agent("volume").prefers("n2", 5),
+        agent("database").after("volume").colocate("volume", Score.INFINITY).migrationThreshold(1));
+    hosts.running.addAll(List.of("volume@n1", "database@n1"));
+    Stream.of(nodes.split(" "))
+        .forEach(node -> hosts.troubles.put(blocked + "@" + node, Trouble.DENIED));
+
+    hosts.start("n1", "n2");
 
     assertThat(hosts.calls).isEmpty();
+    assertThat(hosts.state(blocked, "n1").failcount()).isEqualTo(1);
+  }
+
+  @Test
+  void aBlockedResourceDoesNotChooseWhereAnotherOneStarts() {
+    hosts.declare(
+        agent("site").prefers("n1", 5).managed(false),
+        agent("typo").colocate("site", Score.INFINITY));
+    hosts.troubles.put("typo@n2", Trouble.BROKEN);
+    hosts.start("n1", "n2");
+
+    hosts.override("site", "is-managed", "true");
+
+    assertThat(hosts.running).containsExactly("site@n1");
   }
 
   @Test
@@ -202,6 +308,7 @@ class FailedProbeTest {
     hosts.leave("n2");
 
     assertThat(hosts.view().cib().nodes().get("n2").resources().values())
+        .isNotEmpty()
         .allMatch(state -> state.isUnprobed());
     hosts.troubles.clear();
     hosts.pass(1);
@@ -226,7 +333,7 @@ class FailedProbeTest {
     hosts.start("n1", "n2");
     assertThat(hosts.running).containsExactly("address@n1");
 
-    override("address", "target-role", "Stopped");
+    hosts.override("address", "target-role", "Stopped");
 
     assertThat(hosts.running).isEmpty();
   }
@@ -273,8 +380,8 @@ class FailedProbeTest {
     hosts.configure(config -> config.withTicket("site", TicketStatus.REVOKED));
 
     hosts.cluster.node("n2").paused = true;
-    override("a", "is-managed", "true");
-    override("b", "is-managed", "true");
+    hosts.override("a", "is-managed", "true");
+    hosts.override("b", "is-managed", "true");
 
     assertThat(hosts.punished()).isEmpty();
   }
@@ -301,7 +408,7 @@ class FailedProbeTest {
     hosts.pass(3);
     if (tie.equals("group")) {
       assertThat(hosts.running).isEmpty();
-      override("typo", "target-role", "Stopped");
+      hosts.override("typo", "target-role", "Stopped");
     }
 
     assertThat(hosts.running).containsExactly("site@n1");
