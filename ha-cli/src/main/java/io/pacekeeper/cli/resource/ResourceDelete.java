@@ -13,6 +13,7 @@ import io.pacekeeper.core.cib.FailedProbes;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.time.Duration;
@@ -101,9 +102,22 @@ final class ResourceDelete implements Callable<Integer> {
             });
   }
 
+  /** What the cluster has started is no typing error: nothing would stop it after the deletion. */
+  private static void requireNotLeftRunning(ClusterView view, String id) {
+    for (NodeState node : view.cib().nodes().values()) {
+      Failure probe = FailedProbes.find(node.resources(), id);
+      if (probe != null && node.resource(id).leftRunning()) {
+        throw new HaException(
+            "%s is not deleted, because an earlier JVM of %s may have left it running: %s: %s"
+                .formatted(id, node.name(), probe.reason(), FailedProbes.remedy(id, node.name())));
+      }
+    }
+  }
+
   private static void delete(ConfigEdit edit, ClusterView view, List<String> ids) {
     for (String id : ids) {
       edit.administered(id);
+      requireNotLeftRunning(view, id);
       ResourceGroups.leave(edit, ResourceTarget.of(view, id).whole(view), ids);
       edit.removeConstraintsOn(id);
       edit.update(config -> config.without(id));

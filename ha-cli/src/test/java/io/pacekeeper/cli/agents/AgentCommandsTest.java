@@ -11,18 +11,36 @@ import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.OnFail;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.cli.Run;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Failure;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ReportDocument.Machine;
+import io.pacekeeper.core.document.ReportDocument.Probe;
+import io.pacekeeper.core.document.ReportDocument.Probes;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
@@ -243,6 +261,48 @@ class AgentCommandsTest {
     done("resource update typo fake@file=" + Files.writeString(folder.resolve("present"), "x"));
     eventually(() -> assertThat(token("typo")).isPositive());
     done("resource delete typo");
+  }
+
+  @Test
+  void aResourceThatAnEarlierJvmMayHaveLeftRunningIsNotDeleted() throws Exception {
+    done("resource create left ocf:heartbeat:Dummy --disabled");
+    Failure denied =
+        new Failure(Operation.MONITOR, OnFail.BLOCK, false, "permission denied", Instant.now());
+    ReportDocument report =
+        new ReportDocument(
+                "gone-1",
+                new OrderNumber(1, 1),
+                true,
+                new TreeMap<>(
+                    Map.of("left", new ResourceState(ResourceState.Phase.STOPPED, 1, 1, denied))))
+            .with(
+                new Probes(
+                    "gone.example",
+                    false,
+                    new TreeMap<>(Map.of("left", Probe.PENDING)),
+                    Machine.UNKNOWN,
+                    new TreeSet<>(Set.of("left")),
+                    new TreeSet<>()));
+    OrdersDocument orders =
+        new OrdersDocument("gone-1", report.consumed(), List.of(), new TreeSet<>(), false);
+    LeaseDocument lease =
+        new LeaseDocument(
+            LeaseDocument.State.RELEASED, "gone-1", Duration.ofSeconds(1), Duration.ofMillis(100));
+    try (ZooKeeperClusterClient client =
+        ZooKeeperClusterClient.builder(zooKeeper.connectString()).connect()) {
+      client.commit(
+          new Transaction(
+              List.of(
+                  new Transaction.Create(DocumentKey.lease("gone"), lease),
+                  new Transaction.Create(DocumentKey.orders("gone"), orders),
+                  new Transaction.Create(DocumentKey.report("gone"), report))));
+    }
+
+    assertThat(pk("resource delete left").err())
+        .contains("left is not deleted, because an earlier JVM of gone may have left it running");
+
+    done("fence confirm gone --force");
+    done("resource delete left");
   }
 
   @Test

@@ -61,33 +61,58 @@ public final class Tickets {
   public static SortedMap<String, String> toFence(Cib cib) {
     SortedMap<String, String> reasons = new TreeMap<>();
     for (NodeState node : cib.nodes().values()) {
-      if (node.membership() == NodeState.Membership.ONLINE && !node.maintenance()) {
-        node.resources()
-            .forEach(
-                (name, state) -> {
-                  String ticket = fencing(cib, name, state);
-                  if (ticket != null) {
-                    reasons.putIfAbsent(
-                        node.name(),
-                        "it runs " + name + ", whose ticket " + ticket + " is revoked");
-                  }
-                });
+      boolean concerned =
+          node.membership() == NodeState.Membership.ONLINE
+              || node.resources().values().stream().anyMatch(ResourceState::leftRunning);
+      String reason = concerned ? reasonToFence(cib, node) : null;
+      if (reason != null) {
+        reasons.put(node.name(), reason);
       }
     }
     return reasons;
   }
 
-  private static @Nullable String fencing(Cib cib, String name, ResourceState state) {
+  /** Returns why a revoked ticket fences the host of a node, or null if none does. */
+  public static @Nullable String reasonToFence(Cib cib, NodeState node) {
+    if (node.maintenance()) {
+      return null;
+    }
+    for (Map.Entry<String, ResourceState> state : node.resources().entrySet()) {
+      String ticket = fencing(cib, node, state.getKey(), state.getValue());
+      if (ticket != null) {
+        String verb = state.getValue().leftRunning() ? "it may still run " : "it runs ";
+        return verb + state.getKey() + ", whose ticket " + ticket + " is revoked";
+      }
+    }
+    return null;
+  }
+
+  /** Returns whether an earlier JVM may have left a resource running, and no probe can tell. */
+  private static boolean isLeftUnseen(NodeState node, String name, ResourceState state) {
+    return state.leftRunning()
+        && (node.membership() == NodeState.Membership.UNCLEAN
+            || FailedProbes.find(node.resources(), name) != null);
+  }
+
+  private static @Nullable String fencing(
+      Cib cib, NodeState node, String name, ResourceState state) {
     ResourceDefinition definition = cib.resources().get(InstanceName.resource(name));
     if (definition == null || !state.phase().isPossiblyActive() || !cib.manages(definition)) {
       return null;
     }
-    if (definition.agent() != null && state.isUnprobed()) {
+    if (definition.agent() != null && state.isUnprobed() && !isLeftUnseen(node, name, state)) {
       return null; // The node is fenced if its probe finds the resource.
     }
+    boolean promoted = state.promotion().stage().isPossiblyPromoted() || state.leftRunning();
+    return fencing(definition, promoted, cib.tickets());
+  }
+
+  /** Returns a ticket whose loss fences the hosts of an active resource, or null. */
+  public static @Nullable String fencing(
+      ResourceDefinition definition, boolean promoted, Map<String, TicketStatus> tickets) {
     for (TicketConstraint needed : definition.constraints().tickets()) {
-      if (applies(needed, LossPolicy.FENCE, state.promotion().stage().isPossiblyPromoted())
-          && cib.tickets().get(needed.ticket()) == TicketStatus.REVOKED) {
+      if (applies(needed, LossPolicy.FENCE, promoted)
+          && tickets.get(needed.ticket()) == TicketStatus.REVOKED) {
         return needed.ticket();
       }
     }

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  *     it is not
  * @param delayed whether its ordered start or promotion waits for a while, because it has failed
  *     several times in a row
+ * @param leftRunning whether it is not probed, and an earlier JVM of the node may have left it
+ *     running
  */
 public record ResourceState(
     Phase phase,
@@ -32,7 +34,8 @@ public record ResourceState(
     @Nullable Instant since,
     PromotionState promotion,
     @Nullable Instant lockedSince,
-    boolean delayed) {
+    boolean delayed,
+    boolean leftRunning) {
 
   /** Where a resource is between stopped and started. */
   public enum Phase {
@@ -62,6 +65,19 @@ public record ResourceState(
     Objects.requireNonNull(promotion, "promotion");
     since = since == null ? null : since.truncatedTo(ChronoUnit.MILLIS);
     lockedSince = lockedSince == null ? null : lockedSince.truncatedTo(ChronoUnit.MILLIS);
+  }
+
+  /** Creates a state as a node reports it. */
+  public ResourceState(
+      Phase phase,
+      long token,
+      int failcount,
+      @Nullable Failure failure,
+      @Nullable Instant since,
+      PromotionState promotion,
+      @Nullable Instant lockedSince,
+      boolean delayed) {
+    this(phase, token, failcount, failure, since, promotion, lockedSince, delayed, false);
   }
 
   /** Makes the state of what is not delayed. */
@@ -100,6 +116,13 @@ public record ResourceState(
 
   /** Inactive, and never failed. */
   public static final ResourceState STOPPED = new ResourceState(Phase.STOPPED, 0, 0, null);
+
+  /** Returns the state of a resource that no probe has seen yet. */
+  public static ResourceState unprobed(
+      int failcount, @Nullable Failure failure, boolean leftRunning) {
+    return new ResourceState(
+        Phase.UNKNOWN, 0, failcount, failure, null, PromotionState.NONE, null, false, leftRunning);
+  }
 
   /** Returns the same in another phase. */
   public ResourceState with(Phase next) {

@@ -18,10 +18,10 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ReportDocument.Probe;
 import io.pacekeeper.core.document.ReportDocument.Probes;
 import io.pacekeeper.core.document.ResourceState;
-import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,13 +54,15 @@ public final class ExternalStates {
         probes.everything() && facts.membership() != Membership.UNCLEAN
             ? Probe.PENDING
             : Probe.MISSING;
+    Set<String> left = new HashSet<>();
+    probes.leftRunning().forEach(name -> left.add(InstanceName.resource(name)));
     for (String id : external(config)) {
       ResourceState known = states.getOrDefault(id, ResourceState.STOPPED);
       if (probes.results().getOrDefault(id, absent) == Probe.PENDING
           && !known.phase().isPossiblyActive()) {
         Failure failure = known.failedProbe();
         int failcount = failure == null ? 0 : known.failcount();
-        states.put(id, new ResourceState(Phase.UNKNOWN, 0, failcount, failure));
+        states.put(id, ResourceState.unprobed(failcount, failure, left.contains(id)));
       }
     }
     MemberDocument member = facts.member();

@@ -2,6 +2,8 @@ package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.cib.Tickets;
 import io.pacekeeper.core.controller.Effect;
@@ -231,7 +233,7 @@ final class FencingCoordinator {
       return null;
     }
     if (lease.state().isOver()) {
-      return leftoverReason(node, lease, entry, now);
+      return leftoverReason(node, lease, entry, nodes, now);
     }
     if (lease.state() == State.ENDING) {
       return "its lease was ended, but has not expired yet";
@@ -249,7 +251,11 @@ final class FencingCoordinator {
 
   /** Returns why the host of a dead JVM is to be fenced, or null if that has to wait. */
   private @Nullable String leftoverReason(
-      String node, LeaseDocument lease, NodeTracker.Entry entry, Moment now) {
+      String node,
+      LeaseDocument lease,
+      NodeTracker.Entry entry,
+      SortedMap<String, NodeTracker.Entry> nodes,
+      Moment now) {
     boolean rejoins =
         entry.report() == null
             && self.documents.get(DocumentKey.report(node), ReportDocument.class) != null;
@@ -258,7 +264,9 @@ final class FencingCoordinator {
     }
     Set<String> left = entry.reading().leftovers();
     if (ExternalStates.isSpared(self.documents, node, left)) {
-      return null;
+      Cib cib = NodeTracker.cib(self, nodes);
+      NodeState state = cib.nodes().get(node);
+      return state == null ? null : Tickets.reasonToFence(cib, state);
     }
     if (lease.host() == LeaseDocument.Host.STOPPING) {
       long until =

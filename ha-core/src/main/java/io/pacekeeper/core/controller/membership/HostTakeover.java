@@ -3,6 +3,8 @@ package io.pacekeeper.core.controller.membership;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.Tickets;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.ExternalResources;
 import io.pacekeeper.core.controller.state.NodeContext;
@@ -74,20 +76,41 @@ final class HostTakeover {
         return "the companion of its former JVM is stopping " + names;
       }
     }
-    Probes own = external.probes();
+
+    boolean sameJvm = lease != null && self.lived.contains(lease.incarnation());
+    String unticketed = sameJvm ? withoutTicket(only(open, before.leftRunning())) : null;
+    if (unticketed != null) {
+      // A join would call off the fencing, only for the probe to fail and the lease to end again.
+      return ("%s may run on its host although its ticket is revoked, and this JVM cannot check that:"
+              + " unless a device fences the host, correct the probe and restart the node,"
+              + " or stop it there and run pk fence confirm %s")
+          .formatted(unticketed, self.node());
+    }
     boolean sameName = former != null && former.probes().host().equals(self.options.host());
     boolean sameMachine =
-        (lease != null && self.lived.contains(lease.incarnation()))
+        sameJvm
             || (former != null
                 && sameName
                 && self.options.machine().canCheck(former.probes().machine()));
-    if (sameMachine && left.stream().allMatch(id -> own.results().get(id) == Probe.PENDING)) {
+    if (sameMachine && left.stream().allMatch(external::willProbe)) {
       return null;
     }
     String where =
         sameName && !sameMachine ? " on another machine or container named " : " on host ";
     return "its former JVM may have left %s running%s, and this JVM cannot check that: stop it there, then run pk fence confirm %s"
         .formatted(names, former == null ? "" : where + former.probes().host(), self.node());
+  }
+
+  /** Returns one of these instances for which a revoked ticket fences the host, or null. */
+  private @Nullable String withoutTicket(Set<String> instances) {
+    for (String name : instances) {
+      ResourceDefinition definition = self.definition(InstanceName.resource(name));
+      if (definition.managed()
+          && Tickets.fencing(definition, true, self.effective().tickets()) != null) {
+        return name;
+      }
+    }
+    return null;
   }
 
   /** Returns the instances that the former JVM has started, found running, or was told to start. */

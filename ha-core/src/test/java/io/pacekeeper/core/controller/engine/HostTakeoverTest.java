@@ -3,8 +3,11 @@ package io.pacekeeper.core.controller.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.LossPolicy;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.core.cib.Tickets;
 import io.pacekeeper.core.controller.engine.TinyHosts.Trouble;
+import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument.Host;
 import io.pacekeeper.core.document.ReportDocument.Machine;
@@ -54,6 +57,77 @@ class HostTakeoverTest {
     hosts.troubles.clear();
     hosts.start("n2");
     assertThat(hosts.explain("address").summary()).isEqualTo("address is on n2 and stays there.");
+  }
+
+  @Test
+  void aJvmThatWouldNotProbeWhatWasLeftDoesNotJoin() {
+    dies(agent("address"), TinyHosts.MACHINE);
+    hosts.declare(agent("other"));
+
+    hosts.start("n2");
+
+    assertThat(hasJoined()).isFalse();
+  }
+
+  private void comesBackWithATicketThatFences(Trouble trouble) {
+    hosts.declare(agent("address").ticket("site", LossPolicy.FENCE));
+    hosts.start("n1", "n2");
+    hosts.ticket("site", TicketStatus.GRANTED);
+    hosts.kill("n2", Host.UNKNOWN);
+    hosts.troubles.put("address@n2", trouble);
+    hosts.start("n2");
+    hosts.cluster.nodes.values().forEach(node -> node.fences.clear());
+    assertThat(hosts.running).containsExactly("address@n2");
+    assertThat(hosts.punished()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DENIED,false", "MISSING,false", "DENIED,true"})
+  void aRevokedTicketFencesAHostThatCannotSeeWhatTheClusterStartedThere(
+      Trouble trouble, boolean leaves) {
+    comesBackWithATicketThatFences(trouble);
+    if (leaves) {
+      hosts.leave("n2");
+      assertThat(hosts.punished()).isEmpty();
+    }
+
+    assertThat(Tickets.toFence(hosts.view().cib().withTicket("site", TicketStatus.REVOKED)))
+        .as("what pk ticket revoke warns of")
+        .containsOnlyKeys("n2");
+
+    hosts.ticket("site", TicketStatus.REVOKED);
+    hosts.pass(12);
+
+    assertThat(hosts.cluster.node("n1").fences).anyMatch(call -> call.node().equals("n2"));
+    assertThat(hasJoined()).isFalse();
+  }
+
+  @Test
+  void ifNoDeviceAnswersARestartWithAWorkingProbeStopsTheResource() {
+    comesBackWithATicketThatFences(Trouble.DENIED);
+    hosts.ticket("site", TicketStatus.REVOKED);
+    hosts.pass(12);
+
+    hosts.cluster.node("n2").kill();
+    hosts.cluster.node("n2").expireSession();
+    hosts.troubles.clear();
+    hosts.start("n2");
+    hosts.pass(5);
+
+    assertThat(hosts.running).isEmpty();
+    assertThat(hasJoined()).isTrue();
+  }
+
+  @Test
+  void butItWaitsForAProbeThatIsUnderWay() {
+    comesBackWithATicketThatFences(Trouble.SLOW);
+    hosts.running.clear();
+
+    hosts.ticket("site", TicketStatus.REVOKED);
+    hosts.troubles.clear();
+    hosts.pass(15);
+
+    assertThat(hosts.punished()).isEmpty();
   }
 
   @Test
