@@ -137,7 +137,7 @@ public final class OperationFormats {
     released(out, report.released());
     out.textArray("notifying", report.notifying());
     if (!report.probes().equals(Probes.NONE)) {
-      out.object("probes", probes(report.probes()));
+      out.object("probes", probes(report.probes(), report.incarnation()));
     }
     Confirmed confirmed = report.confirmed();
     if (confirmed != null) {
@@ -167,7 +167,7 @@ public final class OperationFormats {
         fields.objects(
             "handovers", (name, one) -> new Handover(one.number("token"), one.text("state"))),
         new TreeSet<>(fields.textArray("notifying")),
-        probes(fields.objectOrNull("probes")),
+        probes(fields.objectOrNull("probes"), fields.text("incarnation")),
         confirmed(fields.objectOrNull("confirmed"), fields.text("incarnation")));
   }
 
@@ -184,16 +184,20 @@ public final class OperationFormats {
     return fields.text("by").equals(incarnation) ? confirmed : null;
   }
 
-  private static JsonWriter probes(Probes probes) {
+  private static JsonWriter probes(Probes probes, String incarnation) {
     JsonWriter results = JsonWriter.empty();
     probes.results().forEach(results::word);
     JsonWriter out =
         JsonWriter.empty()
             .text("host", probes.host())
             .flag("everything", probes.everything(), false)
-            .object("results", results)
-            .textArray("leftRunning", probes.leftRunning())
-            .textArray("unprobed", probes.unprobed());
+            .object("results", results);
+    if (probes.equals(new Probes(probes.host(), probes.everything(), probes.results()))) {
+      return out;
+    }
+    out.text("by", incarnation)
+        .textArray("leftRunning", probes.leftRunning())
+        .textArray("unprobed", probes.unprobed());
     Machine machine = probes.machine();
     return machine.equals(Machine.UNKNOWN)
         ? out
@@ -205,7 +209,8 @@ public final class OperationFormats {
                 .text("namespaces", machine.namespaces()));
   }
 
-  private static Probes probes(@Nullable JsonReader fields) {
+  /** The fields that older versions keep without knowing them count only for their incarnation. */
+  private static Probes probes(@Nullable JsonReader fields, String incarnation) {
     if (fields == null) {
       return Probes.NONE;
     }
@@ -214,16 +219,20 @@ public final class OperationFormats {
         .texts("results")
         .forEach((id, word) -> results.put(id, JsonReader.wordOf(Probe.class, word)));
     JsonReader machine = fields.objectOrNull("machine");
-    return new Probes(
-        fields.text("host"),
-        fields.flag("everything", false),
-        results,
-        machine == null
-            ? Machine.UNKNOWN
-            : new Machine(
-                machine.text("hardware"), machine.text("boot"), machine.text("namespaces")),
-        new TreeSet<>(fields.textArray("leftRunning")),
-        new TreeSet<>(fields.textArray("unprobed")));
+    Probes all =
+        new Probes(
+            fields.text("host"),
+            fields.flag("everything", false),
+            results,
+            machine == null
+                ? Machine.UNKNOWN
+                : new Machine(
+                    machine.text("hardware"), machine.text("boot"), machine.text("namespaces")),
+            new TreeSet<>(fields.textArray("leftRunning")),
+            new TreeSet<>(fields.textArray("unprobed")));
+    return incarnation.equals(fields.textOrNull("by"))
+        ? all
+        : new Probes(all.host(), all.everything(), results);
   }
 
   /** Writes what a node has released, unless that is nothing. */
@@ -251,7 +260,7 @@ public final class OperationFormats {
     if (lockedSince != null) {
       out.number("lockedSince", lockedSince.toEpochMilli());
     }
-    out.flag("delayed", state.delayed(), false);
+    out.flag("delayed", state.delayed(), false).flag("leftRunning", state.leftRunning(), false);
     Failure failure = state.failure();
     if (failure != null) {
       out.object(
@@ -304,7 +313,8 @@ public final class OperationFormats {
         since == NEVER ? null : Instant.ofEpochMilli(since),
         promotion(fields.objectOrNull("promotion")),
         lockedSince == NEVER ? null : Instant.ofEpochMilli(lockedSince),
-        fields.flag("delayed", false));
+        fields.flag("delayed", false),
+        fields.flag("leftRunning", false));
   }
 
   /** Reads an order number, which is written as {@code term.number}. */

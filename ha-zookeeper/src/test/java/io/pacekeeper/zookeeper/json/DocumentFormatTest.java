@@ -17,6 +17,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ReportDocument.Confirmed;
+import io.pacekeeper.core.document.ReportDocument.Probes;
 import io.pacekeeper.testkit.SampleDocuments;
 import java.time.Duration;
 import java.util.Arrays;
@@ -58,6 +59,22 @@ class DocumentFormatTest {
     assertThat(text(read(Kind.REPORT, report + field))).endsWith(field);
     assertThat(confirmed(report + "}")).isNull();
     assertThat(confirmed(report + field.replace("i2", "i1"))).isNull();
+  }
+
+  @Test
+  void norDoesItNameTheMachineOrTheOpenInstancesOfAFormerIncarnation() {
+    String report =
+        "{'type':'report','format':1,'incarnation':'i2','consumed':'1.1','probes':{'host':'h',"
+            + "'results':{'a':'pending'},'by':'i2','leftRunning':['a'],'unprobed':['a:1'],"
+            + "'machine':{'hardware':'board','boot':'b','namespaces':'n'}}}";
+
+    Probes own = ((ReportDocument) read(Kind.REPORT, report)).probes();
+    Probes kept =
+        ((ReportDocument) read(Kind.REPORT, report.replace("'by':'i2'", "'by':'i1'"))).probes();
+
+    assertThat(own.machine().hardware()).isEqualTo("board");
+    assertThat(own.leftRunning()).containsExactly("a");
+    assertThat(kept).isEqualTo(new Probes("h", false, own.results()));
   }
 
   private static Confirmed confirmed(String report) {
