@@ -1,8 +1,8 @@
 package io.pacekeeper.core.controller.resources;
 
-import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.resources.Services.Conditions;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import java.util.ArrayList;

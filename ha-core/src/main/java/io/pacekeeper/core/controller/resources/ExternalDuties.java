@@ -1,12 +1,12 @@
 package io.pacekeeper.core.controller.resources;
 
-import io.pacekeeper.core.document.ReportDocument.Machine;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.ReportDocument.Probe;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.HashMap;
@@ -35,7 +35,8 @@ record ExternalDuties(
     @Nullable EffectiveResources effective,
     long declarations) {
   static final ExternalDuties NONE =
-      new ExternalDuties("", Machine.UNKNOWN, false, ImmutableSortedMap.of(), Map.of(), Map.of(), null, 0);
+      new ExternalDuties(
+          "", Machine.UNKNOWN, false, ImmutableSortedMap.of(), Map.of(), Map.of(), null, 0);
 
   // The resources are made anew after each change, so the same object says that nothing changed.
   @SuppressWarnings("ReferenceEquality")

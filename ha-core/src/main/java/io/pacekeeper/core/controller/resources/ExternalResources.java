@@ -1,44 +1,43 @@
 package io.pacekeeper.core.controller.resources;
 
-import java.util.NavigableSet;
 import com.google.common.collect.Iterables;
-import io.pacekeeper.core.controller.AgentResult;
-import io.pacekeeper.core.controller.AgentResult.Recovery;
-import io.pacekeeper.core.controller.Effect;
-import io.pacekeeper.core.controller.resources.FailedProbe.Stop;
-import io.pacekeeper.core.controller.state.WakeTimes;
-import io.pacekeeper.core.document.Failure;
-import io.pacekeeper.core.node.ExternalStates;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.stream.Stream;
-import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.MonitorDefinition;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.controller.AgentResult;
 import io.pacekeeper.core.controller.AgentResult.Found;
+import io.pacekeeper.core.controller.AgentResult.Recovery;
 import io.pacekeeper.core.controller.Callback;
+import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.resources.FailedProbe.Stop;
 import io.pacekeeper.core.controller.resources.Services.Conditions;
 import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ReportDocument.Probe;
 import io.pacekeeper.core.document.ReportDocument.Probes;
 import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.node.ExternalStates;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BinaryOperator;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +61,7 @@ public final class ExternalResources {
   private SortedMap<String, Probe> results = new TreeMap<>();
   private SortedSet<String> leftRunning = new TreeSet<>();
   private NavigableSet<String> unprobed = new TreeSet<>();
-  
+
   /** The resources that the node no longer runs, and still probes because they may be active. */
   private final SortedMap<String, ResourceDefinition> formerDuties = new TreeMap<>();
 
@@ -90,11 +89,14 @@ public final class ExternalResources {
   /** A resource that may be active here must not start elsewhere because this node's duty ends. */
   private void keepProbing(ExternalDuties before) {
     if (!before.resources().equals(duties.resources())) {
-      before.resources().forEach((id, definition) -> {
-        if (results.get(id) == Probe.PENDING) {
-          formerDuties.put(id, definition);
-        }
-      });
+      before
+          .resources()
+          .forEach(
+              (id, definition) -> {
+                if (results.get(id) == Probe.PENDING) {
+                  formerDuties.put(id, definition);
+                }
+              });
     }
     formerDuties.replaceAll((id, definition) -> duties.newest(definition));
     formerDuties.keySet().removeIf(id -> !duties.isLeftToOthers(id));
@@ -107,7 +109,8 @@ public final class ExternalResources {
 
   /** Returns whether this node has yet to probe a resource, and will do so. */
   public boolean willProbe(String id) {
-    return results.get(id) == Probe.PENDING && (isWatched(id) || duties.others().get(id) == Probe.PENDING);
+    return results.get(id) == Probe.PENDING
+        && (isWatched(id) || duties.others().get(id) == Probe.PENDING);
   }
 
   private boolean isWatched(String id) {
@@ -129,7 +132,8 @@ public final class ExternalResources {
   public Probes probes() {
     return results.isEmpty() && !duties.everything()
         ? Probes.NONE
-        : new Probes(duties.host(), duties.everything(), results, duties.machine(), leftRunning, unprobed);
+        : new Probes(
+            duties.host(), duties.everything(), results, duties.machine(), leftRunning, unprobed);
   }
 
   boolean isProbing() {
@@ -359,7 +363,7 @@ public final class ExternalResources {
 
   /** Updates the results, and returns whether probes are open. */
   private boolean summarize() {
-    SortedMap<String, Probe> next = new TreeMap<>();
+    NavigableMap<String, Probe> next = new TreeMap<>();
     boolean open = false;
     for (ResourceDefinition definition : watched()) {
       List<Service> instances = instances(definition);
@@ -372,7 +376,8 @@ public final class ExternalResources {
       // All results come together, so that the placement does not depend on which probe is fastest.
       next.replaceAll((id, result) -> results.get(id) == Probe.PENDING ? Probe.PENDING : result);
     }
-    next.entrySet().removeIf(one -> one.getValue() != Probe.PENDING && formerDuties.containsKey(one.getKey()));
+    next.entrySet()
+        .removeIf(one -> one.getValue() != Probe.PENDING && formerDuties.containsKey(one.getKey()));
     formerDuties.keySet().retainAll(next.keySet());
     duties.others().forEach(next::putIfAbsent);
     if (!duties.resources().keySet().containsAll(results.keySet())) {

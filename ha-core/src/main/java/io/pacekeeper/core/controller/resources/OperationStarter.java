@@ -398,7 +398,9 @@ final class OperationStarter {
           other == null
               || (other.start == null
                   && !other.isStarting()
-                  && (other.phase != Phase.STARTED || other.isToStop() || isGivenUp(other.startGivenUp, after)));
+                  && (other.phase != Phase.STARTED
+                      || other.isToStop()
+                      || isGivenUp(other.startGivenUp, after)));
       case PROMOTE ->
           other == null
               || (other.promote == null

@@ -1,7 +1,5 @@
 package io.pacekeeper.core.controller.resources;
 
-import java.util.TreeSet;
-import java.util.SortedSet;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
@@ -19,7 +17,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
