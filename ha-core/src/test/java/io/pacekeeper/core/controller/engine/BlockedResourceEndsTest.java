@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.LossPolicy;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.controller.engine.TinyHosts.Trouble;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.PromotionState.Stage;
+import io.pacekeeper.core.scheduler.Scheduler;
+import io.pacekeeper.core.scheduler.Transition.ResourceAction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -103,6 +107,16 @@ class BlockedResourceEndsTest {
 
     assertThat(stage()).isEqualTo(Stage.UNPROMOTED);
     assertThat(hosts.calls).isEmpty();
+  }
+
+  @Test
+  void theDecisionThatDemotesItStartsNoInstanceOnTheHostThatCannotTell() {
+    runOnN1AndBlockOnN2("db", database());
+    Cib revoked = hosts.view().cib().withTicket("site", TicketStatus.REVOKED);
+
+    assertThat(Scheduler.schedule(revoked, hosts.view().now()).actions())
+        .extracting(action -> ((ResourceAction) action).operation())
+        .containsExactly(Operation.DEMOTE);
   }
 
   @Test
