@@ -289,7 +289,7 @@ class AgentCommandsTest {
         new LeaseDocument(
             LeaseDocument.State.RELEASED, "gone-1", Duration.ofSeconds(1), Duration.ofMillis(100));
     try (ZooKeeperClusterClient client =
-        ZooKeeperClusterClient.builder(zooKeeper.connectString()).connect()) {
+        ZooKeeperClusterClient.builder(zooKeeper.connectString()).cluster("shop").connect()) {
       client.commit(
           new Transaction(
               List.of(
