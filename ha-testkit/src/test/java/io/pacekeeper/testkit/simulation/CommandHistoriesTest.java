@@ -43,7 +43,8 @@ class CommandHistoriesTest {
   void nothingBeginsThatASuccessfulCommandHasForbidden() {
     long from = Long.getLong("pacekeeper.from", 1);
     long histories =
-        Long.getLong("pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 2_000 : 40);
+        Long.getLong(
+            "pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 2_000 : 40);
     LongStream seeds =
         SEED == null ? LongStream.range(from, from + histories) : LongStream.of(SEED);
 
@@ -53,7 +54,7 @@ class CommandHistoriesTest {
     System.out.println(histories + " histories: " + seen);
     if (SEED == null) {
       assertThat(seen.count(Seen.SUCCESS)).isGreaterThan(seen.count(Seen.COMMAND) / 2);
-      assertThat(seen.count(Seen.PLAN_USED)).isPositive();
+      assertThat(seen.count(Seen.PLAN_USED)).isGreaterThanOrEqualTo((int) (histories / 50));
     }
   }
 
