@@ -1,7 +1,7 @@
 package io.pacekeeper.api.fencing;
 
-import io.pacekeeper.api.Utf8Environment;
 import io.pacekeeper.api.fencing.CommandFencingDevice.Passing;
+import io.pacekeeper.api.process.Utf8Environment;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

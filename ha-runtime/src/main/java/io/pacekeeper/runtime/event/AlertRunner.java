@@ -3,7 +3,7 @@ package io.pacekeeper.runtime.event;
 import io.pacekeeper.api.AlertScript;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ClusterListener;
-import io.pacekeeper.api.Utf8Environment;
+import io.pacekeeper.api.process.Utf8Environment;
 import java.io.File;
 import java.io.IOException;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.pacekeeper.agents.host;
 
-import io.pacekeeper.api.Utf8Environment;
+import io.pacekeeper.api.process.Utf8Environment;
 import io.pacekeeper.runtime.companion.ProcessStat;
 import java.io.File;
 import java.io.IOException;

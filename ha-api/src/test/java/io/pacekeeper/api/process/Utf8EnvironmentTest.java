@@ -1,4 +1,4 @@
-package io.pacekeeper.api;
+package io.pacekeeper.api.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.pacekeeper.api;
+package io.pacekeeper.api.process;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
  * Passes environment variables to a program in UTF-8. Java encodes them in the charset of its
  * locale, and silently puts question marks for what that lacks.
  */
-@ToolApi
 public final class Utf8Environment {
   private static final Pattern SHELL_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
 
