@@ -7,6 +7,7 @@ import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
+import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.Failure;
@@ -183,7 +184,7 @@ final class Withholding {
       Place place = history.of(member).place(name, step.node());
       boolean done =
           place != null
-              && isStarted(place)
+              && isStarted(member, place)
               && (step.operation() == Operation.START
                   || (!place.isFailed() && place.promotion().stage() == Stage.PROMOTED));
       if (!done && !follows(step, step.operation(), name, step.node())) {
@@ -254,17 +255,18 @@ final class Withholding {
   }
 
   /**
-   * Returns whether it is started and stays so. What failed to start or to stop, or is being
-   * stopped on a node in maintenance, is left alone. What runs on a pending node is what it ran
-   * before it was lost.
+   * Returns whether it is started and stays so. The engine takes what is left alone for started,
+   * even if it failed to start or to stop, or is being stopped. What runs on a pending node is what
+   * it ran before it was lost.
    */
-  private boolean isStarted(Place place) {
+  private boolean isStarted(int r, Place place) {
     Failure failure = place.failure();
     boolean failed =
         place.phase() == Phase.FAILED && failure != null && failure.operation() == Operation.START;
     NodeState node = roster.nodes.get(place.node());
+    boolean leftAlone = node.maintenance() || history.of(r).hold() != null;
     boolean ending =
-        place.phase() == Phase.BLOCKED || (place.phase() == Phase.STOPPING && node.maintenance());
+        place.phase() == Phase.BLOCKED || (place.phase() == Phase.STOPPING && leftAlone);
     return !place.isStarting() && !failed && !ending && node.membership() != Membership.PENDING;
   }
 
@@ -273,7 +275,9 @@ final class Withholding {
     List<Integer> group = roster.groupOf(r);
     if (group != null) {
       for (int member : group.subList(0, group.indexOf(r))) {
-        if (isAwaited(member, Role.STARTED, true, node) || isMissing(member, node)) {
+        if (isAwaited(member, Role.STARTED, true, node)
+            || isMissing(member, node)
+            || isBanned(member, node)) {
           return true;
         }
       }
@@ -292,6 +296,16 @@ final class Withholding {
       }
     }
     return false;
+  }
+
+  /**
+   * Returns whether a member of a group is banned from a node. If it is left alone there, the
+   * engine starts the later members beside it, although the ban may be that of the whole group.
+   */
+  private boolean isBanned(int member, int node) {
+    return roster.resources.get(member).locations().stream()
+        .filter(one -> one.score() == -Score.INFINITY && one.role() != Role.PROMOTED)
+        .anyMatch(one -> roster.matching(one).get(node));
   }
 
   /**
@@ -342,7 +356,7 @@ final class Withholding {
                       place.phase() == Phase.STARTED
                           && place.promotion().stage() == Stage.PROMOTED);
     }
-    long started = places.stream().filter(this::isStarted).count();
+    long started = places.stream().filter(place -> isStarted(first, place)).count();
     boolean enough = cloning != null && cloning.min() > 0 && started >= cloning.min();
     return started < places.size() && !enough;
   }
