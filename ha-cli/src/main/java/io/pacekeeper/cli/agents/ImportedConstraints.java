@@ -1,6 +1,7 @@
 package io.pacekeeper.cli.agents;
 
 import io.pacekeeper.api.ColocationConstraint;
+import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.LossPolicy;
@@ -14,6 +15,7 @@ import io.pacekeeper.api.TicketConstraint;
 import io.pacekeeper.cli.shared.ConfigEdit;
 import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.cib.AttributeValue;
+import io.pacekeeper.core.cib.GroupTickets;
 import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.policy.model.ConstraintDefinition;
@@ -26,6 +28,7 @@ import io.pacekeeper.core.policy.rule.AttributeExpression;
 import io.pacekeeper.core.policy.rule.Words;
 import io.pacekeeper.core.policy.working.Colocation;
 import io.pacekeeper.core.policy.working.Location;
+import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingResource;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -39,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  * Imports the constraints of a CIB. Sets, tags, templates and patterns become plain constraints.
  */
 final class ImportedConstraints {
+  private static final int LONGEST_ID = 120;
+
   private final PacemakerCluster cib;
   private final ConfigEdit edit;
   private final Set<String> ids = new HashSet<>();
@@ -248,11 +253,19 @@ final class ImportedConstraints {
     LossPolicy loss =
         policy == LossPolicy.DEMOTE && role != Role.PROMOTED ? LossPolicy.STOP : policy;
     for (WorkingResource resource : resources(id)) {
-      for (ResourceDefinition member : members(resource)) {
-        add(
-            ticket.id(),
-            member,
-            new AddedConstraint(null, null, new TicketConstraint(ticket.ticket(), loss, role)));
+      List<ResourceDefinition> members = members(resource);
+      if (members.isEmpty()) {
+        continue;
+      }
+      AddedConstraint needed =
+          new AddedConstraint(null, null, new TicketConstraint(ticket.ticket(), loss, role));
+      GroupMembership group = resource instanceof WorkingPrimitive ? null : members.get(0).group();
+      String ofGroup = group == null ? null : GroupTickets.id(ticket.ticket(), group.name());
+      if (ofGroup != null && ofGroup.length() <= LONGEST_ID && !ids.contains(ofGroup)) {
+        // With this id it also binds the members that are added later.
+        add(ofGroup, members.get(0), needed);
+      } else {
+        members.forEach(member -> add(ticket.id(), member, needed));
       }
     }
   }
@@ -265,7 +278,7 @@ final class ImportedConstraints {
 
   private String newId(String wanted) {
     String valid = wanted.replaceAll("[^\\w.-]", "-").replaceFirst("^[_.-]", "c$0");
-    String stem = valid.substring(0, Math.min(valid.length(), 120));
+    String stem = valid.substring(0, Math.min(valid.length(), LONGEST_ID));
     String id = stem;
     for (int number = 2; !ids.add(id); number++) {
       id = stem + "-" + number;

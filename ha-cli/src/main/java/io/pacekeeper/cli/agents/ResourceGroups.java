@@ -9,6 +9,7 @@ import io.pacekeeper.cli.shared.ConfigEdit;
 import io.pacekeeper.cli.shared.ResourceTarget;
 import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.cib.DefinitionChanges;
+import io.pacekeeper.core.cib.GroupTickets;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.status.ClusterView;
 import java.util.ArrayList;
@@ -45,6 +46,13 @@ public final class ResourceGroups extends CommandGroup {
           before + " is not in the group " + group + ": name one of its other members");
     }
     members.addAll(at, ids);
+    for (String id : ids) {
+      ResourceTarget moved = ResourceTarget.orNull(view, id);
+      ResourceTarget former = moved == null ? null : moved.whole(view);
+      if (former != null && former.isGroup() && !former.name().equals(group)) {
+        keepTickets(edit, former, ids);
+      }
+    }
     int position = -1;
     for (String id : members) {
       ResourceDefinition known = view.cib().resources().get(id);
@@ -65,8 +73,9 @@ public final class ResourceGroups extends CommandGroup {
    * they pass to the next one. They go if no member is left.
    */
   public static void leave(ConfigEdit edit, ResourceTarget group, Collection<String> leaving) {
+    keepTickets(edit, group, leaving);
     String first = group.first().id();
-    String next = group.ids().stream().filter(id -> !leaving.contains(id)).findFirst().orElse(null);
+    String next = firstThatStays(group, leaving);
     if (next == null) {
       edit.removeConstraintsOn(group.name());
     } else if (!next.equals(first)) {
@@ -90,6 +99,29 @@ public final class ResourceGroups extends CommandGroup {
                                   : one)
                       .toList()));
     }
+  }
+
+  /** Passes the tickets of a group from the members that leave to one that stays. */
+  private static void keepTickets(
+      ConfigEdit edit, ResourceTarget group, Collection<String> leaving) {
+    String next = firstThatStays(group, leaving);
+    if (next == null) {
+      return;
+    }
+    for (String id : leaving) {
+      edit.settings(id)
+          .forEach(
+              (name, value) -> {
+                if (GroupTickets.of(group.name(), name, value) != null) {
+                  edit.set(id, Map.of(name, ""));
+                  edit.set(next, Map.of(name, value));
+                }
+              });
+    }
+  }
+
+  private static @Nullable String firstThatStays(ResourceTarget group, Collection<String> leaving) {
+    return group.ids().stream().filter(id -> !leaving.contains(id)).findFirst().orElse(null);
   }
 
   /** {@code pk resource group add}. */

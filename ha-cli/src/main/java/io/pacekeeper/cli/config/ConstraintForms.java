@@ -13,6 +13,7 @@ import io.pacekeeper.cli.shared.ConfigEdit;
 import io.pacekeeper.cli.shared.ResourceTarget;
 import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.cib.AttributeValue;
+import io.pacekeeper.core.cib.GroupTickets;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.status.ClusterView;
 import java.util.ArrayList;
@@ -194,7 +195,7 @@ final class ConstraintForms {
                   edit,
                   view,
                   resource,
-                  "ticket-" + ticket + "-" + resource,
+                  GroupTickets.id(ticket, resource),
                   "ticket " + ticket + " " + String.join(" ", settings)));
     }
   }

@@ -139,6 +139,40 @@ class AgentCommandsTest {
     done("resource delete pair");
   }
 
+  @ParameterizedTest
+  @CsvSource({"resource group remove site old", "resource group add elsewhere old"})
+  void theTicketOfAGroupBindsNewMembersAndStaysWhenAnOldOneGoes(String leaving) {
+    done("resource create old ocf:heartbeat:Dummy --group site --disabled");
+    done("resource create new ocf:heartbeat:Dummy --disabled");
+    try {
+      done("constraint ticket add east site loss-policy=freeze");
+      done("resource group add site new --before old");
+      assertThat(done("ticket list")).contains("new", "old");
+
+      done(leaving);
+
+      assertThat(done("ticket list")).contains("new").doesNotContain("old");
+    } finally {
+      done("resource delete old new");
+    }
+  }
+
+  @Test
+  void anImportedTicketOfAGroupBindsNewMembers() throws Exception {
+    Path cib = folder.resolve("ticket.xml");
+    Files.writeString(
+        cib,
+        Resources.toString(Resources.getResource(getClass(), "web.xml"), StandardCharsets.UTF_8)
+            .replace(
+                "<constraints/>",
+                "<constraints><rsc_ticket id='t' rsc='web' ticket='east' loss-policy='freeze'/></constraints>"));
+    done("cluster import --cluster east --force " + cib);
+
+    done("resource create later ocf:heartbeat:Dummy --group web --cluster east");
+
+    assertThat(done("ticket list --cluster east")).contains("address", "nginx", "later");
+  }
+
   @Test
   void theScoresOfAnAgentDecideWhichInstanceIsPromoted() throws Exception {
     done("resource create store ocf:pacemaker:Stateful promotable notify=true");

@@ -138,6 +138,7 @@ public record EffectiveResources(
             directed(definition, directives, locations.getOrDefault(id, List.of()), now));
     // This comes first, because older nodes see no clones in groups and run such a resource once.
     ClonedGroups.unify(definitions, config.featureSet(), warnings);
+    GroupTickets.share(definitions, config);
     if (config.featureSet() < FeatureSet.CLONES) {
       definitions.replaceAll((id, definition) -> held(definition, config, warnings));
     }
