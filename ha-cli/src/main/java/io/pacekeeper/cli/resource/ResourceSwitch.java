@@ -47,7 +47,7 @@ final class ResourceSwitch {
     @Parameters(arity = "1..*", paramLabel = "RESOURCE", description = "The resources or groups.")
     List<String> resources;
 
-    private interface Change {
+    interface Change {
       String of(String resource, ChangeNote note);
     }
 
@@ -74,7 +74,7 @@ final class ResourceSwitch {
           .toList();
     }
 
-    private void change(ZooKeeperClusterClient client, Change change) {
+    final void change(ZooKeeperClusterClient client, Change change) {
       // All of them are known before anything is changed.
       for (String resource : ids(client.view())) {
         ChangeNote note = CommandAuthor.note(spec, spec.name() + " of " + resource);
@@ -176,8 +176,11 @@ final class ResourceSwitch {
     public Integer call() throws InterruptedException {
       Duration limit = limit(patience);
       try (ZooKeeperClusterClient client = parent.connect()) {
-        release(client, options, ClaimEditor::disabled);
-        enableAdministered(client);
+        change(
+            client,
+            (id, note) ->
+                ClaimEditor.disabled(id)
+                    .release(client, options, note, () -> endTargetRole(client, id)));
         ClusterView view = client.view();
         ids(view).forEach(resource -> requireWanted(view, resource));
         await(client, limit, "started", "", ResourceSwitch::isStarted);
@@ -185,19 +188,19 @@ final class ResourceSwitch {
       return ExitStatus.DONE;
     }
 
-    /** Ends the target role of what was created or imported as disabled. */
-    private void enableAdministered(ZooKeeperClusterClient client) {
-      ClusterView view = client.view();
-      ConfigEdit known = new ConfigEdit(ClusterLookup.config(view));
-      for (String id : ids(view)) {
-        if (known.config().administered().resources().containsKey(id)
-            && "stopped".equalsIgnoreCase(known.settings(id).get("target-role"))) {
-          ConfigEdit.apply(
-              spec,
-              id + " has the target role Started",
-              (edit, now) -> edit.set(id, Map.of("target-role", "Started")));
-        }
+    /** Ends the target role of what was created or imported as disabled, if it has that. */
+    private boolean endTargetRole(ZooKeeperClusterClient client, String id) {
+      ConfigEdit known = new ConfigEdit(ClusterLookup.config(client.view()));
+      boolean stopped =
+          known.config().administered().resources().containsKey(id)
+              && "stopped".equalsIgnoreCase(known.settings(id).get("target-role"));
+      if (stopped) {
+        ConfigEdit.apply(
+            spec,
+            id + " has the target role Started",
+            (edit, now) -> edit.set(id, Map.of("target-role", "Started")));
       }
+      return stopped;
     }
 
     private static void requireWanted(ClusterView view, String resource) {

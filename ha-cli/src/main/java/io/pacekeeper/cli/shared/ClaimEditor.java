@@ -11,6 +11,7 @@ import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collector;
 import java.util.stream.Collectors;
@@ -141,6 +142,19 @@ public final class ClaimEditor<D extends Document> {
 
   /** Ends claims, and returns a sentence with the result. */
   public String release(ZooKeeperClusterClient client, ReleaseOptions options, ChangeNote note) {
+    return release(client, options, note, () -> false);
+  }
+
+  /**
+   * Ends claims and then another cause of the same state, and returns a sentence with the result.
+   *
+   * @param endOtherCause returns whether there was such a cause
+   */
+  public String release(
+      ZooKeeperClusterClient client,
+      ReleaseOptions options,
+      ChangeNote note,
+      BooleanSupplier endOtherCause) {
     String owner = options.owner();
     List<Claim> left = new ArrayList<>();
     boolean changed =
@@ -158,6 +172,7 @@ public final class ClaimEditor<D extends Document> {
               }
               return left.equals(before) ? document : writer.write(document, left, note);
             });
+    changed |= endOtherCause.getAsBoolean();
     if (!left.isEmpty()) {
       return "%s stays %s: still requested by %s".formatted(what, state, describe(left));
     }

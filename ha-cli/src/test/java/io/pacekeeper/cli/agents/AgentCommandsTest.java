@@ -106,7 +106,10 @@ class AgentCommandsTest {
     done(
         "resource create one ocf:pacemaker:Dummy passwd=hunter2 op monitor interval=200ms --disabled");
     done("constraint colocation add one with declared");
-    done("resource enable one --wait");
+    assertThat(done("resource enable one --wait"))
+        .contains("one is no longer disabled")
+        .doesNotContain("nothing changed");
+    assertThat(done("resource enable one")).isEqualTo("one is not disabled; nothing changed\n");
 
     assertThat(nodes.get(1).isActive("one")).isTrue();
     assertThat(done("resource config one"))
