@@ -127,7 +127,9 @@ public final class SavedInputs {
             state.since(),
             state.promotion(),
             state.lockedSince(),
-            state.delayed());
+            state.delayed(),
+            state.leftRunning(),
+            state.outdated());
   }
 
   private static JsonWriter decided(Transition transition) {

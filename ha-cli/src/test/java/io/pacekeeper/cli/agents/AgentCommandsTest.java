@@ -301,6 +301,36 @@ class AgentCommandsTest {
   }
 
   @Test
+  void aResourceWhoseRestartIsBlockedIsShownAsRunningWithItsOldParameters() throws Exception {
+    done("resource create stale ocf:heartbeat:Dummy");
+    try {
+      done("resource enable stale --wait");
+      long token = token("stale");
+      String here = nodes.get(0).isActive("stale") ? "node1" : "node2";
+      String other = here.equals("node1") ? "node2" : "node1";
+
+      // The probe has to fail before the restart is ordered.
+      done("resource meta stale is-managed=false");
+      done("resource update stale state@file=" + folder.resolve("no-such-file"));
+      eventually(() -> assertThat(pk("status").out()).contains("stale is blocked"));
+      done("resource meta stale is-managed=true");
+
+      eventually(
+          () ->
+              assertThat(pk("status").out())
+                  .contains(
+                      "stale runs on %s with its old parameters".formatted(here),
+                      "blocked by its failed probe on " + other)
+                  .doesNotContain("FAILED", "is not active"));
+      done("resource update stale state@file=");
+      eventually(() -> assertThat(token("stale")).isGreaterThan(token));
+      eventually(() -> assertThat(pk("status").out()).doesNotContain("old parameters"));
+    } finally {
+      done("resource delete stale");
+    }
+  }
+
+  @Test
   void aResourceThatAnEarlierJvmMayHaveLeftRunningIsNotDeleted() throws Exception {
     done("resource create left ocf:heartbeat:Dummy --disabled");
     Failure denied =

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  *     several times in a row
  * @param leftRunning whether it is not probed, and an earlier JVM of the node may have left it
  *     running
+ * @param outdated whether it runs with old parameters and waits for its restart. Nothing has
+ *     failed, but its phase is {@code FAILED}, so that a DC of any version restarts it
  */
 public record ResourceState(
     Phase phase,
@@ -35,7 +37,8 @@ public record ResourceState(
     PromotionState promotion,
     @Nullable Instant lockedSince,
     boolean delayed,
-    boolean leftRunning) {
+    boolean leftRunning,
+    boolean outdated) {
 
   /** Where a resource is between stopped and started. */
   public enum Phase {
@@ -77,7 +80,7 @@ public record ResourceState(
       PromotionState promotion,
       @Nullable Instant lockedSince,
       boolean delayed) {
-    this(phase, token, failcount, failure, since, promotion, lockedSince, delayed, false);
+    this(phase, token, failcount, failure, since, promotion, lockedSince, delayed, false, false);
   }
 
   /** Makes the state of what is not delayed. */
@@ -121,7 +124,16 @@ public record ResourceState(
   public static ResourceState unprobed(
       int failcount, @Nullable Failure failure, boolean leftRunning) {
     return new ResourceState(
-        Phase.UNKNOWN, 0, failcount, failure, null, PromotionState.NONE, null, false, leftRunning);
+        Phase.UNKNOWN,
+        0,
+        failcount,
+        failure,
+        null,
+        PromotionState.NONE,
+        null,
+        false,
+        leftRunning,
+        false);
   }
 
   /** Returns the same in another phase. */
@@ -142,6 +154,21 @@ public record ResourceState(
   /** Returns the same with a start or promotion that waits for a while. */
   public ResourceState withDelay() {
     return new ResourceState(phase, token, failcount, failure, since, promotion, lockedSince, true);
+  }
+
+  /** Returns the same for a resource that waits for a restart with new parameters. */
+  public ResourceState asOutdated() {
+    return new ResourceState(
+        phase,
+        token,
+        failcount,
+        failure,
+        since,
+        promotion,
+        lockedSince,
+        delayed,
+        leftRunning,
+        true);
   }
 
   /** Returns the state after an operation has succeeded. */

@@ -125,7 +125,8 @@ final class ActionReasons {
       return forNowhere(r, place.node());
     }
     if (place.phase() == Phase.FAILED) {
-      String failure = History.describe(place.failure());
+      boolean outdated = roster.nodes.get(place.node()).resource(place.name()).outdated();
+      String failure = outdated ? "new parameters" : History.describe(place.failure());
       return target == place.node()
           ? failure
           : failure + ", and " + toMove(r, place.node(), target);

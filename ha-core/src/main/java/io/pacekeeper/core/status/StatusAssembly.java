@@ -15,6 +15,7 @@ import io.pacekeeper.api.Role;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.cib.FailedProbes;
 import io.pacekeeper.core.cib.FailureTimeout;
 import io.pacekeeper.core.cib.MultiplyActive;
 import io.pacekeeper.core.cib.NodeState;
@@ -249,8 +250,9 @@ record StatusAssembly(
   private Activity activity(NodeState node, String resource, ResourceState state) {
     NodeReading reading = nodes.get(node.name());
     boolean ordered = reading != null && reading.unreportedStarts().contains(resource);
+    Phase actual = state.outdated() ? Phase.STARTED : state.phase();
     ClusterStatus.Phase phase =
-        ordered ? ClusterStatus.Phase.STARTING : ClusterStatus.Phase.valueOf(state.phase().name());
+        ordered ? ClusterStatus.Phase.STARTING : ClusterStatus.Phase.valueOf(actual.name());
     return new Activity(
         node.name(),
         phase,
@@ -384,10 +386,27 @@ record StatusAssembly(
                   warnings.add(
                       "%s is blocked on %s, and is left alone until it is cleaned up"
                           .formatted(id, node.name()));
+                } else if (state.outdated() && node.membership() == Membership.ONLINE) {
+                  warnings.add(waitsForRestart(id, node));
                 }
               });
     }
     return warnings;
+  }
+
+  private String waitsForRestart(String name, NodeState node) {
+    List<String> blocking =
+        cib.nodes().values().stream()
+            .filter(one -> FailedProbes.find(one.resources(), InstanceName.resource(name)) != null)
+            .map(NodeState::name)
+            .toList();
+    return "%s runs on %s with its old parameters, and is not monitored until its restart%s"
+        .formatted(
+            name,
+            node.name(),
+            blocking.isEmpty()
+                ? ""
+                : ", which is blocked by its failed probe on " + String.join(", ", blocking));
   }
 
   private static boolean isBlocked(ResourceState state) {

@@ -168,7 +168,10 @@ final class SummaryLines {
   private boolean failed(String name, String node) {
     return places.of(name).stream()
         .anyMatch(
-            place -> place.node().name().equals(node) && place.state().phase() == Phase.FAILED);
+            place ->
+                place.node().name().equals(node)
+                    && place.state().phase() == Phase.FAILED
+                    && !place.state().outdated());
   }
 
   private boolean promoted(String name, String node) {

@@ -261,6 +261,7 @@ public final class OperationFormats {
       out.number("lockedSince", lockedSince.toEpochMilli());
     }
     out.flag("delayed", state.delayed(), false).flag("leftRunning", state.leftRunning(), false);
+    out.flag("outdated", state.outdated(), false);
     Failure failure = state.failure();
     if (failure != null) {
       out.object(
@@ -314,7 +315,8 @@ public final class OperationFormats {
         promotion(fields.objectOrNull("promotion")),
         lockedSince == NEVER ? null : Instant.ofEpochMilli(lockedSince),
         fields.flag("delayed", false),
-        fields.flag("leftRunning", false));
+        fields.flag("leftRunning", false),
+        fields.flag("outdated", false));
   }
 
   /** Reads an order number, which is written as {@code term.number}. */

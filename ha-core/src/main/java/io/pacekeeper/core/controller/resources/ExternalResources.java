@@ -354,6 +354,7 @@ public final class ExternalResources {
     }
     service.phase = Phase.FAILED;
     if (failure == null) {
+      service.outdated = true;
       failures.endedByItself(service, now);
     } else {
       failures.failed(

@@ -61,6 +61,7 @@ final class FailureCounter {
                 .formatted(reason, service.soonFailed, Duration.ofNanos(delay).toMillis());
       }
     }
+    service.outdated = false;
     service.failedNanos = now.nanos();
     service.failure =
         new Failure(operation, onFail, reason.startsWith("timed out"), description, now.wall());

@@ -165,6 +165,9 @@ public final class Service {
   /** The agent and parameters of the last probe or reload; null if a probe is due. */
   @Nullable AgentDefinition probed;
 
+  /** Whether the phase is FAILED only because new parameters need a restart. */
+  boolean outdated;
+
   /** Whether the last probe found the agent and what it needs. */
   boolean installed;
 
@@ -240,6 +243,9 @@ public final class Service {
   /** Returns the state for the report. */
   ResourceState state() {
     ResourceState state = currentState();
+    if (outdated && state.phase() == Phase.FAILED) {
+      return state.asOutdated();
+    }
     return isDelayed() ? state.withDelay() : state;
   }
 
@@ -307,6 +313,7 @@ public final class Service {
 
   /** The resource has been stopped. */
   void stopped() {
+    outdated = false;
     phase = Phase.STOPPED;
     since = null;
     stopDone = stopUsed;
