@@ -7,14 +7,13 @@ import io.pacekeeper.runtime.companion.CompanionLaunch;
 import io.pacekeeper.runtime.companion.CompanionProcess;
 import io.pacekeeper.runtime.companion.OuterGuard;
 import io.pacekeeper.runtime.external.AgentHost;
+import io.pacekeeper.runtime.log.SafeLog;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The companion of a run, if it has one, and what its absence means for the node. */
 final class NodeCompanion {
-  private static final Logger LOG = LoggerFactory.getLogger(NodeCompanion.class);
+  private static final SafeLog LOG = new SafeLog(NodeCompanion.class);
 
   /** What is said of a node that requires a companion and has none: "node1 is ...". */
   static final String WITHOUT = "without the companion that it requires";

@@ -21,6 +21,7 @@ import io.pacekeeper.runtime.fencing.FencingSettings;
 import io.pacekeeper.runtime.fencing.ThreadedFencer;
 import io.pacekeeper.runtime.health.JvmHealthGauges;
 import io.pacekeeper.runtime.lease.LeaseGuard;
+import io.pacekeeper.runtime.log.SafeLog;
 import io.pacekeeper.runtime.operation.ActiveResources;
 import io.pacekeeper.runtime.operation.Observers;
 import io.pacekeeper.runtime.operation.OperationThreads;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * and the connection to the store, and closes them when it ends.
  */
 final class NodeRun {
+  private static final SafeLog LOG = new SafeLog(NodeRun.class);
   private static final Duration KEEP_IDLE_THREADS = Duration.ofSeconds(30);
   private static final String NO_CONNECTION = "it has no connection to the cluster's store";
 
@@ -254,7 +256,7 @@ final class NodeRun {
         if (isOver(over)) {
           return;
         }
-        runner.reportExits(this::post);
+        reportExits();
       }
       if (guard.isArmed()) {
         guard.halt(
@@ -268,6 +270,27 @@ final class NodeRun {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private void reportExits() {
+    try {
+      runner.reportExits(this::post);
+    } catch (RuntimeException | LinkageError e) {
+      // The stops can still succeed, and one that never returns has a timeout.
+      LOG.debug("failed to look for callbacks that have called System.exit", e);
+    }
+  }
+
+  /** Ends a run that failed to leave. Halts the JVM if resources are still active. */
+  void abort(Throwable cause) {
+    // First, so that nothing starts after the check.
+    thread.stop();
+    thread.awaitEnd();
+    if (guard.isArmed()) {
+      guard.halt("it failed to leave while resources were active: " + cause);
+    }
+    LOG.error("cluster={} this node failed to leave, and stops", settings.cluster(), cause);
+    end(new HaException(settings.node() + " failed to leave", cause));
   }
 
   private static boolean isOver(CompletableFuture<Object> over)
@@ -327,23 +350,23 @@ final class NodeRun {
     if (!ending.compareAndSet(false, true)) {
       return;
     }
-    warmup.end();
+    LOG.attempt("end the warm-up", warmup::end);
     thread.stop();
     thread.awaitEnd();
+    LOG.attempt("close the connection to the store", layer::close);
+    LOG.attempt("end the thread of the decisions", decisions::close);
+    LOG.attempt("end the calls of fencing devices", deviceCalls::close);
+    LOG.attempt("end the operation threads", threads::close);
+    if (agents != null) {
+      LOG.attempt("end the calls of agents", agents::close);
+    }
+    LOG.attempt("end the companion", companion::end);
+    guard.close();
     try {
-      layer.close();
-    } finally {
-      decisions.close();
-      deviceCalls.close();
-      threads.close();
-      if (agents != null) {
-        agents.close();
-      }
-      companion.end();
-      guard.close();
       callbacks.ended().accept(cause);
       lastWord = cause == null ? "it has left" : String.valueOf(cause.getMessage());
       joined.completeExceptionally(new JoinException(settings.node(), lastWord));
+    } finally {
       if (cause == null) {
         ended.complete(null);
       } else {

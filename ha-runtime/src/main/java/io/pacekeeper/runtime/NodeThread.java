@@ -1,12 +1,11 @@
 package io.pacekeeper.runtime;
 
 import io.pacekeeper.runtime.lease.LeaseGuard;
+import io.pacekeeper.runtime.log.SafeLog;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The thread that runs a node's loop. It sleeps until an input is posted or a timer is due.
@@ -15,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * the JVM first, because nothing could stop them any more.
  */
 final class NodeThread {
-  private static final Logger LOG = LoggerFactory.getLogger(NodeThread.class);
+  private static final SafeLog LOG = new SafeLog(NodeThread.class);
 
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
@@ -94,10 +93,13 @@ final class NodeThread {
   }
 
   private void end(Throwable e) {
-    if (guard.isArmed()) {
-      guard.halt("its controller failed while resources were active: " + e);
+    try {
+      if (guard.isArmed()) {
+        guard.halt("its controller failed while resources were active: " + e);
+      }
+    } finally {
+      LOG.error("cluster={} the controller failed; this node stops", cluster, e);
+      died.accept(e);
     }
-    LOG.error("cluster={} the controller failed; this node stops", cluster, e);
-    died.accept(e);
   }
 }

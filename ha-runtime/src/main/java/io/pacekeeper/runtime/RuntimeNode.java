@@ -17,6 +17,7 @@ import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.runtime.annotation.AnnotatedResource;
 import io.pacekeeper.runtime.event.AlertRunner;
 import io.pacekeeper.runtime.event.EventDispatcher;
+import io.pacekeeper.runtime.log.SafeLog;
 import io.pacekeeper.runtime.operation.ActiveResources;
 import io.pacekeeper.runtime.operation.Observers;
 import java.time.Duration;
@@ -37,6 +38,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The node that applications use. It creates a {@link NodeRun} each time it is started. */
 final class RuntimeNode implements HaNode {
+  private static final SafeLog LOG = new SafeLog(RuntimeNode.class);
+
   /** Added to the sum of all timeouts when the node waits for its own end. */
   private static final Duration GRACE = Duration.ofSeconds(5);
 
@@ -373,20 +376,22 @@ final class RuntimeNode implements HaNode {
 
   /** Closes everything, on a thread of its own, so that any thread may call {@link #close}. */
   private void end() {
+    NodeRun ending = current();
     try {
-      NodeRun ending = current();
       if (ending != null) {
         ending.leave("close was called");
         ending.awaitEnded(patience());
       }
+    } catch (RuntimeException | Error e) {
+      Objects.requireNonNull(ending).abort(e);
     } finally {
-      active.close();
-      events.close();
+      LOG.attempt("close the list of active resources", active::close);
+      LOG.attempt("deliver the last events", events::close);
       if (alerts != null) {
-        alerts.close();
+        LOG.attempt("deliver the last alerts", alerts::close);
       }
       if (inputs != null) {
-        inputs.close();
+        LOG.attempt("save the last scheduler inputs", inputs::close);
       }
       removeHook();
       complete();

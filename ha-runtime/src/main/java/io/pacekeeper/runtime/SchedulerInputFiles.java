@@ -3,6 +3,7 @@ package io.pacekeeper.runtime;
 import io.pacekeeper.core.scheduler.SchedulerRun;
 import io.pacekeeper.runtime.file.FileProblem;
 import io.pacekeeper.runtime.file.NodeFiles;
+import io.pacekeeper.runtime.log.SafeLog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AtomicMoveNotSupportedException;
@@ -18,8 +19,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Saves the newest runs of the scheduler in a numbered series of files. When the series is full,
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * Failures are logged and have no other effect.
  */
 final class SchedulerInputFiles implements Consumer<SchedulerRun>, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(SchedulerInputFiles.class);
+  private static final SafeLog LOG = new SafeLog(SchedulerInputFiles.class);
 
   /** The default number of files. */
   static final int DEFAULT_MAX = 100;

@@ -3,19 +3,18 @@ package io.pacekeeper.runtime;
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.engine.FailoverWarmup;
 import io.pacekeeper.runtime.log.LogContext;
+import io.pacekeeper.runtime.log.SafeLog;
 import io.pacekeeper.runtime.operation.OperationWarmup;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the failover code several times in memory after a node has joined, so that the JVM has
  * compiled it before the first real failover. Ends after a few seconds.
  */
 final class WarmupThread {
-  private static final Logger LOG = LoggerFactory.getLogger(WarmupThread.class);
+  private static final SafeLog LOG = new SafeLog(WarmupThread.class);
   private static final int TIMES = 15;
 
   /** The rounds of all nodes of this JVM, which share its compiled code. */

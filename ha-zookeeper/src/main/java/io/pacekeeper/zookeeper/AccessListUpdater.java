@@ -1,6 +1,7 @@
 package io.pacekeeper.zookeeper;
 
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.runtime.log.SafeLog;
 import io.pacekeeper.zookeeper.access.AccessLists;
 import io.pacekeeper.zookeeper.connection.Identity;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
@@ -17,15 +18,13 @@ import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The rewriting of the access lists of all that a cluster has in ZooKeeper. Can be interrupted and
  * begun again at any time; what is as it should be is left alone.
  */
 final class AccessListUpdater {
-  private static final Logger log = LoggerFactory.getLogger(AccessListUpdater.class);
+  private static final SafeLog log = new SafeLog(AccessListUpdater.class);
 
   /** A znode that is there for a moment, to see whether the servers take an access list. */
   private static final String TRIAL = "/access-trial-";

@@ -1,6 +1,7 @@
 package io.pacekeeper.runtime.companion;
 
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.runtime.log.SafeLog;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -14,15 +15,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Starts the companion's process, and restarts it whenever it ends. One thread starts the process
  * and writes the newest state to it, another one reads the answers, so that callers never block.
  */
 public final class CompanionProcess implements OuterGuard {
-  private static final Logger LOG = LoggerFactory.getLogger(CompanionProcess.class);
+  private static final SafeLog LOG = new SafeLog(CompanionProcess.class);
 
   /**
    * The most unanswered messages. The limit ensures that the pipe is never full: it may have a

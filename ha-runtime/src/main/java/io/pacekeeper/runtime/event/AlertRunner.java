@@ -4,6 +4,7 @@ import io.pacekeeper.api.AlertScript;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ClusterListener;
 import io.pacekeeper.api.process.Utf8Environment;
+import io.pacekeeper.runtime.log.SafeLog;
 import java.io.File;
 import java.io.IOException;
 import java.time.Instant;
@@ -19,15 +20,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs alert programs on its own threads. A program that exceeds its timeout is killed. If too many
  * alerts wait, the oldest are dropped.
  */
 public final class AlertRunner implements ClusterListener, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(AlertRunner.class);
+  private static final SafeLog LOG = new SafeLog(AlertRunner.class);
 
   /** The default number of programs that run at the same time. */
   public static final int DEFAULT_THREADS = 4;

@@ -4,6 +4,7 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ClusterListener;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.runtime.log.LogContext;
+import io.pacekeeper.runtime.log.SafeLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -14,15 +15,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs events and passes them to the listeners, on its own thread, so that a slow logger or
  * listener cannot block the loop. If the queue is full, the oldest events are dropped and counted.
  */
 public final class EventDispatcher implements Consumer<ClusterEvent>, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(EventDispatcher.class);
+  private static final SafeLog LOG = new SafeLog(EventDispatcher.class);
 
   /** The length of the queue. */
   static final int CAPACITY = 1_000;
@@ -135,7 +134,7 @@ public final class EventDispatcher implements Consumer<ClusterEvent>, AutoClosea
           tell(event);
         }
         news.set(false);
-        others.run();
+        LOG.attempt("tell the listeners of resources", others);
         if (item.isLast()) {
           return;
         }
@@ -167,17 +166,23 @@ public final class EventDispatcher implements Consumer<ClusterEvent>, AutoClosea
   }
 
   private void tell(ClusterEvent event) {
-    if (isBad(event)) {
-      LOG.warn("cluster={} {}", cluster, event.describe());
-    } else if (LOG.isInfoEnabled()) {
-      LOG.info("cluster={} {}", cluster, event.describe());
-    }
+    LOG.attempt("log an event", () -> write(event));
     for (ClusterListener listener : listeners) {
       try (LogContext.Saved saved = enter(event)) {
         listener.on(event);
       } catch (Throwable e) {
-        LOG.warn("cluster={} a listener failed at: {}", cluster, event.describe(), e);
+        LOG.attempt(
+            "log the failure of a listener",
+            () -> LOG.warn("cluster={} a listener failed at: {}", cluster, event.describe(), e));
       }
+    }
+  }
+
+  private void write(ClusterEvent event) {
+    if (isBad(event)) {
+      LOG.warn("cluster={} {}", cluster, event.describe());
+    } else if (LOG.isInfoEnabled()) {
+      LOG.info("cluster={} {}", cluster, event.describe());
     }
   }
 

@@ -1,6 +1,7 @@
 package io.pacekeeper.runtime.fencing;
 
 import io.pacekeeper.api.fencing.FencingResult;
+import io.pacekeeper.runtime.log.SafeLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,8 +19,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Calls fencing devices on a pool of threads. Calls beyond the limit wait in order. A call that
@@ -27,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * not count towards the limit, but their number is limited, too. Idle threads end after a while.
  */
 public final class DeviceCalls implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(DeviceCalls.class);
+  private static final SafeLog LOG = new SafeLog(DeviceCalls.class);
 
   private final String cluster;
   private final int limit;

@@ -2,14 +2,13 @@ package io.pacekeeper.runtime.fencing;
 
 import io.pacekeeper.api.fencing.FencingDevice;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
+import io.pacekeeper.runtime.log.SafeLog;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Refuses a device that would switch off one host and confirm the death of a node on another. The
@@ -17,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * it may have been stored without a check.
  */
 public final class DeviceCheck {
-  private static final Logger LOG = LoggerFactory.getLogger(DeviceCheck.class);
+  private static final SafeLog LOG = new SafeLog(DeviceCheck.class);
   private static final Pattern OUTLET = Pattern.compile("0|[1-9]\\d*");
   private static final Pattern ADDRESS = Pattern.compile("\\d+(\\.\\d+){3}");
 

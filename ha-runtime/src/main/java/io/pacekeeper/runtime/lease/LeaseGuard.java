@@ -2,14 +2,13 @@ package io.pacekeeper.runtime.lease;
 
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.companion.OuterGuard;
+import io.pacekeeper.runtime.log.SafeLog;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Halts the JVM before the node's lease expires if resources are still active. A thread does
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * no shutdown hooks.
  */
 public final class LeaseGuard implements OperationGuard, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(LeaseGuard.class);
+  private static final SafeLog LOG = new SafeLog(LeaseGuard.class);
 
   /** How often the thread checks the clock even if no other thread has woken it. */
   private static final long LOOK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -111,11 +110,14 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
   public void halt(String reason) {
     haltReason.compareAndSet(null, reason);
     LockSupport.unpark(thread);
-    if (outer != null) {
-      outer.kill(System.nanoTime() + haltPatienceNanos(), reason);
-    }
-    if (!thread.isAlive()) {
-      end(reason, wordNanos);
+    try {
+      if (outer != null) {
+        outer.kill(System.nanoTime() + haltPatienceNanos(), reason);
+      }
+    } finally {
+      if (!thread.isAlive()) {
+        end(reason, wordNanos);
+      }
     }
   }
 

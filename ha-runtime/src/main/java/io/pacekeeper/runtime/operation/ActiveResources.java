@@ -5,6 +5,7 @@ import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.ResourceListener;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.runtime.log.LogContext;
+import io.pacekeeper.runtime.log.SafeLog;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -19,8 +20,6 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The resources that are active on this node, as the application sees them. Answers from memory and
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * with the end of the lease.
  */
 public final class ActiveResources {
-  private static final Logger LOG = LoggerFactory.getLogger(ActiveResources.class);
+  private static final SafeLog LOG = new SafeLog(ActiveResources.class);
 
   /** How often a waiting thread looks: a lease that was renewed late makes no noise. */
   private static final long LOOK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);

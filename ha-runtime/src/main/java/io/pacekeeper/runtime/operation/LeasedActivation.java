@@ -9,6 +9,7 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.runtime.lease.OperationGuard;
 import io.pacekeeper.runtime.log.LogContext;
+import io.pacekeeper.runtime.log.SafeLog;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Queue;
@@ -17,12 +18,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** An activation that is valid only while the node has its lease. */
 final class LeasedActivation implements Activation {
-  private static final Logger LOG = LoggerFactory.getLogger(LeasedActivation.class);
+  private static final SafeLog LOG = new SafeLog(LeasedActivation.class);
 
   private final LogContext log;
   private final Effect.RunOperation granting;

@@ -2,6 +2,7 @@ package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.runtime.log.SafeLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,12 +10,10 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The observers of a node. None of them can make an operation fail. */
 public final class Observers {
-  private static final Logger LOG = LoggerFactory.getLogger(Observers.class);
+  private static final SafeLog LOG = new SafeLog(Observers.class);
   private static final NodeObserver.Running NOBODY = (outcome, thrown) -> {};
 
   private final List<NodeObserver> all = new CopyOnWriteArrayList<>();

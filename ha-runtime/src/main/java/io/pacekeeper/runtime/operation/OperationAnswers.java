@@ -14,6 +14,9 @@ final class OperationAnswers {
 
   private OperationAnswers() {}
 
+  /** Loads this class now, because the failure to report may be that no class can be loaded. */
+  static void load() {}
+
   static Input found(Effect.RunOperation operation, Found found) {
     return new Input.OperationReturned(
         operation.id(), null, null, new AgentResult(found, AgentResult.Recovery.HERE));

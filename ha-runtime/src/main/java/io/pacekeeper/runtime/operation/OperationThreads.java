@@ -1,5 +1,6 @@
 package io.pacekeeper.runtime.operation;
 
+import io.pacekeeper.runtime.log.SafeLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -8,8 +9,6 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A pool of threads that call the application's code. It has a maximum size, and idle threads end
@@ -21,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * the task itself.
  */
 public final class OperationThreads implements TaskThreads, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(OperationThreads.class);
+  private static final SafeLog LOG = new SafeLog(OperationThreads.class);
 
   private final String cluster;
   private final int limit;

@@ -15,6 +15,7 @@ import io.pacekeeper.runtime.external.AgentFailure;
 import io.pacekeeper.runtime.external.AgentHost;
 import io.pacekeeper.runtime.lease.OperationGuard;
 import io.pacekeeper.runtime.log.LogContext;
+import io.pacekeeper.runtime.log.SafeLog;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
@@ -23,15 +24,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs operations on its own threads. Immediately before it calls the application's code, it checks
  * the node's lease against the clock, so that nothing starts after the lease has expired.
  */
 public final class ThreadedOperationRunner implements OperationRunner {
-  private static final Logger LOG = LoggerFactory.getLogger(ThreadedOperationRunner.class);
+  private static final SafeLog LOG = new SafeLog(ThreadedOperationRunner.class);
 
   private final LogContext log;
   private final OperationGuard guard;
@@ -88,6 +87,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
     this.threads = threads;
     this.shown = shown;
     this.observers = observers;
+    OperationAnswers.load();
   }
 
   /** Adds a resource, or replaces one with the same id. */

@@ -3,6 +3,7 @@ package io.pacekeeper.zookeeper.access;
 import io.pacekeeper.core.document.AccessDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.runtime.log.SafeLog;
 import io.pacekeeper.zookeeper.connection.Identity;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
@@ -20,8 +21,6 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Who may do what with the cluster, as it was read last. A cluster whose root everybody may write
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * document that cannot be understood changes nothing.
  */
 public final class AccessTracker {
-  private static final Logger log = LoggerFactory.getLogger(AccessTracker.class);
+  private static final SafeLog log = new SafeLog(AccessTracker.class);
 
   private final ZooKeeperOptions options;
   private final ZnodePaths paths;

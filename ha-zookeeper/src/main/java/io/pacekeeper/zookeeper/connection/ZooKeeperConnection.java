@@ -1,5 +1,6 @@
 package io.pacekeeper.zookeeper.connection;
 
+import io.pacekeeper.runtime.log.SafeLog;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -15,8 +16,6 @@ import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The connection to ZooKeeper. Curator starts, replaces and closes the handles: there is another
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * retries and has two threads, is not used.
  */
 public final class ZooKeeperConnection implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(ZooKeeperConnection.class);
+  private static final SafeLog log = new SafeLog(ZooKeeperConnection.class);
 
   /** How long closing may take before it goes on in the background. */
   private static final int CLOSE_TIMEOUT_MILLIS = 5_000;
@@ -115,10 +114,23 @@ public final class ZooKeeperConnection implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    Thread closing = thread(curator::close);
+    Thread closing = thread(this::endSession);
     closing.start();
     try {
       closing.join(CLOSE_TIMEOUT_MILLIS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void endSession() {
+    log.attempt("close Curator's client", curator::close);
+    // Curator loads a class to close the handle. If it could not, the session would live on.
+    Handle last = latest.get();
+    try {
+      if (last != null) {
+        last.zooKeeper.join().close();
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -5,6 +5,7 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.runtime.log.SafeLog;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
 import io.pacekeeper.zookeeper.json.DocumentChunks;
 import java.util.List;
@@ -24,8 +25,6 @@ import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The hints of changes: persistent recursive watches on what is of interest, and the reading of
@@ -33,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * causes one more, however much it is.
  */
 final class ChangeWatcher {
-  private static final Logger log = LoggerFactory.getLogger(ChangeWatcher.class);
+  private static final SafeLog log = new SafeLog(ChangeWatcher.class);
 
   /** How long it takes until a watch that was refused is asked for again. */
   private static final int ASK_AGAIN_MILLIS = 1_000;

@@ -6,6 +6,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.runtime.ClusterLayer;
+import io.pacekeeper.runtime.log.SafeLog;
 import io.pacekeeper.zookeeper.access.AccessTracker;
 import io.pacekeeper.zookeeper.access.CredentialsProof;
 import io.pacekeeper.zookeeper.access.OperatorDocuments;
@@ -25,8 +26,6 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The cluster's store in ZooKeeper. Thin on purpose: it translates, sends each request once on the
@@ -34,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * nothing, remembers nothing that safety rests on, and never tries again.
  */
 public final class ZooKeeperLayer implements ClusterLayer {
-  private static final Logger log = LoggerFactory.getLogger(ZooKeeperLayer.class);
+  private static final SafeLog log = new SafeLog(ZooKeeperLayer.class);
 
   private final ZooKeeperOptions options;
   private final String node;
