@@ -17,6 +17,7 @@ import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,11 @@ public record EffectiveResources(
     try {
       return assemble(config, directives, now);
     } catch (RuntimeException | StackOverflowError e) {
+      if (e instanceof RuntimeException
+          && Arrays.stream(e.getStackTrace())
+              .anyMatch(at -> at.getMethodName().equals("loadClass"))) {
+        throw e; // This JVM is broken, not the config: it alone would leave everything alone.
+      }
       return leftAlone(config, e);
     }
   }
