@@ -179,6 +179,10 @@ final class RandomCommands {
   private void withdrawTicket(Set<String> nodes) {
     TicketStatus status =
         random.pick(List.of(TicketStatus.REVOKED, TicketStatus.REVOKED, TicketStatus.STANDBY));
+    if (status == TicketStatus.REVOKED) {
+      // Unlike pk, this does not check that the resources have stopped, so nodes may be fenced.
+      cluster.happen(new Happening.Fault("an administrator revokes the ticket with --force"));
+    }
     Role role = random.pick(List.of(Role.STARTED, Role.STARTED, Role.PROMOTED));
     Set<String> needing =
         ids(
