@@ -353,7 +353,7 @@ final class OperationStarter {
   }
 
   /**
-   * Drops actions that wait for an action of the same order that has failed or was dropped: they
+   * Drops actions that wait for one that has failed, was dropped, or is not ordered any more: they
    * would wait forever. The DC decides again.
    */
   private void dropImpossible(List<Service> attention) {
@@ -398,26 +398,38 @@ final class OperationStarter {
           other == null
               || (other.start == null
                   && !other.isStarting()
-                  && (other.phase != Phase.STARTED
-                      || other.isToStop()
-                      || isGivenUp(other.startGivenUp, after)));
+                  && (other.phase != Phase.STARTED || other.isToStop() || isGivenUp(other, after)));
       case PROMOTE ->
           other == null
               || (other.promote == null
                   && (other.phase != Phase.STARTED || !other.promoted || other.isToEnd()));
       case STOP ->
           other != null
-              && (other.phase == Phase.BLOCKED
-                  || (other.isPossiblyActive() && isGivenUp(other.stopGivenUp, after)));
-      case DEMOTE -> other != null && other.promoted && isGivenUp(other.demoteGivenUp, after);
+              && (other.phase == Phase.BLOCKED || (staysActive(other) && !wasDone(other, after)));
+      case DEMOTE -> other != null && staysPromoted(other) && !wasDone(other, after);
       case MONITOR -> false;
     };
   }
 
-  /** Returns whether an action was dropped, so that what was to follow it must not begin. */
-  private boolean isGivenUp(long givenUp, After after) {
+  private static boolean staysActive(Service service) {
+    return service.isPossiblyActive() && !service.isToStop() && !service.isStopping();
+  }
+
+  /** An ordered stop does not count unless the demotion has failed: it may be waiting for it. */
+  private static boolean staysPromoted(Service service) {
+    return service.promoted
+        && service.demote == null
+        && service.demoteReason == null
+        && service.stopReason == null
+        && !service.isDemoting()
+        && !service.isStopping()
+        && !(service.stop != null && hasFailedToDemote(service));
+  }
+
+  /** Returns whether a start was dropped, so that what was to follow it must not begin. */
+  private boolean isGivenUp(Service other, After after) {
     Long token = table.ordered.get(after);
-    return token != null && givenUp >= token;
+    return token != null && other.startGivenUp >= token;
   }
 
   private void beginMonitors(Moment now, Conditions given) {

@@ -114,11 +114,8 @@ public final class Service {
   long promoteUsed;
   long demoteUsed;
 
-  /** The tokens of the newest actions that were dropped, so that nothing may wait for them. */
+  /** The token of the newest start that was dropped, so that nothing may wait for it. */
   long startGivenUp;
-
-  long stopGivenUp;
-  long demoteGivenUp;
 
   /** The newest stop or demotion that has interrupted an operation or asked for the state. */
   private long endBegun;
@@ -365,7 +362,6 @@ public final class Service {
   void dropStop() {
     if (stop != null) {
       stopUsed = stop.token();
-      stopGivenUp = stop.token();
       stop = null;
     }
   }
@@ -373,7 +369,6 @@ public final class Service {
   void dropDemotion() {
     if (demote != null) {
       demoteUsed = demote.token();
-      demoteGivenUp = demote.token();
       demote = null;
     }
   }

@@ -82,6 +82,21 @@ class ServicesOrdersTest {
   }
 
   @Test
+  void aStartIsDroppedIfItWaitsForAStopThatIsNotOrderedAnyMore() {
+    bench.isStarted(1, "a", 1);
+    bench.isStarted(2, "b", 2);
+    bench.order(3, stop(3, "a"), stop(3, "b"), start(3, "c", afterStop("a"), afterStop("b")));
+    bench.returned(3);
+
+    bench.order(4, start(4, "a"), stop(3, "b"), start(3, "c", afterStop("a"), afterStop("b")));
+    bench.returned(4);
+    bench.returned(5);
+
+    assertThat(bench.state("c")).isEqualTo(ResourceState.STOPPED);
+    assertThat(bench.services.isQuiet()).isTrue();
+  }
+
+  @Test
   void anOlderOrderIsIgnored() {
     bench.order(5, start(5, "a"));
     assertThat(bench.order(4, start(4, "b"), stop(4, "a"))).isEmpty();
