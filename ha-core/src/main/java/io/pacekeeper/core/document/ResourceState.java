@@ -190,6 +190,14 @@ public record ResourceState(
     return new ResourceState(next, 0, failcount, failure, null, promotion.with(stage));
   }
 
+  /** Returns whether its stop has failed, and its node halts for that. */
+  public boolean haltsItsNode() {
+    return phase == Phase.BLOCKED
+        && failure != null
+        && failure.operation() == Operation.STOP
+        && failure.onFail() == OnFail.FENCE;
+  }
+
   /** Returns whether it could be active only because nobody has looked, and not by an order. */
   public boolean isUnprobed() {
     return phase == Phase.UNKNOWN && token == 0;

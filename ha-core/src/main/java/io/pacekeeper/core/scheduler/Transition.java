@@ -70,6 +70,11 @@ public record Transition(
         String reason) {
       this(id, operation, resource, node, after, reason, false);
     }
+
+    /** Returns whether it is a start or a promotion. */
+    public boolean activates() {
+      return operation == Operation.START || operation == Operation.PROMOTE;
+    }
   }
 
   /** The fencing of a node: done when the node is confirmed dead. */

@@ -40,6 +40,25 @@ class PlansDecideAsTheDcTest {
   }
 
   @Test
+  void aRestartIsNotLostWhileItsStopWaitsForAnotherNode() {
+    Setup setup =
+        new Setup(
+            List.of("n1", "n2", "n3"),
+            List.of(
+                resource("db").prefers("n1", 1000).prefers("n2", 500).build().definition(),
+                resource("app").after("db").prefers("n3", Score.INFINITY).build().definition(),
+                resource("web").after("app").prefers("n2", Score.INFINITY).build().definition()),
+            NodeOptions.DEFAULTS);
+
+    assertThat(new NodeLoss(setup, true, "n1", Way.CRASH).rounds())
+        .containsExactly(
+            List.of("stop web on n2"),
+            List.of("start db on n2", "stop app on n3"),
+            List.of("start app on n3"),
+            List.of("start web on n2"));
+  }
+
+  @Test
   @Tag("thorough")
   void aRestartIsNotLostWhenTheDecisionIsTooLargeForAPlan() {
     List<ResourceDefinition> resources = new ArrayList<>();

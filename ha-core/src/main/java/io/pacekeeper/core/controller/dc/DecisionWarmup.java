@@ -84,7 +84,9 @@ public final class DecisionWarmup {
     nodes.forEach((node, entry) -> facts.put(node, entry.facts()));
     Transition transition =
         scheduler.apply(CibAssembly.assemble(effective, facts, now.wall()), now.wall());
-    new OrderPlanner(transition, nodes, new OrderNumber(term.term() + 1, 1), effective).orders();
+    DelayedStarts.plan(
+            transition, nodes, new OrderNumber(term.term() + 1, 1), effective, OrderNumber.NONE)
+        .orders();
   }
 
   /** Returns when the next decision is due. */

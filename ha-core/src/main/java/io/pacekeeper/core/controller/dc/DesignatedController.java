@@ -47,6 +47,7 @@ public final class DesignatedController {
 
   private final NodeContext self;
   private final LeaseObservations observations;
+  private final StaleReports staleReports;
   private final NodeTracker tracker;
   private final TermDocument term;
   private final FencingCoordinator fencing;
@@ -81,10 +82,12 @@ public final class DesignatedController {
   public DesignatedController(
       NodeContext self,
       LeaseObservations observations,
+      StaleReports staleReports,
       TermDocument term,
       BiFunction<Cib, Instant, Transition> scheduler) {
     this.self = self;
     this.observations = observations;
+    this.staleReports = staleReports;
     this.tracker = new NodeTracker(self, observations);
     this.wedgedNodes = new WedgedNodeDetector(self);
     this.term = term;
@@ -314,7 +317,8 @@ public final class DesignatedController {
       Moment now) {
     RestlessResources.Decided decided = restless.decide(config, effective, facts, now);
     Transition transition = decided.transition();
-    OrderPlanner planner = new OrderPlanner(transition, nodes, next, effective);
+    OrderPlanner planner =
+        DelayedStarts.plan(transition, nodes, next, effective, staleReports.freshFrom(next, now));
     SortedMap<String, OrdersDocument> orders = planner.orders();
     String warning = planner.warning();
     if (warning != null && !warning.equals(plannerWarning)) {

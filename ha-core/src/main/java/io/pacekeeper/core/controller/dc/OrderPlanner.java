@@ -9,6 +9,7 @@ import io.pacekeeper.core.document.OrderedAction.After;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.PromotionState.Stage;
+import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.document.TransitionOptions;
@@ -44,6 +45,10 @@ final class OrderPlanner {
   private final TransitionOptions limits;
   private final MigrationPlanner migrations;
   private final NotificationPlanner notifications;
+  private final Set<String> asked;
+
+  /** The actions that these orders hold, by their id. */
+  private final Map<Integer, ResourceAction> here = new HashMap<>();
 
   /** How many actions of each node are ordered and not done, including the new ones. */
   private final Map<String, Integer> open = new HashMap<>();
@@ -60,12 +65,17 @@ final class OrderPlanner {
    * @param nodes what is known of the nodes
    * @param number the number that new orders get
    * @param effective what the cluster runs, and its options
+   * @param delayed the actions that are not ordered now, unless they were before
+   * @param asked the nodes that get orders even if nothing in them is new
    */
   OrderPlanner(
       Transition transition,
       SortedMap<String, NodeTracker.Entry> nodes,
       OrderNumber number,
-      EffectiveResources effective) {
+      EffectiveResources effective,
+      Predicate<ResourceAction> delayed,
+      Set<String> asked) {
+    this.asked = Set.copyOf(asked);
     this.nodes = nodes;
     this.number = number;
     this.limits = effective.options().transition();
@@ -73,19 +83,19 @@ final class OrderPlanner {
     this.notifications =
         new NotificationPlanner(transition, nodes, effective.definitions().values());
     nodes.forEach((node, entry) -> opened(node, open(entry)));
-    Map<Integer, ResourceAction> here = new HashMap<>();
     int count = 0;
     for (Action action : transition.actions()) {
       if (!(action instanceof ResourceAction resourceAction) || count >= ACTIONS_PER_WRITE) {
         continue;
       }
       NodeTracker.Entry entry = nodes.get(action.node());
-      List<After> after = inner(resourceAction, here);
+      List<After> after = inner(resourceAction);
       if (after == null || entry == null || entry.unknown() || entry.incarnation() == null) {
         continue;
       }
       if (known(resourceAction, entry) == null) {
         if (isAtLimit(action.node())
+            || delayed.test(resourceAction)
             || !migrations.allows(resourceAction)
             || !notifications.allows(resourceAction)) {
           continue;
@@ -99,8 +109,7 @@ final class OrderPlanner {
   }
 
   /** Returns the actions that an action waits for, or null if it depends on another node. */
-  private static @Nullable List<After> inner(
-      ResourceAction action, Map<Integer, ResourceAction> here) {
+  private @Nullable List<After> inner(ResourceAction action) {
     List<After> after = new ArrayList<>();
     for (int id : action.after()) {
       ResourceAction first = here.get(id);
@@ -131,6 +140,25 @@ final class OrderPlanner {
       migrations.count(action.node(), ordered);
     }
     released.computeIfAbsent(action.node(), node -> new ArrayList<>()).add(ordered);
+  }
+
+  /** Returns whether an action is in these orders. */
+  boolean includes(ResourceAction action) {
+    return here.containsKey(action.id());
+  }
+
+  /** Returns whether some node is going to report, after these orders or after earlier ones. */
+  boolean leadsToAnotherDecision() {
+    return openEverywhere > 0
+        || nodes.entrySet().stream()
+            .anyMatch(node -> hasNews(node.getKey()) || owesReport(node.getValue()));
+  }
+
+  private static boolean owesReport(NodeTracker.Entry entry) {
+    ReportDocument report = entry.report();
+    return entry.facts().membership() == Membership.ONLINE
+        && report != null
+        && ((entry.orders() != null && !entry.consumed()) || !report.notifying().isEmpty());
   }
 
   /** Returns what the administrator should know about these orders, or null. */
@@ -260,7 +288,10 @@ final class OrderPlanner {
   }
 
   private boolean hasNews(String node) {
-    return added.containsKey(node) || migrations.changes(node) || notifications.changes(node);
+    return added.containsKey(node)
+        || asked.contains(node)
+        || migrations.changes(node)
+        || notifications.changes(node);
   }
 
   /** Returns the open actions of orders that were deleted or damaged, as new orders. */

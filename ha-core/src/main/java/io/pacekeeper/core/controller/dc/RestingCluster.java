@@ -1,7 +1,6 @@
 package io.pacekeeper.core.controller.dc;
 
 import com.google.common.collect.Maps;
-import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.CibAssembly;
@@ -185,7 +184,7 @@ record RestingCluster(
     Transition first =
         new Transition(actions.stream().limit(MOST_ACTIONS).toList(), decided.assignment(), until);
     SortedMap<String, OrdersDocument> orders =
-        new OrderPlanner(first, after(node), number, effective).orders();
+        DelayedStarts.plan(first, after(node), number, effective, OrderNumber.NONE).orders();
     NodeTracker.Entry lost = Objects.requireNonNull(nodes.get(node));
     String incarnation = lost.incarnation();
     if (incarnation == null
@@ -200,8 +199,7 @@ record RestingCluster(
   }
 
   private static boolean activates(Transition.Action action) {
-    return action instanceof Transition.ResourceAction it
-        && (it.operation() == Operation.START || it.operation() == Operation.PROMOTE);
+    return action instanceof Transition.ResourceAction it && it.activates();
   }
 
   /**

@@ -10,6 +10,7 @@ import io.pacekeeper.core.controller.dc.DecisionWarmup;
 import io.pacekeeper.core.controller.dc.DesignatedController;
 import io.pacekeeper.core.controller.dc.Election;
 import io.pacekeeper.core.controller.dc.LeaseObservations;
+import io.pacekeeper.core.controller.dc.StaleReports;
 import io.pacekeeper.core.controller.membership.AgentDevices;
 import io.pacekeeper.core.controller.membership.HealthMonitor;
 import io.pacekeeper.core.controller.membership.Joining;
@@ -72,6 +73,7 @@ public final class Controller {
   private final AdministratorRequests requests;
   private final Leaving leaving;
   private final LeaseObservations observations;
+  private final StaleReports staleReports;
   private final Election election;
   private final DecisionWarmup decisionWarmup;
   private final DecisionDelay delay = new DecisionDelay();
@@ -127,6 +129,7 @@ public final class Controller {
     requests = new AdministratorRequests(self, services);
     leaving = new Leaving(self, services, reporter, joining);
     observations = new LeaseObservations(self);
+    staleReports = new StaleReports(self);
     election = new Election(self, observations);
     decisionWarmup = new DecisionWarmup(self, observations, scheduler, warmupDecisions);
     healthMonitor = new HealthMonitor(self);
@@ -344,6 +347,7 @@ public final class Controller {
     services.external().follow(self);
     agentDevices.advance();
     keeper.advance(now);
+    staleReports.advance(now);
     if (keeper.takeExpired()) {
       observations.restart(now);
     }
@@ -415,7 +419,7 @@ public final class Controller {
       duties = null;
     }
     if (term != null && duties == null) {
-      duties = new DesignatedController(self, observations, term, scheduler);
+      duties = new DesignatedController(self, observations, staleReports, term, scheduler);
       self.reread();
     }
   }

@@ -1,0 +1,56 @@
+package io.pacekeeper.core.controller.dc;
+
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.lease.HeldLease;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells which reports may be from before an outage of the store. Nodes stop their resources during
+ * a long outage, and can report that only afterwards. This node takes a missed renewal of its own
+ * lease for an outage.
+ */
+public final class StaleReports {
+  private final NodeContext self;
+  private boolean away;
+  private @Nullable Long awayAtNanos;
+
+  /** The number of the first orders after the outage; null until the DC has decided. */
+  private @Nullable OrderNumber first;
+
+  public StaleReports(NodeContext self) {
+    this.self = self;
+  }
+
+  /** Takes in the state of this node's lease. */
+  public void advance(Moment now) {
+    HeldLease lease = self.lease();
+    boolean missed =
+        lease != null
+            && now.nanos() - lease.untilNanos() + lease.document().length().toNanos()
+                > 2 * self.options.lease().renewEvery().toNanos();
+    if (missed != away) {
+      away = missed;
+      awayAtNanos = now.nanos();
+      first = null;
+    }
+  }
+
+  /**
+   * Returns the orders that a report must have consumed to be from after the last outage; {@link
+   * OrderNumber#NONE} if each node has had time to report or to lose its lease since then.
+   *
+   * @param next the number that new orders get
+   */
+  OrderNumber freshFrom(OrderNumber next, Moment now) {
+    long longest = self.effective().options().maxLease().toNanos();
+    if (awayAtNanos == null || now.nanos() - awayAtNanos > 2 * longest) {
+      return OrderNumber.NONE;
+    }
+    if (first == null) {
+      first = next;
+    }
+    return first;
+  }
+}

@@ -1,0 +1,147 @@
+package io.pacekeeper.core.controller.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.engine.TinyCluster.Node;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.TransitionOptions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The app starts after the db. The db runs on n1 and can run on n2; the app runs on n3. */
+class DelayedStartsTest {
+  private static final ResourceDefinition DB = definition(resource("db").prefers("n1", 100));
+  private static final ResourceDefinition APP = definition(resource("app").after("db"));
+
+  private final TinyCluster cluster = new TinyCluster();
+  private final List<String> calls = new ArrayList<>();
+
+  @BeforeEach
+  void startBoth() {
+    cluster.join("dc");
+    pass(2_000);
+    join("n1", DB);
+    join("n2", DB);
+    join("n3", APP);
+    assertThat(calls).containsExactly("start db on n1", "start app on n3");
+    calls.clear();
+  }
+
+  @Test
+  void theDbWaitsForTheReportOfAnAppThatIsStarting() {
+    Node node = cluster.node("n3");
+    node.holdsOperations = true;
+    node.tell(new Input.ServiceFailed("app", node.active.get("app"), "broken"));
+    pass(0);
+    node.finish(node.held.remove(0));
+    while (node.held.isEmpty()) {
+      pass(50);
+    }
+    node.paused = true;
+    crash("n1");
+    assertThat(calls).containsExactly("stop app on n3");
+
+    node.paused = false;
+    node.holdsOperations = false;
+    node.finish(node.held.remove(0));
+    pass(1_000);
+
+    assertThat(calls.subList(1, calls.size()))
+        .containsExactly("start app on n3", "start db on n2", "stop app on n3", "start app on n3");
+  }
+
+  @Test
+  void aBatchLimitDoesNotCutOffTheRestartOfTheApp() {
+    ConfigDocument config = cluster.read(DocumentKey.CONFIG, ConfigDocument.class);
+    TransitionOptions oneByOne = new TransitionOptions(1, 0, false, Duration.ZERO, 0);
+    cluster.write(
+        DocumentKey.CONFIG, config.withOptions(config.options().withTransition(oneByOne)));
+
+    crash("n1");
+
+    assertThat(calls).containsExactly("stop app on n3", "start db on n2", "start app on n3");
+  }
+
+  @Test
+  void theDbWaitsUntilANodeHasHaltedThatBlocksTheStopOfTheApp() {
+    Node node = join("n4", definition(resource("web").after("app")));
+    node.service = run -> run.operation() == Operation.STOP ? "it hangs" : null;
+    calls.clear();
+
+    crash("n1");
+    assertThat(node.halted).contains("the stop of web failed");
+    crash("n4");
+
+    assertThat(calls).containsExactly("start db on n2", "stop app on n3", "start app on n3");
+  }
+
+  @Test
+  void afterAnOutageTheAppWaitsForTheReportOfTheNodeWithTheDb() {
+    cluster.nodes.values().forEach(Node::disconnect);
+    pass(10_000);
+    calls.clear();
+
+    List.of("dc", "n2", "n3").forEach(name -> cluster.node(name).connect());
+    pass(2_000);
+    assertThat(calls).isEmpty();
+    cluster.node("n1").connect();
+    pass(500);
+
+    assertThat(calls).containsExactly("start db on n1", "start app on n3");
+  }
+
+  @Test
+  void aNodeThatHasKeptTheDbThroughAnOutageIsAskedAndAnswers() {
+    List<Node> cutOff = List.of(cluster.node("dc"), cluster.node("n3"));
+    cutOff.forEach(Node::disconnect);
+    pass(6_500);
+
+    cutOff.forEach(Node::connect);
+    pass(100);
+
+    assertThat(calls).containsExactly("stop app on n3", "start app on n3");
+  }
+
+  private static Resource.Builder resource(String id) {
+    return Resource.whileRunning(id, () -> {});
+  }
+
+  private static ResourceDefinition definition(Resource.Builder builder) {
+    return builder.build().definition();
+  }
+
+  private Node join(String name, ResourceDefinition resource) {
+    Node node = cluster.add(name, resource);
+    node.service =
+        run -> {
+          if (run.operation() != Operation.MONITOR) {
+            String operation = run.operation().name().toLowerCase(Locale.ROOT);
+            calls.add(operation + " " + run.resource() + " on " + name);
+          }
+          return null;
+        };
+    node.connect();
+    pass(100);
+    return node;
+  }
+
+  private void crash(String name) {
+    cluster.node(name).kill();
+    cluster.write(DocumentKey.lease(name), cluster.lease(name).with(LeaseDocument.State.DEAD));
+    pass(200);
+  }
+
+  private void pass(long millis) {
+    cluster.pass(Duration.ofMillis(millis));
+  }
+}
