@@ -99,7 +99,7 @@ class ForbiddingCommandsTest {
         "maintenance on",
         "resource meta a is-managed=false",
         "constraint location a avoids node2",
-        "constraint location add never b node2 -1000000",
+        "constraint location add never b node2 -INFINITY",
         "ticket standby site",
         "property set stop-all-resources=true");
     Path file = Files.writeString(folder.resolve("config.json"), pk("config show").out());

@@ -140,6 +140,7 @@ final class ConstraintAdd {
   @Command(
       name = "add",
       sortOptions = false,
+      modelTransformer = NegativeScores.class,
       description = {
         "Runs a resource or group on the node of another one: pk constraint colocation add billing"
             + " with database",

@@ -128,6 +128,7 @@ public final class ConstraintCommand extends CommandGroup {
   @Command(
       name = "add",
       sortOptions = false,
+      modelTransformer = NegativeScores.class,
       description = "Makes a resource prefer a node, or avoid it if the score is negative.")
   static final class Add implements Callable<Integer> {
     @Spec private CommandSpec spec;
