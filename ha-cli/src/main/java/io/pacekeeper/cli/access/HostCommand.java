@@ -10,6 +10,8 @@ import io.pacekeeper.zookeeper.HostProofs;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -56,7 +58,10 @@ public final class HostCommand extends CommandGroup {
     public Integer call() throws InterruptedException {
       Duration limit = CommandInput.duration("--wait", patience);
       try (ZooKeeperClusterClient client = parent.pk.connect()) {
-        client.hostProofs().ask(nodes, CommandAuthor.name(), limit, this::show);
+        List<HostProofs.Result> results = new ArrayList<>();
+        client.hostProofs().ask(nodes, CommandAuthor.name(), limit, results::add);
+        results.sort(Comparator.comparingInt(result -> nodes.indexOf(result.node())));
+        results.forEach(this::show);
       }
       return failures == 0 ? ExitStatus.DONE : ExitStatus.FAILED;
     }
