@@ -118,20 +118,26 @@ final class ResourceMove {
         if (sticky) {
           MoveConstraints.put(client, location, note);
         }
-        out.println(
+        String announcement =
             "moving %s to %s%s%s"
                 .formatted(
                     resource,
                     to,
                     whole.equals(target) ? "" : ", with its group " + whole.name(),
-                    sticky ? ", where it will stay: " + location.id() : ""));
-        out.flush();
+                    sticky ? ", where it will stay: " + location.id() : "");
         if (!sticky) {
           try (Interruption interruption = new Interruption()) {
+            // Not earlier: whoever reads this may interrupt the command at once.
+            out.println(announcement);
+            out.flush();
             move.moveAndForget(client, waiting, location, moving, limit, note);
           }
-        } else if (patience != null && !AwaitedMove.arrives(waiting, moving, to, limit)) {
-          throw move.late(to, limit, "the move stays in force: " + location.id());
+        } else {
+          out.println(announcement);
+          out.flush();
+          if (patience != null && !AwaitedMove.arrives(waiting, moving, to, limit)) {
+            throw move.late(to, limit, "the move stays in force: " + location.id());
+          }
         }
         if (!sticky || patience != null) {
           out.println(resource + " is on " + to);
