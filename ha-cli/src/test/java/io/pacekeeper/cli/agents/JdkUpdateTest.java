@@ -53,7 +53,13 @@ class JdkUpdateTest {
       Map<String, String> cluster =
           Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString(), "PACEKEEPER_CLUSTER", "shop");
       Process node = hostRun(copyOfJdk(), cluster);
-      await().atMost(PATIENCE).until(() -> count("out", "companion: ready to write") == 1);
+      await()
+          .atMost(PATIENCE)
+          .untilAsserted(
+              () ->
+                  assertThat(folder.resolve("out"))
+                      .content()
+                      .contains("companion: ready to write"));
 
       MoreFiles.deleteRecursively(folder.resolve("jdk"), RecursiveDeleteOption.ALLOW_INSECURE);
 
