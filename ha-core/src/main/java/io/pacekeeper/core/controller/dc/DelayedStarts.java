@@ -1,22 +1,26 @@
 package io.pacekeeper.core.controller.dc;
 
+import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.HashMultimap;
-import com.google.common.collect.Multimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.SetMultimap;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.controller.dc.Prerequisites.Need;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Transition;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 
@@ -32,14 +36,27 @@ import java.util.SortedMap;
  * </ul>
  */
 final class DelayedStarts {
+  /** An instance that is or may be active on an online node. */
+  private record Place(String node, NodeTracker.Entry entry, String name, ResourceState state) {
+    boolean has(Operation done) {
+      return state.phase() == Phase.STARTED
+          && (done == Operation.START || state.promotion().stage() == Stage.PROMOTED);
+    }
+  }
+
   private final Transition transition;
   private final SortedMap<String, NodeTracker.Entry> nodes;
   private final OrderNumber number;
   private final EffectiveResources effective;
   private final Prerequisites prerequisites;
+  private final List<ResourceAction> actions = new ArrayList<>();
+  private final ListMultimap<String, Place> places = ArrayListMultimap.create();
 
-  /** The ids of the resources that are neither started nor promoted now. */
-  private final Set<String> delayed = new HashSet<>();
+  /** The instances that the transition stops or demotes, by node. */
+  private final SetMultimap<String, String> ending = HashMultimap.create();
+
+  /** The ids of the actions that are not ordered now. */
+  private final Set<Integer> delayed = new HashSet<>();
 
   /** The nodes that get new orders only so that they report. */
   private final Set<String> asked = new HashSet<>();
@@ -53,7 +70,7 @@ final class DelayedStarts {
     this.nodes = nodes;
     this.number = number;
     this.effective = effective;
-    this.prerequisites = new Prerequisites(effective.definitions());
+    this.prerequisites = new Prerequisites(effective.definitions().values());
   }
 
   /**
@@ -72,101 +89,144 @@ final class DelayedStarts {
   }
 
   private OrderPlanner plan(OrderNumber freshFrom) {
-    if (prerequisites.isEmpty()) {
+    if (prerequisites.isEmpty() || transition.actions().isEmpty()) {
       return planner();
     }
-    if (!freshFrom.equals(OrderNumber.NONE)) {
-      awaitReports(freshFrom);
+    read();
+    for (ResourceAction action : actions) {
+      if (action.operation() == Operation.START && !freshFrom.equals(OrderNumber.NONE)) {
+        prerequisites.of(action.resource()).forEach(need -> awaitReport(action, need, freshFrom));
+      }
     }
     OrderPlanner hasty = planner();
-    List<String> halting = failedStops();
-    List<String> dependents = unreportedStarts();
-    dependents.addAll(halting);
-    actions().stream()
-        .filter(action -> action.operation() == Operation.STOP && !hasty.includes(action))
-        .forEach(action -> dependents.add(action.resource()));
-    delayed.addAll(prerequisites.ofAll(dependents));
-    if (actions().stream().noneMatch(action -> hasty.includes(action) && isDelayed(action))) {
+    List<String> behindHalt = behindHalt();
+    List<String> dependents = unstoppable(hasty);
+    dependents.addAll(behindHalt);
+    Set<Need> causes = prerequisites.restarting(dependents);
+    List<Integer> early =
+        actions.stream()
+            .filter(action -> hasty.includes(action) && restarts(action, causes))
+            .map(ResourceAction::id)
+            .toList();
+    if (!delayed.addAll(early)) {
       return hasty;
     }
     // A stop can wait for such a start, through a limit. Then a lost restart is the lesser harm.
     OrderPlanner patient = planner();
-    return patient.leadsToAnotherDecision() || !halting.isEmpty() ? patient : hasty;
+    return patient.leadsToAnotherDecision() || !behindHalt.isEmpty() ? patient : hasty;
   }
 
   private OrderPlanner planner() {
-    return new OrderPlanner(transition, nodes, number, effective, this::isDelayed, asked);
+    return new OrderPlanner(transition, nodes, number, effective, delayed, asked);
   }
 
-  private boolean isDelayed(ResourceAction action) {
-    return !delayed.isEmpty()
-        && action.activates()
-        && delayed.contains(InstanceName.resource(action.resource()));
-  }
-
-  private List<ResourceAction> actions() {
-    return transition.actions().stream()
-        .filter(ResourceAction.class::isInstance)
-        .map(ResourceAction.class::cast)
-        .toList();
-  }
-
-  private void awaitReports(OrderNumber freshFrom) {
-    Multimap<String, String> doubted = HashMultimap.create();
-    nodes.forEach(
-        (node, entry) -> {
-          ReportDocument report = entry.report();
-          if (isOnline(entry) && report != null && report.consumed().compareTo(freshFrom) < 0) {
-            report.resources().entrySet().stream()
-                .filter(one -> one.getValue().phase().isPossiblyActive())
-                .forEach(one -> doubted.put(InstanceName.resource(one.getKey()), node));
-          }
-        });
-    for (ResourceAction action : actions()) {
-      if (action.operation() == Operation.START) {
-        for (String first : prerequisites.of(action.resource())) {
-          for (String node : doubted.get(first)) {
-            delayed.add(InstanceName.resource(action.resource()));
-            OrdersDocument orders = Objects.requireNonNull(nodes.get(node)).orders();
-            if (orders == null || orders.number().compareTo(freshFrom) < 0) {
-              asked.add(node);
-            }
-          }
+  private void read() {
+    for (Transition.Action action : transition.actions()) {
+      if (action instanceof ResourceAction ofResource) {
+        actions.add(ofResource);
+        if (!ofResource.activates()) {
+          ending.put(ofResource.node(), ofResource.resource());
         }
       }
     }
+    nodes.forEach(
+        (node, entry) -> {
+          if (entry.facts().membership() == Membership.ONLINE) {
+            entry.facts().resources().forEach((name, state) -> note(node, entry, name, state));
+          }
+        });
   }
 
-  /** Returns the resources that the scheduler cannot restart before their node has reported. */
-  private List<String> unreportedStarts() {
-    List<String> names = new ArrayList<>();
-    for (NodeTracker.Entry entry : nodes.values()) {
-      OrdersDocument orders = entry.orders();
-      if (isOnline(entry) && orders != null && !entry.consumed()) {
-        names.addAll(entry.reading().unreportedStarts());
-        names.addAll(orders.unconfirmed());
+  private void note(String node, NodeTracker.Entry entry, String name, ResourceState state) {
+    if (state.phase().isPossiblyActive()) {
+      places.put(InstanceName.resource(name), new Place(node, entry, name, state));
+    }
+  }
+
+  /** Delays a start if only stale reports say that what it needs is there. */
+  private void awaitReport(ResourceAction start, Need need, OrderNumber freshFrom) {
+    List<Place> all =
+        places.get(need.resource()).stream().filter(one -> one.has(need.operation())).toList();
+    // An instance of a clone may need the one on its own node.
+    List<Place> local = all.stream().filter(one -> one.node().equals(start.node())).toList();
+    List<Place> holders = local.isEmpty() ? all : local;
+    if (holders.isEmpty() || holders.stream().anyMatch(one -> isFresh(one, freshFrom))) {
+      return;
+    }
+    delayed.add(start.id());
+    for (Place holder : holders) {
+      OrdersDocument orders = holder.entry().orders();
+      if (orders == null || orders.number().compareTo(freshFrom) < 0) {
+        asked.add(holder.node());
       }
     }
-    names.removeIf(this::isRestartedUnreported);
+  }
+
+  private static boolean isFresh(Place place, OrderNumber freshFrom) {
+    ReportDocument report = place.entry().report();
+    return report != null && report.consumed().compareTo(freshFrom) >= 0;
+  }
+
+  /** Returns the resources whose stop, if it is needed, is not among these orders. */
+  private List<String> unstoppable(OrderPlanner orders) {
+    List<String> names = new ArrayList<>();
+    for (ResourceAction action : actions) {
+      if (action.operation() == Operation.STOP && !orders.includes(action)) {
+        names.add(action.resource());
+      }
+    }
+    // The scheduler holds back the stops of these, so they are not in the transition.
+    for (Place place : places.values()) {
+      if (isUnreported(place)) {
+        names.add(place.name());
+      }
+      if (isChanging(place.state())) {
+        prerequisites.serializedWith(place.name()).stream()
+            .filter(places::containsKey)
+            .forEach(names::add);
+      }
+    }
     return names;
   }
 
-  /** Returns the resources that block the stops of others until their node has halted. */
-  private List<String> failedStops() {
-    return nodes.values().stream()
-        .filter(DelayedStarts::isOnline)
-        .flatMap(entry -> entry.facts().resources().entrySet().stream())
-        .filter(one -> one.getValue().haltsItsNode())
-        .map(Map.Entry::getKey)
+  private boolean isUnreported(Place place) {
+    ResourceDefinition definition =
+        effective.definitions().get(InstanceName.resource(place.name()));
+    boolean alike =
+        definition != null && definition.isAnonymousClone() && !definition.isPromotable();
+    ResourceState state = place.state();
+    return !alike
+        && !place.entry().consumed()
+        && state.failedProbe() == null
+        && (state.phase() == Phase.UNKNOWN || state.promotion().stage() == Stage.UNKNOWN);
+  }
+
+  private static boolean isChanging(ResourceState state) {
+    Stage stage = state.promotion().stage();
+    return state.phase() == Phase.STARTING
+        || state.phase() == Phase.STOPPING
+        || (state.phase() == Phase.UNKNOWN && !state.isUnprobed())
+        || (stage != Stage.UNPROMOTED && stage != Stage.PROMOTED);
+  }
+
+  /** Returns the resources that cannot stop until a node has halted, on which a stop has failed. */
+  private List<String> behindHalt() {
+    return places.values().stream()
+        .filter(place -> place.state().haltsItsNode())
+        .flatMap(place -> prerequisites.restarting(List.of(place.name())).stream())
+        .map(Need::resource)
+        .filter(places::containsKey)
         .toList();
   }
 
-  private boolean isRestartedUnreported(String name) {
-    ResourceDefinition definition = effective.definitions().get(InstanceName.resource(name));
-    return definition != null && definition.isAnonymousClone() && !definition.isPromotable();
+  /** One more instance of a clone restarts nothing that the others have kept running. */
+  private boolean restarts(ResourceAction action, Set<Need> causes) {
+    String id = InstanceName.resource(action.resource());
+    return causes.contains(new Need(action.operation(), id, true))
+        && places.get(id).stream().noneMatch(one -> one.has(action.operation()) && stays(one));
   }
 
-  private static boolean isOnline(NodeTracker.Entry entry) {
-    return entry.facts().membership() == Membership.ONLINE;
+  private boolean stays(Place place) {
+    return !ending.containsEntry(place.node(), place.name());
   }
 }

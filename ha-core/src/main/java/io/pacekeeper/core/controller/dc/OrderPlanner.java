@@ -65,7 +65,7 @@ final class OrderPlanner {
    * @param nodes what is known of the nodes
    * @param number the number that new orders get
    * @param effective what the cluster runs, and its options
-   * @param delayed the actions that are not ordered now, unless they were before
+   * @param delayed the ids of the actions that are not ordered now, unless they were before
    * @param asked the nodes that get orders even if nothing in them is new
    */
   OrderPlanner(
@@ -73,7 +73,7 @@ final class OrderPlanner {
       SortedMap<String, NodeTracker.Entry> nodes,
       OrderNumber number,
       EffectiveResources effective,
-      Predicate<ResourceAction> delayed,
+      Set<Integer> delayed,
       Set<String> asked) {
     this.asked = Set.copyOf(asked);
     this.nodes = nodes;
@@ -95,7 +95,7 @@ final class OrderPlanner {
       }
       if (known(resourceAction, entry) == null) {
         if (isAtLimit(action.node())
-            || delayed.test(resourceAction)
+            || delayed.contains(action.id())
             || !migrations.allows(resourceAction)
             || !notifications.allows(resourceAction)) {
           continue;

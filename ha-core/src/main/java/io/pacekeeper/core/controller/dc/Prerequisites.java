@@ -3,45 +3,44 @@ package io.pacekeeper.core.controller.dc;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import io.pacekeeper.api.GroupMembership;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.OrderConstraint;
 import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Role;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
 
-/**
- * What each resource needs: the first resources of its mandatory orders, and the member before it
- * in its group.
- */
+/** What each resource waits for, by its order constraints and its group. */
 final class Prerequisites {
-  private final ListMultimap<String, String> needs = ArrayListMultimap.create();
+  /**
+   * The start or promotion of a resource that another one needs.
+   *
+   * @param restarts whether the other one restarts when this is done again
+   */
+  record Need(Operation operation, String resource, boolean restarts) {}
 
-  Prerequisites(SortedMap<String, ResourceDefinition> definitions) {
-    Map<String, String> lastMembers = new HashMap<>();
-    definitions.values().stream()
+  private final ListMultimap<String, Need> needs = ArrayListMultimap.create();
+  private final ListMultimap<String, String> serialized = ArrayListMultimap.create();
+
+  Prerequisites(Collection<ResourceDefinition> definitions) {
+    ListMultimap<String, String> groups = ArrayListMultimap.create();
+    definitions.stream()
         .filter(definition -> definition.group() != null)
         .sorted(Comparator.comparingInt(member -> group(member).position()))
-        .forEach(
-            member -> {
-              String before = lastMembers.put(group(member).name(), member.id());
-              if (before != null) {
-                needs.put(member.id(), before);
-              }
-            });
-    for (ResourceDefinition definition : definitions.values()) {
+        .forEach(member -> add(member.id(), groups.get(group(member).name())));
+    for (ResourceDefinition definition : definitions) {
       for (OrderConstraint order : definition.constraints().orders()) {
-        if (order.kind() == OrderKind.MANDATORY) {
-          needs.put(definition.id(), lastMembers.getOrDefault(order.first(), order.first()));
+        List<String> members = groups.get(order.first());
+        for (String first : members.isEmpty() ? List.of(order.first()) : members) {
+          add(definition.id(), order, first);
         }
       }
     }
@@ -51,23 +50,49 @@ final class Prerequisites {
     return Objects.requireNonNull(member.group());
   }
 
+  private void add(String member, List<String> group) {
+    if (!group.isEmpty()) {
+      needs.put(member, new Need(Operation.START, group.get(group.size() - 1), true));
+    }
+    group.add(member);
+  }
+
+  private void add(String id, OrderConstraint order, String first) {
+    if (order.kind() == OrderKind.MANDATORY) {
+      Operation needed = order.firstRole() == Role.PROMOTED ? Operation.PROMOTE : Operation.START;
+      needs.put(id, new Need(needed, first, order.symmetrical()));
+    } else if (order.kind() == OrderKind.SERIALIZE) {
+      serialized.put(id, first);
+      serialized.put(first, id);
+    }
+  }
+
   /** Returns whether no resource needs another one. */
   boolean isEmpty() {
     return needs.isEmpty();
   }
 
-  /** Returns the ids of the resources that a resource or instance needs directly. */
-  List<String> of(String name) {
+  /** Returns what a resource or instance needs directly. */
+  List<Need> of(String name) {
     return needs.get(InstanceName.resource(name));
   }
 
-  /** Returns the ids of the resources that these need, directly or through others. */
-  Set<String> ofAll(Collection<String> names) {
-    Set<String> needed = new HashSet<>();
+  /** Returns the resources whose operations wait for those of a resource or instance. */
+  List<String> serializedWith(String name) {
+    return serialized.get(InstanceName.resource(name));
+  }
+
+  /** Returns all that restarts one of these resources, directly or through others. */
+  Set<Need> restarting(Collection<String> names) {
+    Set<Need> found = new HashSet<>();
     Deque<String> open = new ArrayDeque<>(names);
     while (!open.isEmpty()) {
-      of(open.remove()).stream().filter(needed::add).forEach(open::add);
+      for (Need need : of(open.remove())) {
+        if (need.restarts() && found.add(need)) {
+          open.add(need.resource());
+        }
+      }
     }
-    return needed;
+    return found;
   }
 }

@@ -3,8 +3,12 @@ package io.pacekeeper.core.controller.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Role;
+import io.pacekeeper.api.Score;
+import io.pacekeeper.core.controller.Effect.RunOperation;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -51,10 +55,7 @@ class DelayedStartsTest {
     crash("n1");
     assertThat(calls).containsExactly("stop app on n3");
 
-    node.paused = false;
-    node.holdsOperations = false;
-    node.finish(node.held.remove(0));
-    pass(1_000);
+    release(node);
 
     assertThat(calls.subList(1, calls.size()))
         .containsExactly("start app on n3", "start db on n2", "stop app on n3", "start app on n3");
@@ -83,6 +84,85 @@ class DelayedStartsTest {
     crash("n4");
 
     assertThat(calls).containsExactly("start db on n2", "stop app on n3", "start app on n3");
+  }
+
+  @Test
+  void theDbDoesNotWaitForTheHaltOfANodeThatRunsOnlyTheApp() {
+    Node node = cluster.node("n3");
+    node.service = run -> "it hangs";
+    fail("n3", "app");
+    assertThat(node.halted).isNotNull();
+
+    crash("n1");
+
+    assertThat(calls).containsExactly("start db on n2");
+  }
+
+  @Test
+  void theDbWaitsForTheReportOfADependentThatIsBeingPromoted() {
+    Node node = join("n4", definition(resource("hub").after("db").promotable(clone -> {})));
+    node.tell(new Input.PromotionScoreSet("hub", node.active.get("hub"), -Score.INFINITY));
+    pass(2_000);
+    node.holdsOperations = true;
+    node.tell(new Input.PromotionScoreSet("hub", node.active.get("hub"), 10));
+    pass(0);
+    assertThat(node.held).extracting(RunOperation::operation).containsExactly(Operation.PROMOTE);
+    node.paused = true;
+
+    crash("n1");
+    release(node);
+
+    assertThat(calls).containsSubsequence("stop hub on n4", "start hub on n4");
+  }
+
+  @Test
+  void theDbWaitsForADependentWhoseStopIsSerializedWithABusyResource() {
+    Node busy = join("n4", definition(resource("backup")));
+    join(
+        "n5",
+        definition(
+            resource("index")
+                .after("db")
+                .after("backup", OrderKind.SERIALIZE, false, Role.STARTED)));
+    busy.holdsOperations = true;
+    fail("n4", "backup");
+    calls.clear();
+
+    crash("n1");
+    release(busy);
+
+    assertThat(calls).containsSubsequence("stop index on n5", "start index on n5");
+  }
+
+  @Test
+  void oneMoreInstanceOfACloneDoesNotWaitForItsDependents() {
+    ResourceDefinition cache = definition(resource("cache").cloned(clone -> {}));
+    join("n4", cache);
+    join("n5", definition(resource("shop").after("cache")));
+    join("n6", definition(resource("web").after("shop"))).holdsOperations = true;
+    fail("n5", "shop");
+    calls.clear();
+
+    join("n7", cache);
+
+    assertThat(calls).containsExactly("start cache on n7");
+  }
+
+  @Test
+  void afterAnOutageOneInstanceOfACloneThatAnswersIsEnough() {
+    ResourceDefinition cache = definition(resource("cache").cloned(clone -> {}));
+    join("n4", cache);
+    join("n5", cache);
+    join("n6", definition(resource("shop").after("cache")));
+    cluster.node("dc").paused = true;
+    pass(2_500);
+    cluster.node("dc").paused = false;
+    cluster.node("n4").kill();
+    calls.clear();
+
+    fail("n6", "shop");
+
+    assertThat(calls).containsExactly("stop shop on n6", "start shop on n6");
   }
 
   @Test
@@ -133,6 +213,19 @@ class DelayedStartsTest {
     node.connect();
     pass(100);
     return node;
+  }
+
+  private void fail(String name, String resource) {
+    Node node = cluster.node(name);
+    node.tell(new Input.ServiceFailed(resource, node.active.get(resource), "broken"));
+    pass(500);
+  }
+
+  private void release(Node node) {
+    node.paused = false;
+    node.holdsOperations = false;
+    node.finish(node.held.remove(0));
+    pass(2_000);
   }
 
   private void crash(String name) {
