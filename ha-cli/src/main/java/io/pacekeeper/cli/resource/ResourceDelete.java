@@ -2,6 +2,7 @@ package io.pacekeeper.cli.resource;
 
 import io.pacekeeper.api.ClusterStatus.Phase;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.cli.agents.ResourceGroups;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandInput;
@@ -11,15 +12,20 @@ import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.ResourceTarget;
 import io.pacekeeper.core.cib.FailedProbes;
 import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Failure;
+import io.pacekeeper.core.scheduler.Inspection.Held;
+import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -72,6 +78,7 @@ final class ResourceDelete implements Callable<Integer> {
             delete(trial, now, ids);
             ConfigChecks.withoutNewWarnings(edit.config(), trial.config());
             ids.forEach(id -> edit.set(id, Map.of("target-role", "Stopped")));
+            requireStoppable(now, ids);
           });
       ResourceProgress progress = new ResourceProgress(client, spec.commandLine().getOut());
       progress.begin(view, ids);
@@ -88,6 +95,23 @@ final class ResourceDelete implements Callable<Integer> {
       }
     }
     return ExitStatus.DONE;
+  }
+
+  /** The wait for the stop of a resource that the cluster leaves alone could only time out. */
+  private static void requireStoppable(ClusterView view, List<String> ids) {
+    SortedMap<String, ResourceDefinition> stopped = new TreeMap<>(view.cib().resources());
+    stopped.replaceAll(
+        (id, one) -> ids.contains(id) ? Overrides.apply(one, "target-role", "Stopped") : one);
+    Map<String, Held> held =
+        Scheduler.inspect(view.cib().withResources(stopped), view.status().lastUpdated()).held();
+    for (String id : ids) {
+      Held hold = held.get(id);
+      if (hold != null && !hold.unsure() && !isEnded(view, id)) {
+        throw new HaException(
+            "%s is not deleted, because it %s and cannot be stopped: see pk resource explain %1$s"
+                .formatted(id, hold.reason()));
+      }
+    }
   }
 
   /** A probe that fails may do so for ever, and deleting a resource is one way to end that. */

@@ -116,6 +116,10 @@ class AgentCommandsTest {
         .contains("made by an administrator", "ocf:pacemaker:Dummy passwd=***", "interval=200ms");
     assertThat(done("resource config --json") + done("history") + done("config show") + events)
         .doesNotContain("hunter2");
+    done("resource meta one is-managed=false");
+    assertThat(pk("resource delete one").err()).contains("one is not deleted", "is not managed");
+    done("resource meta one is-managed=");
+    assertThat(done("resource config one")).doesNotContain("Stopped");
     done("resource delete one");
     assertThat(nodes.get(1).isActive("one")).isFalse();
     assertThat(done("constraint list --full")).doesNotContain("'one'");
