@@ -53,9 +53,9 @@ final class ContainerZnodes {
             ensure(
                 zooKeeper,
                 top(),
-                created -> {
-                  // What its access list was made into is known to the servers alone.
-                  if (created && !access.lists().areKnown()) {
+                () -> {
+                  // Only the servers know the access list of a new root, whichever node made it.
+                  if (access.get().root() == null && !access.lists().areKnown()) {
                     then(access::read, zooKeeper, done, () -> ensureBelow(zooKeeper, done));
                   } else {
                     ensureBelow(zooKeeper, done);
@@ -92,7 +92,7 @@ final class ContainerZnodes {
       // It was created for whatever else its creator is, too.
       zooKeeper.setACL(paths.root(), access.lists().ofRoot(), -1, (rc, p, ctx, stat) -> {}, null);
     }
-    ensure(zooKeeper, below(), created -> done.accept(Code.OK), done);
+    ensure(zooKeeper, below(), () -> done.accept(Code.OK), done);
   }
 
   /** Returns the znodes above the cluster, and its root. */
@@ -132,7 +132,7 @@ final class ContainerZnodes {
   }
 
   private void ensure(
-      ZooKeeper zooKeeper, List<Wanted> wanted, Consumer<Boolean> there, Consumer<Code> failed) {
+      ZooKeeper zooKeeper, List<Wanted> wanted, Runnable there, Consumer<Code> failed) {
     Queue<Wanted> missing = new ConcurrentLinkedQueue<>();
     PendingReplies tally =
         new PendingReplies(
@@ -141,7 +141,7 @@ final class ContainerZnodes {
               if (errors != Code.OK) {
                 failed.accept(errors);
               } else if (missing.isEmpty()) {
-                there.accept(false);
+                there.run();
               } else {
                 create(
                     zooKeeper, wanted.stream().filter(missing::contains).toList(), there, failed);
@@ -163,13 +163,13 @@ final class ContainerZnodes {
   }
 
   private void create(
-      ZooKeeper zooKeeper, List<Wanted> missing, Consumer<Boolean> there, Consumer<Code> failed) {
+      ZooKeeper zooKeeper, List<Wanted> missing, Runnable there, Consumer<Code> failed) {
     PendingReplies tally =
         new PendingReplies(
             missing.size(),
             code -> {
               if (code == Code.OK) {
-                there.accept(true);
+                there.run();
               } else {
                 failed.accept(code);
               }
