@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller.membership;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.Requires;
@@ -27,7 +28,6 @@ import io.pacekeeper.core.lease.HeldLease;
 import io.pacekeeper.core.lease.LeaseObservation;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -376,10 +376,8 @@ public final class Joining {
 
   /** Returns the resources that this node has Java code for. The report names the others. */
   SortedSet<String> code() {
-    return self.declared.values().stream()
-        .filter(one -> one.agent() == null)
-        .map(ResourceDefinition::id)
-        .collect(ImmutableSortedSet.toImmutableSortedSet(Comparator.naturalOrder()));
+    return ImmutableSortedSet.copyOf(
+        Maps.filterValues(self.declared, one -> one.agent() == null).keySet());
   }
 
   /** Returns the member document of this incarnation. */
