@@ -357,6 +357,14 @@ public final class Joining {
               .formatted(definition.id(), definition.requires().name().toLowerCase(Locale.ROOT)));
     }
     if (definition.agent() == null
+        && definition.isPromotable()
+        && !definition.monitors().isEmpty()
+        && definition.monitors().stream().noneMatch(monitor -> monitor.isFor(true))) {
+      warn(
+          "no monitor checks the promoted instance of %s: add one with the role PROMOTED"
+              .formatted(definition.id()));
+    }
+    if (definition.agent() == null
         && stop.compareTo(lease.stopBudget()) > 0
         && !stop.equals(OperationDefinition.DEFAULT_TIMEOUT)) {
       warn(

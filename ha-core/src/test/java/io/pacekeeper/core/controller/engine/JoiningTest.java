@@ -211,6 +211,18 @@ class JoiningTest {
                 + " keep requires at fencing for resources that must never run twice");
   }
 
+  @Test
+  void aPromotedInstanceThatTheMonitorsLeaveOutIsNamed() {
+    Duration second = Duration.ofSeconds(1);
+    Resource.Builder store =
+        Resource.whileRunning("store", () -> {}).promotable(clone -> {}).monitor(second, second);
+
+    assertThat(new TinyCluster().join("n1", store.build().definition()).events)
+        .extracting(ClusterEvent::describe)
+        .contains(
+            "n1: no monitor checks the promoted instance of store: add one with the role PROMOTED");
+  }
+
   private static ConfigDocument longest(Duration lease) {
     return new ConfigDocument(
         new ClusterOptions(true, false, false, true, lease),
