@@ -10,7 +10,13 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Starts a resource after another resource, or a group, and stops it before. */
+/**
+ * Starts a resource after another resource, or a group, and stops it before.
+ *
+ * <p>If the other one starts anew, as after a crash, this one is restarted. As in Pacemaker, its
+ * stop may overlap with that start, and it is not restarted while it is in maintenance or
+ * unmanaged, or when only the promoted role passes to another instance.
+ */
 @Documented
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)
