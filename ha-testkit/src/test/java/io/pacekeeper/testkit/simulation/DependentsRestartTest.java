@@ -7,6 +7,8 @@ import com.google.common.collect.MultimapBuilder;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.invariant.World;
 import java.time.Duration;
@@ -16,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,6 +37,8 @@ class DependentsRestartTest {
   private final Map<String, Long> ended = new HashMap<>();
   private final Set<String> active = new HashSet<>();
   private final List<String> startedAlone = new ArrayList<>();
+
+  private final List<String> stoppedEarly = new ArrayList<>();
 
   static LongStream seeds() {
     Long seed = Long.getLong("pacekeeper.seed");
@@ -81,6 +86,30 @@ class DependentsRestartTest {
     assertThat(startedAlone).isEmpty();
   }
 
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void movesThatOvertakeEachOtherKeepTheOrderOfStartsAndStops(long seed) {
+    SimulatedCluster cluster = restingCluster(seed);
+    SeededRandom random = cluster.random();
+
+    for (int i = 0; i < 30; i++) {
+      boolean standby = random.chance(0.4);
+      cluster.store().write(DocumentKey.node(random.pick(cluster.nodes()).name()), in(standby));
+      cluster.runFor(Duration.ofNanos(random.logBetween(1_000_000, 200_000_000)));
+    }
+    cluster
+        .nodes()
+        .forEach(node -> cluster.store().write(DocumentKey.node(node.name()), in(false)));
+    comeToRest(cluster);
+
+    assertThat(startedAlone).isEmpty();
+    assertThat(stoppedEarly).isEmpty();
+  }
+
+  private static NodeDocument in(boolean standby) {
+    return new NodeDocument(standby, false, new TreeMap<>(), null);
+  }
+
   private SimulatedCluster restingCluster(long seed) {
     SeededRandom random = new SeededRandom(seed);
     List<ResourceDefinition> services = new ArrayList<>();
@@ -105,7 +134,6 @@ class DependentsRestartTest {
     cluster.configure();
     cluster.startAll();
     comeToRest(cluster);
-    startedAlone.clear();
     return cluster;
   }
 
@@ -121,6 +149,9 @@ class DependentsRestartTest {
       String service = operation.resource();
       if (operation.operation() == Operation.STOP) {
         active.remove(service);
+        if (active.stream().anyMatch(other -> needs.containsEntry(other, service))) {
+          stoppedEarly.add(service);
+        }
       } else if (operation.operation() == Operation.START) {
         began.put(service, world.nanos());
         if (!active.containsAll(needs.get(service))) {

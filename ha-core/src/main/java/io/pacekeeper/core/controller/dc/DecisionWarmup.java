@@ -84,7 +84,7 @@ public final class DecisionWarmup {
     nodes.forEach((node, entry) -> facts.put(node, entry.facts()));
     Transition transition =
         scheduler.apply(CibAssembly.assemble(effective, facts, now.wall()), now.wall());
-    DelayedStarts.plan(
+    DelayedActions.plan(
             transition, nodes, new OrderNumber(term.term() + 1, 1), effective, OrderNumber.NONE)
         .orders();
   }

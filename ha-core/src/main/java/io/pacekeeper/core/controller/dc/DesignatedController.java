@@ -318,7 +318,7 @@ public final class DesignatedController {
     RestlessResources.Decided decided = restless.decide(config, effective, facts, now);
     Transition transition = decided.transition();
     OrderPlanner planner =
-        DelayedStarts.plan(transition, nodes, next, effective, staleReports.freshFrom(next, now));
+        DelayedActions.plan(transition, nodes, next, effective, staleReports.freshFrom(next, now));
     SortedMap<String, OrdersDocument> orders = planner.orders();
     String warning = planner.warning();
     if (warning != null && !warning.equals(plannerWarning)) {

@@ -184,7 +184,7 @@ record RestingCluster(
     Transition first =
         new Transition(actions.stream().limit(MOST_ACTIONS).toList(), decided.assignment(), until);
     SortedMap<String, OrdersDocument> orders =
-        DelayedStarts.plan(first, after(node), number, effective, OrderNumber.NONE).orders();
+        DelayedActions.plan(first, after(node), number, effective, OrderNumber.NONE).orders();
     NodeTracker.Entry lost = Objects.requireNonNull(nodes.get(node));
     String incarnation = lost.incarnation();
     if (incarnation == null

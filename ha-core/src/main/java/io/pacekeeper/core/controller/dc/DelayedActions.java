@@ -25,17 +25,19 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * Plans the orders of a transition without those starts and promotions that would break an order
- * constraint if they were ordered now. The next decision repeats them.
+ * Plans the orders of a transition without the actions that would break an order constraint if they
+ * were ordered now. The next decision repeats them.
  *
  * <ul>
  *   <li>A resource waits until the stops of its dependents are ordered. Once it is starting, no
  *       later decision sees a reason to restart them.
+ *   <li>A resource is not stopped while a dependent may be starting unreported. The scheduler
+ *       cannot stop that one first.
  *   <li>After an outage of the store, a resource waits until the nodes that run its prerequisites
  *       have reported again. They may have stopped them meanwhile.
  * </ul>
  */
-final class DelayedStarts {
+final class DelayedActions {
   /** An instance that is or may be active on an online node. */
   private record Place(String node, NodeTracker.Entry entry, String name, ResourceState state) {
     boolean has(Operation done) {
@@ -61,7 +63,7 @@ final class DelayedStarts {
   /** The nodes that get new orders only so that they report. */
   private final Set<String> asked = new HashSet<>();
 
-  private DelayedStarts(
+  private DelayedActions(
       Transition transition,
       SortedMap<String, NodeTracker.Entry> nodes,
       OrderNumber number,
@@ -85,7 +87,7 @@ final class DelayedStarts {
       OrderNumber number,
       EffectiveResources effective,
       OrderNumber freshFrom) {
-    return new DelayedStarts(transition, nodes, number, effective).plan(freshFrom);
+    return new DelayedActions(transition, nodes, number, effective).plan(freshFrom);
   }
 
   private OrderPlanner plan(OrderNumber freshFrom) {
@@ -98,6 +100,10 @@ final class DelayedStarts {
         prerequisites.of(action.resource()).forEach(need -> awaitReport(action, need, freshFrom));
       }
     }
+    Set<Need> relied = prerequisites.restarting(unreported());
+    actions.stream()
+        .filter(action -> undoes(action, relied))
+        .forEach(action -> delayed.add(action.id()));
     OrderPlanner hasty = planner();
     List<String> behindHalt = behindHalt();
     List<String> dependents = unstoppable(hasty);
@@ -105,7 +111,7 @@ final class DelayedStarts {
     Set<Need> causes = prerequisites.restarting(dependents);
     List<Integer> early =
         actions.stream()
-            .filter(action -> hasty.includes(action) && restarts(action, causes))
+            .filter(action -> hasty.includes(action) && matters(action.operation(), action, causes))
             .map(ResourceAction::id)
             .toList();
     if (!delayed.addAll(early)) {
@@ -169,17 +175,13 @@ final class DelayedStarts {
 
   /** Returns the resources whose stop, if it is needed, is not among these orders. */
   private List<String> unstoppable(OrderPlanner orders) {
-    List<String> names = new ArrayList<>();
+    List<String> names = new ArrayList<>(unreported());
     for (ResourceAction action : actions) {
       if (action.operation() == Operation.STOP && !orders.includes(action)) {
         names.add(action.resource());
       }
     }
-    // The scheduler holds back the stops of these, so they are not in the transition.
     for (Place place : places.values()) {
-      if (isUnreported(place)) {
-        names.add(place.name());
-      }
       if (isChanging(place.state())) {
         prerequisites.serializedWith(place.name()).stream()
             .filter(places::containsKey)
@@ -189,6 +191,11 @@ final class DelayedStarts {
     return names;
   }
 
+  /** Returns the resources whose stops the scheduler holds back until their node has reported. */
+  private List<String> unreported() {
+    return places.values().stream().filter(this::isUnreported).map(Place::name).toList();
+  }
+
   private boolean isUnreported(Place place) {
     ResourceDefinition definition =
         effective.definitions().get(InstanceName.resource(place.name()));
@@ -196,6 +203,7 @@ final class DelayedStarts {
         definition != null && definition.isAnonymousClone() && !definition.isPromotable();
     ResourceState state = place.state();
     return !alike
+        && place.entry().orders() != null
         && !place.entry().consumed()
         && state.failedProbe() == null
         && (state.phase() == Phase.UNKNOWN || state.promotion().stage() == Stage.UNKNOWN);
@@ -219,11 +227,19 @@ final class DelayedStarts {
         .toList();
   }
 
-  /** One more instance of a clone restarts nothing that the others have kept running. */
-  private boolean restarts(ResourceAction action, Set<Need> causes) {
+  private boolean undoes(ResourceAction action, Set<Need> needs) {
+    return switch (action.operation()) {
+      case STOP -> matters(Operation.START, action, needs);
+      case DEMOTE -> matters(Operation.PROMOTE, action, needs);
+      default -> false;
+    };
+  }
+
+  /** An instance of a clone does not matter to dependents while another one keeps the role. */
+  private boolean matters(Operation done, ResourceAction action, Set<Need> needs) {
     String id = InstanceName.resource(action.resource());
-    return causes.contains(new Need(action.operation(), id, true))
-        && places.get(id).stream().noneMatch(one -> one.has(action.operation()) && stays(one));
+    return needs.contains(new Need(done, id, true))
+        && places.get(id).stream().noneMatch(one -> one.has(done) && stays(one));
   }
 
   private boolean stays(Place place) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The app starts after the db. The db runs on n1 and can run on n2; the app runs on n3. */
-class DelayedStartsTest {
+class DelayedActionsTest {
   private static final ResourceDefinition DB = definition(resource("db").prefers("n1", 100));
   private static final ResourceDefinition APP = definition(resource("app").after("db"));
 
