@@ -80,8 +80,8 @@
     <!-- 4.2.1 is listed, but its plugin and loader are not. -->
     <spring-boot.version>4.2.0</spring-boot.version>
     <spring-boot3.version>3.5.16</spring-boot3.version>
-    <!-- 3.9.6 is listed, but its parent pom is not: it cannot be resolved. -->
     <undertow.version>2.3.24.Final</undertow.version>
+    <!-- 3.9.6 is listed, but its parent pom is not: it cannot be resolved. -->
     <zookeeper.version>3.9.5</zookeeper.version>
 
     <!-- The newest pair that loads on JDK 17 and on 25: later ones of either need 21. -->
@@ -458,6 +458,11 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <parameters>true</parameters>
+          <!--
+            By default the first use of each + on strings takes milliseconds, which slows a failover.
+            This is not among the compilerArgs, because profiles replace those.
+          -->
+          <compilerArgument>-XDstringConcat=inline</compilerArgument>
           <showWarnings>true</showWarnings>
           <annotationProcessorPaths>
             <path>
@@ -485,8 +490,6 @@
                 <arg>-Xlint:all,-processing,-classfile,-serial,-try,-requires-automatic${lint.newer}</arg>
                 <arg>-Xdoclint:all,-missing</arg>
                 <arg>-Werror</arg>
-                <!-- A sentence that is put together for the first time takes milliseconds the default way. -->
-                <arg>-XDstringConcat=inline</arg>
               </compilerArgs>
             </configuration>
           </execution>
