@@ -9,14 +9,9 @@ import org.jspecify.annotations.Nullable;
  * damaged since.
  *
  * @param orders the newest orders that were read or written, or null
- * @param unconfirmedOrders orders whose write got no clear answer, so that the node may have them,
- *     or null
  * @param settings the last readable settings of the node, or null
  */
-public record EarlierReadings(
-    @Nullable OrdersDocument orders,
-    @Nullable OrdersDocument unconfirmedOrders,
-    @Nullable NodeDocument settings) {
+public record EarlierReadings(@Nullable OrdersDocument orders, @Nullable NodeDocument settings) {
   /** For a reader that sees the documents for the first time. */
-  public static final EarlierReadings NONE = new EarlierReadings(null, null, null);
+  public static final EarlierReadings NONE = new EarlierReadings(null, null);
 }

@@ -187,9 +187,9 @@ public record NodeReading(
       }
       boolean consumed =
           report != null && orders != null && report.consumed().compareTo(orders.number()) >= 0;
-      if (report == null
-          || mayHaveOtherOrders(stored, orders, incarnation)
-          || (orders != null && orders.sync() && !consumed)) {
+      // Stored orders for another incarnation show that this one never had any.
+      boolean ordersUnknown = stored == null && orders == null;
+      if (report == null || ordersUnknown || (orders != null && orders.sync() && !consumed)) {
         return unknown(
             membership == Membership.ONLINE ? Membership.PENDING : membership,
             member,
@@ -222,16 +222,6 @@ public record NodeReading(
         return Membership.UNCLEAN;
       }
       return member != null ? Membership.ONLINE : Membership.PENDING;
-    }
-
-    /**
-     * Returns whether the node may have orders that this reader does not know. Stored orders for
-     * another incarnation show that this one never had any.
-     */
-    private boolean mayHaveOtherOrders(
-        @Nullable OrdersDocument stored, @Nullable OrdersDocument orders, String incarnation) {
-      return stored == null
-          && (orders == null || ofIncarnation(earlier.unconfirmedOrders(), incarnation) != null);
     }
 
     private static @Nullable OrdersDocument ofIncarnation(

@@ -47,8 +47,8 @@ final class DcWriter {
   }
 
   /**
-   * Returns whether a plan may have been used since the last call. Everything is then read again
-   * before the next decision.
+   * Returns whether orders may have been written unseen since the last call: by a plan, or by a
+   * write that got no answer. Everything is then read again before the next decision.
    */
   boolean noticeOtherWriter() {
     Stored trace = Election.ownTrace(self, term);

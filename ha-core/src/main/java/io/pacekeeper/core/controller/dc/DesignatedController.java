@@ -247,8 +247,7 @@ public final class DesignatedController {
             fenced.ended().forEach(announcer::ended);
             events.forEach(announcer::published);
             events.forEach(self.out::publish);
-          },
-          () -> orders.forEach(tracker::mayHaveWritten));
+          });
     } else if (succession.restsOnReplacedDocument()) {
       writer.voidPlans();
     } else if (resting) {

@@ -68,9 +68,6 @@ final class NodeTracker {
   /** The newest orders of each node that were read or written. */
   private final Map<String, OrdersDocument> orders = new HashMap<>();
 
-  /** Orders whose write got no clear answer, until the stored orders can be read. */
-  private final Map<String, OrdersDocument> unconfirmedOrders = new HashMap<>();
-
   /** The last readable settings of each node. */
   private final Map<String, NodeDocument> settings = new HashMap<>();
 
@@ -82,15 +79,9 @@ final class NodeTracker {
   /** These orders have been written. */
   void wrote(String node, OrdersDocument written) {
     orders.put(node, written);
-    unconfirmedOrders.remove(node);
   }
 
-  /** A write of these orders got no clear answer. */
-  void mayHaveWritten(String node, OrdersDocument written) {
-    unconfirmedOrders.put(node, written);
-  }
-
-  /** Somebody else may have written orders, so those that are missing or unreadable are unknown. */
+  /** Orders may have been written unseen, so those that are missing or unreadable are unknown. */
   void forgetOrders() {
     orders.clear();
   }
@@ -106,8 +97,7 @@ final class NodeTracker {
 
   private Entry entry(String node, Set<String> resources, Moment now) {
     remember(node);
-    EarlierReadings earlier =
-        new EarlierReadings(orders.get(node), unconfirmedOrders.get(node), settings.get(node));
+    EarlierReadings earlier = new EarlierReadings(orders.get(node), settings.get(node));
     NodeReading reading = NodeReading.of(self.documents, node, self.config(), resources, earlier);
     OrdersDocument newest = reading.orders();
     if (newest != null) {
@@ -124,9 +114,6 @@ final class NodeTracker {
     NodeDocument read = self.documents.get(DocumentKey.node(node), NodeDocument.class);
     if (read != null) {
       settings.put(node, read);
-    }
-    if (self.documents.get(DocumentKey.orders(node), OrdersDocument.class) != null) {
-      unconfirmedOrders.remove(node);
     }
   }
 
