@@ -17,6 +17,9 @@ class AllFeaturesTest {
   private static final long HISTORIES =
       Long.getLong("pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 2_000 : 10);
 
+  /** Two instances of a cloned group swap places while a later member waits for a notification. */
+  private static final long FOUND_BEFORE = 744;
+
   @Test
   void everyHistoryKeepsTheInvariantsAndHeals() {
     Long only = Long.getLong("pacekeeper.seed");
@@ -28,7 +31,7 @@ class AllFeaturesTest {
     Invariant counting =
         (happening, world) ->
             migrations.addAndGet(happening instanceof Happening.StateReceived ? 1 : 0);
-    LongStream.rangeClosed(1, HISTORIES)
+    LongStream.concat(LongStream.of(FOUND_BEFORE), LongStream.rangeClosed(1, HISTORIES))
         .parallel()
         .forEach(seed -> history(seed).keep(counting).run());
     assertThat(migrations).hasPositiveValue();

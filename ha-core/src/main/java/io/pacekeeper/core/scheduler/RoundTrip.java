@@ -131,10 +131,14 @@ final class RoundTrip {
     while (more) {
       more = false;
       for (Step step : decided.decision().steps()) {
+        // What other instances are notified of is ordered only when nothing comes before it.
+        boolean notified =
+            decided.roster().resources.get(step.resource()).handling().notifyTimeout() != null;
         boolean waits =
             step.after().stream()
                 .filter(decided.steps()::contains)
-                .anyMatch(first -> first.node() != step.node() || !ordered.contains(first));
+                .anyMatch(
+                    first -> notified || first.node() != step.node() || !ordered.contains(first));
         boolean full =
             isReached(limits.batchLimit(), ordered.size())
                 || isReached(limits.nodeActionLimit(), nodes.count(step.node()));
