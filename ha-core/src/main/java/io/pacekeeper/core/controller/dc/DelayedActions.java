@@ -111,7 +111,7 @@ final class DelayedActions {
     Set<Need> causes = prerequisites.restarting(dependents);
     List<Integer> early =
         actions.stream()
-            .filter(action -> hasty.includes(action) && matters(action.operation(), action, causes))
+            .filter(action -> hasty.includes(action) && restarts(action, causes))
             .map(ResourceAction::id)
             .toList();
     if (!delayed.addAll(early)) {
@@ -227,16 +227,19 @@ final class DelayedActions {
         .toList();
   }
 
-  private boolean undoes(ResourceAction action, Set<Need> needs) {
+  /** Every instance of a clone counts: a dependent may need the one on its node, or a minimum. */
+  private static boolean undoes(ResourceAction action, Set<Need> needs) {
+    String id = InstanceName.resource(action.resource());
     return switch (action.operation()) {
-      case STOP -> matters(Operation.START, action, needs);
-      case DEMOTE -> matters(Operation.PROMOTE, action, needs);
+      case STOP -> needs.contains(new Need(Operation.START, id, true));
+      case DEMOTE -> needs.contains(new Need(Operation.PROMOTE, id, true));
       default -> false;
     };
   }
 
-  /** An instance of a clone does not matter to dependents while another one keeps the role. */
-  private boolean matters(Operation done, ResourceAction action, Set<Need> needs) {
+  /** An instance of a clone restarts no dependents while another one keeps the role. */
+  private boolean restarts(ResourceAction action, Set<Need> needs) {
+    Operation done = action.operation();
     String id = InstanceName.resource(action.resource());
     return needs.contains(new Need(done, id, true))
         && places.get(id).stream().noneMatch(one -> one.has(done) && stays(one));

@@ -14,11 +14,13 @@ import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.TransitionOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -48,9 +50,10 @@ class DelayedActionsTest {
     node.tell(new Input.ServiceFailed("app", node.active.get("app"), "broken"));
     pass(0);
     node.finish(node.held.remove(0));
-    while (node.held.isEmpty()) {
+    for (int millis = 0; node.held.isEmpty() && millis < 10_000; millis += 50) {
       pass(50);
     }
+    assertThat(node.held).hasSize(1);
     node.paused = true;
     crash("n1");
     assertThat(calls).containsExactly("stop app on n3");
@@ -59,6 +62,26 @@ class DelayedActionsTest {
 
     assertThat(calls.subList(1, calls.size()))
         .containsExactly("start app on n3", "start db on n2", "stop app on n3", "start app on n3");
+  }
+
+  @Test
+  void anInstanceOfACloneIsNotStoppedUnderADependentThatIsStarting() {
+    ResourceDefinition cache = definition(resource("cache").cloned(clone -> {}));
+    ResourceDefinition shop =
+        definition(resource("shop").after("cache").colocate("cache", Score.INFINITY));
+    join("n4", cache);
+    standby("n5", true);
+    Node node = join("n5", cache, shop);
+    node.holdsOperations = true;
+    standby("n5", false);
+    node.finish(node.held.remove(0));
+    calls.clear();
+
+    standby("n5", true);
+    assertThat(node.held).extracting(RunOperation::resource).containsExactly("shop");
+    release(node);
+
+    assertThat(calls).containsExactly("start shop on n5", "stop shop on n5", "stop cache on n5");
   }
 
   @Test
@@ -200,8 +223,13 @@ class DelayedActionsTest {
     return builder.build().definition();
   }
 
-  private Node join(String name, ResourceDefinition resource) {
-    Node node = cluster.add(name, resource);
+  private void standby(String name, boolean standby) {
+    cluster.write(DocumentKey.node(name), new NodeDocument(standby, false, new TreeMap<>(), null));
+    pass(0);
+  }
+
+  private Node join(String name, ResourceDefinition... resources) {
+    Node node = cluster.add(name, resources);
     node.service =
         run -> {
           if (run.operation() != Operation.MONITOR) {
