@@ -3,6 +3,7 @@ package io.pacekeeper.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.base.Stopwatch;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
@@ -112,7 +113,7 @@ class ForbiddingCommandsTest {
     for (String command : commands) {
       runs.add(
           CompletableFuture.supplyAsync(
-              () -> pk("--timeout 3s " + command), task -> new Thread(task).start()));
+              () -> pk("--timeout 5s " + command), task -> new Thread(task).start()));
     }
     assertThat(runs)
         .map(CompletableFuture::join)
@@ -135,9 +136,12 @@ class ForbiddingCommandsTest {
 
   @Test
   void aCommandSucceedsWhenTheSilentNodeHasLostItsLease() {
-    addSilentNode(Duration.ofSeconds(1), Confirmed.NOTHING);
+    Duration lease = Duration.ofSeconds(2);
+    addSilentNode(lease, Confirmed.NOTHING);
+    Stopwatch waited = Stopwatch.createStarted();
 
     assertThat(pk("maintenance on").status()).isEqualTo(ExitStatus.DONE);
+    assertThat(waited.elapsed()).isGreaterThan(lease.dividedBy(2));
   }
 
   @Test

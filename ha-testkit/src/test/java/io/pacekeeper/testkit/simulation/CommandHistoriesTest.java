@@ -54,7 +54,7 @@ class CommandHistoriesTest {
     System.out.println(histories + " histories: " + seen);
     if (SEED == null) {
       assertThat(seen.count(Seen.SUCCESS)).isGreaterThan(seen.count(Seen.COMMAND) / 2);
-      assertThat(seen.count(Seen.PLAN_USED)).isGreaterThanOrEqualTo((int) (histories / 50));
+      assertThat(seen.count(Seen.PLAN_USED)).isGreaterThan((int) (histories / 50));
     }
   }
 
