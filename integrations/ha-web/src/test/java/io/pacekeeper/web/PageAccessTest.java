@@ -69,7 +69,9 @@ class PageAccessTest {
     }
 
     assertThat(visitor.logIn("ann", Shop.password("ann")).status()).isEqualTo(429);
-    log.stop();
+    synchronized (log) { // Other tests may be logging right now.
+      log.stop();
+    }
     assertThat(log.list.toString())
         .contains("refused POST /login from 127.0.0.1", "ann")
         .doesNotContain("guessed");
