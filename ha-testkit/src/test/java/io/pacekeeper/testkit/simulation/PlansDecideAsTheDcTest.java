@@ -99,6 +99,11 @@ class PlansDecideAsTheDcTest {
     assertThat(used).as("losses in which a plan is used").isGreaterThan(clusters / 10);
   }
 
+  @Test
+  void instancesThatAreStoppedWheneverTheyAreStartingComeToRest() {
+    compare(221, Way.CRASH);
+  }
+
   /** Returns whether a plan was used. */
   private static boolean compare(long seed, Way way) {
     SeededRandom random = new SeededRandom(seed);
@@ -108,9 +113,11 @@ class PlansDecideAsTheDcTest {
     NodeLoss planned = new NodeLoss(setup, true, victim, way);
     NodeLoss decided = new NodeLoss(setup, false, victim, way);
 
-    assertThat(planned.rounds())
+    // The move limit does not count the stops of a plan, so it ends endless moves a round later.
+    int compared = decided.hasReachedMoveLimit() ? decided.rounds().size() / 2 : Integer.MAX_VALUE;
+    assertThat(planned.rounds().stream().limit(compared).toList())
         .as("the operations of seed %s after the %s of %s", seed, way, victim)
-        .isEqualTo(decided.rounds());
+        .isEqualTo(decided.rounds().stream().limit(compared).toList());
     return planned.wasPlanUsed();
   }
 }

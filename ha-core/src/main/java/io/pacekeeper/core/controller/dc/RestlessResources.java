@@ -170,14 +170,16 @@ final class RestlessResources {
     return restless;
   }
 
-  /** Returns whether an action would end what runs well, and has not begun to end. */
+  /** Returns whether an action would end what runs well or is on its way to that. */
   private static boolean isHealthy(ResourceAction action, @Nullable NodeFacts node) {
     ResourceState state = node == null ? null : node.resources().get(action.resource());
-    if (state == null || state.phase() != Phase.STARTED) {
+    if (state == null || (state.phase() != Phase.STARTED && state.phase() != Phase.STARTING)) {
       return false;
     }
+    Stage stage = state.promotion().stage();
     return action.operation() == Operation.STOP
-        || (action.operation() == Operation.DEMOTE && state.promotion().stage() == Stage.PROMOTED);
+        || (action.operation() == Operation.DEMOTE
+            && (stage == Stage.PROMOTED || stage == Stage.PROMOTING));
   }
 
   private int times(Ending ending, Moment now) {
