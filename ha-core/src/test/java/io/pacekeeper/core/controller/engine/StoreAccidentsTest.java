@@ -1,11 +1,13 @@
 package io.pacekeeper.core.controller.engine;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.ElectedDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.OrdersDocument;
@@ -17,6 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Documents that were deleted or overwritten, and writes that happened though nobody was told. */
 class StoreAccidentsTest {
@@ -73,11 +77,18 @@ class StoreAccidentsTest {
     TinyCluster.Node second = cluster.node("n2");
     second.interest = null;
     cluster.node("n3").interest = null;
-    cluster.delete(DocumentKey.elected("n1"));
+    DocumentKey record = DocumentKey.elected("n1");
+    int heard = version(record);
+    cluster.delete(record);
     cluster.pass(Duration.ofMillis(200));
     assertThat(cluster.term())
         .isEqualTo(new TermDocument(2, "n1", cluster.lease("n1").incarnation()));
     cluster.node("n1").paused = true;
+    // The new record reaches the version that n2 knows of the old one, so comparing shows nothing.
+    for (int version = version(record); version < heard; version++) {
+      cluster.write(record, cluster.read(record, ElectedDocument.class));
+    }
+    assertThat(version(record)).isEqualTo(heard);
     cluster.delete(DocumentKey.TERM);
     second.tell(new Input.Removed(DocumentKey.TERM));
     cluster.pass(Duration.ofSeconds(1));
@@ -95,6 +106,10 @@ class StoreAccidentsTest {
     assertThat(again.actions()).isEmpty();
     cluster.pass(Duration.ofSeconds(2));
     assertThat(cluster.node(busy).active).isNotEmpty();
+  }
+
+  private int version(DocumentKey key) {
+    return requireNonNull(cluster.store.get(key)).version();
   }
 
   private String busy() {
@@ -145,8 +160,10 @@ class StoreAccidentsTest {
     assertThat(cluster.activeTimes()).isEqualTo(Map.of("a", 1, "b", 1, "c", 1));
   }
 
-  @Test
-  void anUnansweredWriteOfTheDcCannotHappenAfterItsNextWrite() {
+  /** The next write is of orders, or else of plans, which leave the election record as it is. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anUnansweredWriteOfTheDcCannotHappenAfterItsNextWrite(boolean ordersFollow) {
     threeNodes();
     TinyCluster.Node dc = cluster.nodes.get("n1");
     TinyCluster.Node n2 = cluster.nodes.get("n2");
@@ -160,15 +177,15 @@ class StoreAccidentsTest {
           }
           late.add(write);
           standby("n3", false);
-          standby("n2", true);
+          standby("n2", ordersFollow);
           dc.fate = other -> TinyCluster.Fate.DONE;
           return TinyCluster.Fate.LOST;
         };
     n2.holdsOperations = true;
     standby("n3", true);
-    cluster.pass(Duration.ofMillis(500));
+    cluster.pass(Duration.ofSeconds(2));
     assertThat(late).hasSize(1);
-    assertThat(n2.held).isNotEmpty();
+    assertThat(n2.held).hasSize(ordersFollow ? 1 : 0);
     Stored before = stored(DocumentKey.orders("n3"));
     cluster.commit(dc, late.get(0), null);
     assertThat(stored(DocumentKey.orders("n3"))).isEqualTo(before);
