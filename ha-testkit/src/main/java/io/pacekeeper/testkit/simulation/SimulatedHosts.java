@@ -249,11 +249,16 @@ public final class SimulatedHosts {
     }
   }
 
+  /** A replaced machine that was falsely said to be off is out of the cluster's reach. */
+  private boolean isAbandoned(SimulatedMachine host) {
+    return excused.contains(host.node) && !host.equals(machine(host.node));
+  }
+
   /** Returns which address is not on exactly one host, or null. */
   @Nullable String unserved() {
     return definitions.stream()
         .map(ResourceDefinition::id)
-        .filter(id -> hosts(id).size() != 1)
+        .filter(id -> hosts(id).stream().filter(host -> !isAbandoned(host)).count() != 1)
         .map(id -> id + " is on the hosts " + hosts(id))
         .findFirst()
         .orElse(null);
