@@ -91,20 +91,20 @@ public final class ExternalStates {
     Set<String> candidates;
     if (lease != null && lease.host() == Host.OFF) {
       candidates = Set.of();
+    } else if (report == null) {
+      boolean removed =
+          !documents.has(DocumentKey.report(node)) && !documents.has(DocumentKey.orders(node));
+      candidates = removed ? Set.of() : external(config);
     } else if (lease != null
         && (lease.host() == Host.STOPPED || lease.state() == LeaseDocument.State.RELEASED)) {
       // Neither a JVM nor its companion stops what was never probed.
       candidates =
-          report == null || !report.incarnation().equals(lease.incarnation())
+          !report.incarnation().equals(lease.incarnation())
               ? Set.of()
               : Maps.filterValues(report.probes().results(), result -> result == Probe.PENDING)
                   .keySet();
-    } else if (report != null) {
-      candidates = report.probes().results().keySet();
     } else {
-      boolean removed =
-          !documents.has(DocumentKey.report(node)) && !documents.has(DocumentKey.orders(node));
-      candidates = removed ? Set.of() : external(config);
+      candidates = report.probes().results().keySet();
     }
     SortedMap<String, ResourceState> left = new TreeMap<>();
     if (!candidates.isEmpty()) {
@@ -129,11 +129,12 @@ public final class ExternalStates {
   public static boolean isSpared(Documents documents, String node, Set<String> leftovers) {
     LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
     ReportDocument report = documents.get(DocumentKey.report(node), ReportDocument.class);
-    if (lease == null || report == null) {
+    if (lease == null) {
       return false;
     }
     return lease.state() == LeaseDocument.State.RELEASED
         || (lease.host() == Host.STOPPED
+            && report != null
             && leftovers.stream()
                 .allMatch(id -> FailedProbes.find(report.resources(), id) != null));
   }

@@ -55,6 +55,19 @@ class ExternalStatesTest {
         .isEqualTo(left.isEmpty() ? NodeState.Membership.OFFLINE : NodeState.Membership.UNCLEAN);
   }
 
+  @ParameterizedTest
+  @CsvSource({"DEAD,UNKNOWN", "DEAD,STOPPED", "RELEASED,UNKNOWN"})
+  void withoutTheReportNobodyKnowsWhatWasLeft(LeaseDocument.State state, LeaseDocument.Host host) {
+    read(state, host);
+    documents.put(new Stored(DocumentKey.report("node1"), 1, 1, 0, 2, null, "it is garbage"));
+
+    NodeReading node = read();
+
+    assertThat(node.leftovers()).containsExactly("address", "idle", "new", "unprobed");
+    assertThat(ExternalStates.isSpared(documents, "node1", node.leftovers()))
+        .isEqualTo(state == LeaseDocument.State.RELEASED);
+  }
+
   @Test
   void whatAMemberHasNotProbedCouldBeActiveThere() {
     put(
@@ -66,10 +79,6 @@ class ExternalStatesTest {
   }
 
   private NodeReading read(LeaseDocument.State state, LeaseDocument.Host host) {
-    SortedMap<String, ResourceDefinition> resources = new TreeMap<>();
-    for (String id : List.of("address", "idle", "unprobed", "new")) {
-      resources.put(id, Resource.of(id, new AgentDefinition("systemd:" + id)).build().definition());
-    }
     Probes probes =
         new Probes(
             "host1",
@@ -93,6 +102,14 @@ class ExternalStatesTest {
         new ReportDocument(
                 "i1", ORDER, false, new TreeMap<>(Map.of("address", STARTED, "java", STARTED)))
             .with(probes));
+    return read();
+  }
+
+  private NodeReading read() {
+    SortedMap<String, ResourceDefinition> resources = new TreeMap<>();
+    for (String id : List.of("address", "idle", "unprobed", "new")) {
+      resources.put(id, Resource.of(id, new AgentDefinition("systemd:" + id)).build().definition());
+    }
     ConfigDocument config =
         ConfigDocument.EMPTY.withApplications(
             new TreeMap<>(Map.of("shop", new ConfigDocument.Application(1, resources))));
