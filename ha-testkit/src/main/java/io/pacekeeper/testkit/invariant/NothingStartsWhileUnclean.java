@@ -1,6 +1,8 @@
 package io.pacekeeper.testkit.invariant;
 
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.SchedulerInput;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrderNumber;
@@ -40,6 +42,9 @@ public final class NothingStartsWhileUnclean implements Invariant {
   /** The newest such order that an incarnation has accounted for. */
   private final Map<String, Map<Right, OrderNumber>> accounted = new TreeMap<>();
 
+  /** What the DC knew when it gave each order. */
+  private final Map<String, SchedulerInput> inputs = new HashMap<>();
+
   private final Map<String, String> holders = new HashMap<>();
   private final Set<String> over = new HashSet<>();
 
@@ -50,6 +55,11 @@ public final class NothingStartsWhileUnclean implements Invariant {
         if (written.process() != null || isConfirmation(change.after())) {
           learn(change.key().kind(), change.key().node(), change.after());
         }
+      }
+    } else if (happening instanceof Happening.Scheduled scheduled) {
+      String order = scheduled.run().order();
+      if (order != null) {
+        inputs.put(order, scheduled.run().input());
       }
     } else if (happening instanceof Happening.OperationBegan began && began.grantsExclusively()) {
       requireClean(began, world);
@@ -129,7 +139,8 @@ public final class NothingStartsWhileUnclean implements Invariant {
       if (ordered != null
           && ordered.token() != began.token()
           && !over.contains(incarnation)
-          && !world.processOf(incarnation).equals(began.process())) {
+          && !world.processOf(incarnation).equals(began.process())
+          && !wasOrderedAsAClone(began)) {
         throw new InvariantViolation(
             NothingStartsWhileUnclean.class,
             began.process()
@@ -142,6 +153,15 @@ public final class NothingStartsWhileUnclean implements Invariant {
                 + ", has not said that it is inactive, and is not confirmed dead");
       }
     }
+  }
+
+  /**
+   * A deployment can end the cloning of a resource while the start of an instance is on its way.
+   */
+  private boolean wasOrderedAsAClone(Happening.OperationBegan began) {
+    SchedulerInput input = inputs.get(OrderNumber.ofToken(began.token()).toString());
+    ResourceDefinition then = input == null ? null : input.cib().resources().get(began.resource());
+    return began.operation() == Operation.START && then != null && then.isAnonymousClone();
   }
 
   private static Map<Right, OrderNumber> of(
