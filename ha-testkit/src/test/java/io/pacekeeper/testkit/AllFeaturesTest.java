@@ -17,8 +17,10 @@ class AllFeaturesTest {
   private static final long HISTORIES =
       Long.getLong("pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 2_000 : 10);
 
-  /** Two instances of a cloned group swap places while a later member waits for a notification. */
-  private static final long FOUND_BEFORE = 744;
+  /**
+   * Instances of a cloned group that would move for ever: with notifications, with a batch limit.
+   */
+  private static final long[] FOUND_BEFORE = {744, 1742};
 
   @Test
   void everyHistoryKeepsTheInvariantsAndHeals() {

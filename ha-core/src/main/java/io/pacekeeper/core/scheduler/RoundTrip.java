@@ -127,25 +127,20 @@ final class RoundTrip {
     TransitionOptions limits = decided.roster().options.transition();
     Set<Step> ordered = new LinkedHashSet<>();
     Multiset<Integer> nodes = HashMultiset.create();
-    boolean more = true;
-    while (more) {
-      more = false;
-      for (Step step : decided.decision().steps()) {
-        // What other instances are notified of is ordered only when nothing comes before it.
-        boolean notified =
-            decided.roster().resources.get(step.resource()).handling().notifyTimeout() != null;
-        boolean waits =
-            step.after().stream()
-                .filter(decided.steps()::contains)
-                .anyMatch(
-                    first -> notified || first.node() != step.node() || !ordered.contains(first));
-        boolean full =
-            isReached(limits.batchLimit(), ordered.size())
-                || isReached(limits.nodeActionLimit(), nodes.count(step.node()));
-        if (decided.steps().contains(step) && !waits && !full && ordered.add(step)) {
-          nodes.add(step.node());
-          more = true;
-        }
+    for (Step step : StepOrder.of(decided)) {
+      // What other instances are notified of is ordered only when nothing comes before it.
+      boolean notified =
+          decided.roster().resources.get(step.resource()).handling().notifyTimeout() != null;
+      boolean waits =
+          step.after().stream()
+              .anyMatch(
+                  first -> notified || first.node() != step.node() || !ordered.contains(first));
+      boolean full =
+          isReached(limits.batchLimit(), ordered.size())
+              || isReached(limits.nodeActionLimit(), nodes.count(step.node()));
+      if (!waits && !full) {
+        ordered.add(step);
+        nodes.add(step.node());
       }
     }
     return ordered;

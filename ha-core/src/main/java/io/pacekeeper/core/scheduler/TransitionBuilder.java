@@ -18,14 +18,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.PriorityQueue;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 
@@ -54,7 +51,7 @@ final class TransitionBuilder {
   static Transition of(Deliberation decided, ActionReasons reasons) {
     TransitionBuilder graph = new TransitionBuilder(decided, reasons);
     graph.fence();
-    graph.add(decided.steps());
+    StepOrder.of(decided).forEach(graph::add);
     return new Transition(
         Collections.unmodifiableList(graph.actions),
         graph.assignment(),
@@ -69,48 +66,6 @@ final class TransitionBuilder {
         actions.add(new FenceAction(fences[n], roster.nodeName(n), List.of(), "node is unclean"));
       }
     }
-  }
-
-  private void add(Set<Step> steps) {
-    Map<Step, Integer> open = new HashMap<>();
-    Map<Step, List<Step>> next = new HashMap<>();
-    PriorityQueue<Step> ready = new PriorityQueue<>(order());
-    for (Step step : steps) {
-      open.put(step, step.after().size());
-      step.after().forEach(first -> next.computeIfAbsent(first, s -> new ArrayList<>()).add(step));
-      if (step.after().isEmpty()) {
-        ready.add(step);
-      }
-    }
-    while (!ready.isEmpty()) {
-      Step step = ready.remove();
-      add(step);
-      for (Step waiting : next.getOrDefault(step, List.of())) {
-        if (open.merge(waiting, -1, Integer::sum) == 0) {
-          ready.add(waiting);
-        }
-      }
-    }
-  }
-
-  private Comparator<Step> order() {
-    int[] places = new int[roster.resources.size()];
-    for (int i = 0; i < decision.order().size(); i++) {
-      places[decision.order().get(i)] = i;
-    }
-    return Comparator.<Step>comparingInt(step -> places[step.resource()])
-        .thenComparingInt(step -> rank(step.operation()))
-        .thenComparing(Step::name)
-        .thenComparingInt(Step::node);
-  }
-
-  private static int rank(Operation operation) {
-    return switch (operation) {
-      case DEMOTE -> 0;
-      case STOP -> 1;
-      case START -> 2;
-      default -> 3;
-    };
   }
 
   private void add(Step step) {

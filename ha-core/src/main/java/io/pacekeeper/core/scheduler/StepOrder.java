@@ -1,0 +1,61 @@
+package io.pacekeeper.core.scheduler;
+
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.scheduler.Decision.Step;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+
+/** The order in which the steps of a decision are given to the nodes. */
+final class StepOrder {
+  private StepOrder() {}
+
+  /** Returns the steps that may begin, sorted by resource as far as their dependencies allow. */
+  static List<Step> of(Deliberation decided) {
+    Map<Step, Integer> open = new HashMap<>();
+    Map<Step, List<Step>> next = new HashMap<>();
+    PriorityQueue<Step> ready = new PriorityQueue<>(byResource(decided));
+    for (Step step : decided.steps()) {
+      open.put(step, step.after().size());
+      step.after().forEach(first -> next.computeIfAbsent(first, s -> new ArrayList<>()).add(step));
+      if (step.after().isEmpty()) {
+        ready.add(step);
+      }
+    }
+    List<Step> sorted = new ArrayList<>(open.size());
+    while (!ready.isEmpty()) {
+      Step step = ready.remove();
+      sorted.add(step);
+      for (Step waiting : next.getOrDefault(step, List.of())) {
+        if (open.merge(waiting, -1, Integer::sum) == 0) {
+          ready.add(waiting);
+        }
+      }
+    }
+    return sorted;
+  }
+
+  private static Comparator<Step> byResource(Deliberation decided) {
+    List<Integer> order = decided.decision().order();
+    int[] places = new int[decided.roster().resources.size()];
+    for (int i = 0; i < order.size(); i++) {
+      places[order.get(i)] = i;
+    }
+    return Comparator.<Step>comparingInt(step -> places[step.resource()])
+        .thenComparingInt(step -> rank(step.operation()))
+        .thenComparing(Step::name)
+        .thenComparingInt(Step::node);
+  }
+
+  private static int rank(Operation operation) {
+    return switch (operation) {
+      case DEMOTE -> 0;
+      case STOP -> 1;
+      case START -> 2;
+      default -> 3;
+    };
+  }
+}
