@@ -6,6 +6,7 @@ import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.node.ExternalStates;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,11 +22,19 @@ final class LeftoverWarnings {
       LeaseDocument lease = documents.get(DocumentKey.lease(node.name()), LeaseDocument.class);
       if (node.membership() == Membership.UNCLEAN && lease != null && lease.state().isOver()) {
         boolean spared = ExternalStates.isSpared(documents, node.name(), node.resources().keySet());
+        boolean reported =
+            documents.get(DocumentKey.report(node.name()), ReportDocument.class) != null;
+        // Without the report, a new JVM cannot tell that it runs on the same machine.
+        String advice =
+            reported
+                ? "start its node again, or switch it off"
+                : "switch it off, because its report is missing or unreadable,";
         String remedy =
             lease.host() == LeaseDocument.Host.STOPPING
                 ? "its companion is stopping that"
                 : (spared ? "" : "unless a device fences it, ")
-                    + "start its node again, or switch it off and run pk fence confirm "
+                    + advice
+                    + " and run pk fence confirm "
                     + node.name();
         warnings.add(
             "the host of %s may still run %s: %s"

@@ -286,6 +286,20 @@ class FailedProbeTest {
     assertThat(hosts.running).hasSize(1);
   }
 
+  @Test
+  void theResourceStaysBlockedWhenTheReportOfThatNodeIsLost() {
+    addressFailsOnBothNodes(Trouble.DENIED);
+    hosts.leave("n2");
+    hosts.troubles.clear();
+
+    hosts.cluster.delete(DocumentKey.report("n2"));
+    hosts.pass(20);
+
+    assertThat(hosts.punished()).isEmpty();
+    assertThat(hosts.running).isEmpty();
+    assertThat(hosts.warnings()).anyMatch(line -> line.contains("its report is missing"));
+  }
+
   @ParameterizedTest
   @CsvSource({"STOPPED,false", "UNKNOWN,true"})
   void afterACrashItIsFencedOnlyIfItsCompanionHasNotCleanedUp(Host host, boolean fenced) {
