@@ -217,7 +217,7 @@ public final class SimulatedHosts {
       return;
     }
     if (happening instanceof Happening.DeviceLies lie) {
-      excused.add(cluster.nodeOf(lie.incarnation()));
+      excuse(cluster.nodeOf(lie.incarnation()));
     } else if (happening instanceof Happening.Written written) {
       written.changes().stream()
           .filter(change -> change.after() == null)
@@ -226,12 +226,17 @@ public final class SimulatedHosts {
               key -> key.kind() == DocumentKey.Kind.REPORT || key.kind() == DocumentKey.Kind.ORDERS)
           .map(DocumentKey::node)
           .filter(this::isRemoved)
-          .forEach(excused::add);
+          .forEach(this::excuse);
     } else if (happening instanceof Happening.Told told
         && told.event() instanceof ClusterEvent.JoinDelayed delayed
         && delayed.reason().contains("cannot check that")) {
       cluster.queue().after(Duration.ofSeconds(1).toNanos(), () -> confirm(delayed.node()));
     }
+  }
+
+  private void excuse(String node) {
+    excused.add(node);
+    machines.get(node).forEach(machine -> machine.liedAbout = true);
   }
 
   /** Deleting the report and the orders of a node says that it is gone for good. */
@@ -251,7 +256,7 @@ public final class SimulatedHosts {
 
   /** A replaced machine that was falsely said to be off is out of the cluster's reach. */
   private boolean isAbandoned(SimulatedMachine host) {
-    return excused.contains(host.node) && !host.equals(machine(host.node));
+    return host.liedAbout && !host.equals(machine(host.node));
   }
 
   /** Returns which address is not on exactly one host, or null. */

@@ -31,6 +31,9 @@ final class SimulatedMachine {
   final Set<String> addresses = new TreeSet<>();
   Trouble trouble = Trouble.NONE;
 
+  /** Whether a device or an administrator has falsely said that it is off. */
+  boolean liedAbout;
+
   /** The last process that has locked the agent folder; null if the folder has no list. */
   @Nullable String holder;
 

@@ -14,7 +14,6 @@ import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.core.controller.engine.Controller;
 import io.pacekeeper.core.controller.engine.MemoryCluster;
 import io.pacekeeper.core.document.Document;
-import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.scheduler.Scheduler;
@@ -172,12 +171,6 @@ final class NodeLoss {
 
   boolean wasPlanUsed() {
     return planUsed;
-  }
-
-  boolean hasReachedMoveLimit() {
-    return cluster.documents().stream()
-        .map(stored -> stored.as(MemberDocument.class))
-        .anyMatch(member -> member != null && !member.leftAlone().restless().isEmpty());
   }
 
   private void lose(String victim, Way way) {

@@ -21,6 +21,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * plan. {@code -Dplans.clusters} sets the number of random clusters.
  */
 class PlansDecideAsTheDcTest {
+  /** The seed of a cluster whose instances the scheduler would restart for ever. */
+  private static final long ENDED_BY_THE_MOVE_LIMIT = 221;
+
   @ParameterizedTest
   @EnumSource(names = {"CRASH", "SILENCE"})
   void aServiceIsRestartedAfterTheDatabaseThatItNeeds(Way way) {
@@ -101,7 +104,7 @@ class PlansDecideAsTheDcTest {
 
   @Test
   void instancesThatAreStoppedWheneverTheyAreStartingComeToRest() {
-    compare(221, Way.CRASH);
+    compare(ENDED_BY_THE_MOVE_LIMIT, Way.CRASH);
   }
 
   /** Returns whether a plan was used. */
@@ -114,7 +117,8 @@ class PlansDecideAsTheDcTest {
     NodeLoss decided = new NodeLoss(setup, false, victim, way);
 
     // The move limit does not count the stops of a plan, so it ends endless moves a round later.
-    int compared = decided.hasReachedMoveLimit() ? decided.rounds().size() / 2 : Integer.MAX_VALUE;
+    boolean limited = seed == ENDED_BY_THE_MOVE_LIMIT && way == Way.CRASH;
+    int compared = limited ? decided.rounds().size() / 2 : Integer.MAX_VALUE;
     assertThat(planned.rounds().stream().limit(compared).toList())
         .as("the operations of seed %s after the %s of %s", seed, way, victim)
         .isEqualTo(decided.rounds().stream().limit(compared).toList());
