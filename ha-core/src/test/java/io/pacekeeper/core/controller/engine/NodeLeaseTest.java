@@ -123,6 +123,13 @@ class NodeLeaseTest {
   }
 
   @Test
+  void readingTheLeaseExtendsNothing() {
+    node.pass(100);
+    assertThat(only(Effect.Guard.class, node.tell(new Input.Changed(node.put(LEASE, 0, held)))))
+        .isEmpty();
+  }
+
+  @Test
   void theGuardIsArmedWhileSomethingMayBeActiveAndNotLonger() {
     List<Effect> effects = start();
     assertThat(effects)
