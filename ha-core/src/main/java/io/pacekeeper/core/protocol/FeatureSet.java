@@ -23,13 +23,15 @@ package io.pacekeeper.core.protocol;
  * documents.
  *
  * <p>7: succession plans.
+ *
+ * <p>8: the rules by which services come back and deployments take effect without an administrator.
  */
 public final class FeatureSet {
   /** The oldest feature set that this version supports. */
   public static final int OLDEST = 1;
 
   /** The newest feature set that this version supports. */
-  public static final int NEWEST = 7;
+  public static final int NEWEST = 8;
 
   /** The first feature set with clones and promotions. */
   public static final int CLONES = 3;
@@ -54,6 +56,9 @@ public final class FeatureSet {
 
   /** The first feature set with succession plans. */
   public static final int PLANS = 7;
+
+  /** The first feature set in which services and deployments need no administrator. */
+  public static final int UNATTENDED = 8;
 
   private FeatureSet() {}
 }
