@@ -65,15 +65,15 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, cluster: shop, resource: ledger, role: started}
             exp_annotations:
-              summary: ledger is started on 0 nodes of shop
+              summary: ledger has 0 started instances in shop
               description: The cluster wants another number. pk resource explain ledger says why.
           - exp_labels: {severity: critical, cluster: shop, resource: db, role: promoted}
             exp_annotations:
-              summary: db is promoted on 2 nodes of shop
+              summary: db has 2 promoted instances in shop
               description: The cluster wants another number. pk resource explain db says why.
           - exp_labels: {severity: critical, cluster: shop, resource: old, role: started}
             exp_annotations:
-              summary: old is started on 1 nodes of shop
+              summary: old has 1 started instances in shop
               description: The cluster wants another number. pk resource explain old says why.
 
   - name: a node is cut off, and what it cannot stop is blocked
@@ -131,3 +131,56 @@ tests:
             exp_annotations:
               summary: ledger of shop starts 3 times a minute
               description: pk history tells what failed.
+
+  - name: the DC and the active instance are on a node that is not scraped
+    interval: 15s
+    input_series:
+      - {series: 'pacekeeper_node_dc{cluster="shop", node="node1"}', values: '0x40'}
+      - {series: 'pacekeeper_node_dc_known{cluster="shop", node="node1"}', values: '1x20 0x20'}
+      - {series: 'pacekeeper_resource_active{cluster="shop", node="node1", resource="ledger", role="started"}', values: '0x40'}
+      - {series: 'pacekeeper_resource_wanted{cluster="shop", node="node1", resource="ledger", role="started"}', values: '1x40'}
+      - {series: 'pacekeeper_resource_missing{cluster="shop", node="node1", resource="ledger", role="started"}', values: '0x20 1x20'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: PacekeeperNoDc, exp_alerts: []}
+      - {eval_time: 4m, alertname: PacekeeperNotExactlyOneActive, exp_alerts: []}
+      - eval_time: 8m
+        alertname: PacekeeperNoDc
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: shop}
+            exp_annotations:
+              summary: shop has no DC
+              description: Nothing is moved or restarted. Is there a node that can reach ZooKeeper?
+      - eval_time: 8m
+        alertname: PacekeeperNotExactlyOneActive
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: shop, resource: ledger, role: started}
+            exp_annotations:
+              summary: ledger has 0 started instances in shop
+              description: The cluster wants another number. pk resource explain ledger says why.
+
+  - name: the cluster has failed, and one node does not know its health
+    interval: 2m
+    input_series:
+      - {series: 'pacekeeper_cluster_health{cluster="shop", node="node1", health="failed"}', values: '0 1 1 1 1 0'}
+      - {series: 'pacekeeper_cluster_health{cluster="shop", node="node1", health="healthy"}', values: '1 0 0 0 0 1'}
+      - {series: 'pacekeeper_cluster_health{cluster="shop", node="node2", health="failed"}', values: 'NaN NaN NaN NaN NaN NaN'}
+      - {series: 'pacekeeper_cluster_health{cluster="shop", node="node2", health="healthy"}', values: 'NaN NaN NaN NaN NaN NaN'}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: PacekeeperClusterFailed, exp_alerts: []}
+      - eval_time: 4m
+        alertname: PacekeeperClusterFailed
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: shop}
+            exp_annotations:
+              summary: Something that should run in shop does not
+              description: pk status names it, and the remedy.
+      - {eval_time: 4m, alertname: PacekeeperClusterNotHealthy, exp_alerts: []}
+      - eval_time: 8m
+        alertname: PacekeeperClusterNotHealthy
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: shop}
+            exp_annotations:
+              summary: shop is not healthy
+              description: pk status says why.
+      - {eval_time: 10m, alertname: PacekeeperClusterFailed, exp_alerts: []}
+      - {eval_time: 10m, alertname: PacekeeperClusterNotHealthy, exp_alerts: []}

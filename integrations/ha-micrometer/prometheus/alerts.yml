@@ -3,16 +3,40 @@ groups:
   - name: pacekeeper
     rules:
       - alert: PacekeeperNotExactlyOneActive
+        # Too few count only if a node misses them, because they may run on nodes that are not scraped.
         expr: |
-          sum by (cluster, resource, role) (pacekeeper_resource_active)
-            != on (cluster, resource, role)
-          max by (cluster, resource, role) (pacekeeper_resource_wanted >= 0)
+          (
+            sum by (cluster, resource, role) (pacekeeper_resource_active)
+              > max by (cluster, resource, role) (pacekeeper_resource_wanted >= 0)
+          ) or (
+            sum by (cluster, resource, role) (pacekeeper_resource_active)
+              < max by (cluster, resource, role) (pacekeeper_resource_wanted >= 0)
+            unless on (cluster, resource, role) pacekeeper_resource_missing == 0
+          )
         for: 1m
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.resource }} is {{ $labels.role }} on {{ $value }} nodes of {{ $labels.cluster }}'
+          summary: '{{ $labels.resource }} has {{ $value }} {{ $labels.role }} instances in {{ $labels.cluster }}'
           description: The cluster wants another number. pk resource explain {{ $labels.resource }} says why.
+
+      - alert: PacekeeperClusterFailed
+        expr: min by (cluster) (pacekeeper_cluster_health{health="failed"} >= 0) == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'Something that should run in {{ $labels.cluster }} does not'
+          description: pk status names it, and the remedy.
+
+      - alert: PacekeeperClusterNotHealthy
+        expr: max by (cluster) (pacekeeper_cluster_health{health="healthy"} >= 0) == 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.cluster }} is not healthy'
+          description: pk status says why.
 
       - alert: PacekeeperLeaseRunningOut
         expr: |
@@ -36,7 +60,8 @@ groups:
             pk resource cleanup {{ $labels.resource }}.
 
       - alert: PacekeeperNoDc
-        expr: sum by (cluster) (pacekeeper_node_dc) == 0
+        # The DC itself may not be scraped. Nodes of version 0.2.0 have only the second meter.
+        expr: max by (cluster) (pacekeeper_node_dc_known or pacekeeper_node_dc) == 0
         for: 1m
         labels:
           severity: critical

@@ -1,5 +1,6 @@
 package io.pacekeeper.api;
 
+import io.pacekeeper.api.status.InstanceCount;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Collections;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param failures the last failure of each resource on each node that still counts
  * @param fencing the nodes that were confirmed dead, newest first
  * @param warnings warnings for the administrator, one sentence each
+ * @param instances how many instances of each resource are wanted and active, sorted by resource
  */
 public record ClusterStatus(
     String stack,
@@ -46,7 +48,40 @@ public record ClusterStatus(
     List<ResourceStatus> resources,
     List<FailedOperation> failures,
     List<FencingEvent> fencing,
-    List<String> warnings) {
+    List<String> warnings,
+    List<InstanceCount> instances) {
+
+  /** Creates a status in which each enabled resource should be active once. */
+  public ClusterStatus(
+      String stack,
+      @Nullable Dc dc,
+      Instant lastUpdated,
+      @Nullable Change lastChange,
+      int resourcesConfigured,
+      boolean maintenanceMode,
+      List<Claim> maintenanceClaims,
+      boolean stopAllResources,
+      List<NodeStatus> nodes,
+      List<ResourceStatus> resources,
+      List<FailedOperation> failures,
+      List<FencingEvent> fencing,
+      List<String> warnings) {
+    this(
+        stack,
+        dc,
+        lastUpdated,
+        lastChange,
+        resourcesConfigured,
+        maintenanceMode,
+        maintenanceClaims,
+        stopAllResources,
+        nodes,
+        resources,
+        failures,
+        fencing,
+        warnings,
+        StatusHealth.onceEach(resources, stopAllResources));
+  }
 
   /**
    * The designated controller.
@@ -85,11 +120,11 @@ public record ClusterStatus(
 
   /** The health of a cluster. */
   public enum Health {
-    /** All wanted resources are active, and all nodes are online. */
+    /** All wanted instances are active, and all nodes are online. */
     HEALTHY,
     /** All wanted resources are active or starting, but something needs attention. */
     DEGRADED,
-    /** A wanted resource is not active, or the cluster has no DC. */
+    /** A wanted resource or numbered instance is not active or not promoted, or there is no DC. */
     FAILED
   }
 
@@ -363,6 +398,7 @@ public record ClusterStatus(
     failures = List.copyOf(failures);
     fencing = List.copyOf(fencing);
     warnings = List.copyOf(warnings);
+    instances = List.copyOf(instances);
   }
 
   /** Returns the health of the cluster. */
@@ -399,7 +435,8 @@ public record ClusterStatus(
         resources,
         failures,
         fencing,
-        allWarnings);
+        allWarnings,
+        instances);
   }
 
   /**

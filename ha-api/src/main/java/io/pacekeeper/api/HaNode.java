@@ -153,6 +153,18 @@ public interface HaNode extends AutoCloseable {
   }
 
   /**
+   * Returns a recent {@linkplain #status status} of the cluster, for meters and health checks.
+   * Returns nothing if this node is not a connected member, or does not know it yet. Waits a
+   * quarter of a second at most.
+   *
+   * <p>The DC and the next two candidates answer from memory. Other nodes read the store when they
+   * are asked, at most every ten seconds, and less often in a cluster of more than ten nodes.
+   */
+  default Optional<ClusterStatus> recentStatus() {
+    return Optional.empty();
+  }
+
+  /**
    * Returns the status of the cluster, read from the cluster's store. Waits for the store at most
    * as long as the read timeout of the node, by default 5 seconds.
    *

@@ -3,6 +3,7 @@ package io.pacekeeper.api;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -57,10 +58,12 @@ public record LocalStatus(
    * @param since since when it has been active here, or null if it is not, or if that is not known
    * @param promotable whether the cluster promotes instances of it
    * @param wanted how many instances the cluster is to have active, or promoted if it is
-   *     promotable; null if that depends on the nodes, or if the cluster leaves the resource alone
+   *     promotable; by the configuration alone, and null if that does not tell. {@link
+   *     HaNode#recentStatus} also counts the nodes, and what the resource depends on
    * @param failcount how often it has failed on this node since the last cleanup
    * @param blocked whether a failure on this node has blocked it: it may be active, and the cluster
    *     leaves it alone until an administrator cleans up
+   * @param instances how many of its instances are active on this node, by role
    */
   public record ResourceState(
       @Nullable Role role,
@@ -68,7 +71,30 @@ public record LocalStatus(
       boolean promotable,
       @Nullable Integer wanted,
       int failcount,
-      boolean blocked) {}
+      boolean blocked,
+      Map<Role, Integer> instances) {
+    /** Creates the state of a resource that has at most one instance on this node. */
+    public ResourceState(
+        @Nullable Role role,
+        @Nullable Instant since,
+        boolean promotable,
+        @Nullable Integer wanted,
+        int failcount,
+        boolean blocked) {
+      this(
+          role,
+          since,
+          promotable,
+          wanted,
+          failcount,
+          blocked,
+          role == null ? Map.of() : Map.of(role, 1));
+    }
+
+    public ResourceState {
+      instances = Collections.unmodifiableMap(new TreeMap<>(instances));
+    }
+  }
 
   public LocalStatus {
     members = Collections.unmodifiableSortedSet(new TreeSet<>(members));

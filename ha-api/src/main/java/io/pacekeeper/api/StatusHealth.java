@@ -9,8 +9,14 @@ import io.pacekeeper.api.ClusterStatus.NodeHealth;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.Phase;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
+import io.pacekeeper.api.status.InstanceCount;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * Derives the health of a cluster from its status.
@@ -28,15 +34,31 @@ record StatusHealth(Health health, List<String> ailments) {
     if (dc == null || !dc.member()) {
       failed.add("there is no DC");
     }
-    List<String> nowhere = new ArrayList<>();
-    List<String> onTheWay = new ArrayList<>();
-    for (ResourceStatus resource : status.resources()) {
-      if (isWanted(resource, status)) {
-        judge(resource, nowhere, onTheWay);
+    List<InstanceCount> down = new ArrayList<>();
+    List<InstanceCount> reduced = new ArrayList<>();
+    Set<String> onTheWay = new LinkedHashSet<>();
+    Set<String> withoutInstance = new HashSet<>();
+    for (InstanceCount count : status.instances()) {
+      if (count.missing() == 0 || withoutInstance.contains(count.resource())) {
+        continue;
+      }
+      if (count.active() == 0) {
+        withoutInstance.add(count.resource()); // That none is promoted goes without saying.
+      }
+      if (count.changing() >= count.missing()) {
+        onTheWay.add(count.resource());
+      } else if (count.active() + count.changing() == 0
+          || (count.numbered() && !count.promoted())) {
+        down.add(count);
+      } else {
+        reduced.add(count);
       }
     }
-    add(nowhere, "is not active", "are not active", failed);
-    add(onTheWay, "is being started or stopped", "are being started or stopped", degraded);
+    addMissing(down, failed);
+    addMissing(reduced, degraded);
+    if (!onTheWay.isEmpty()) {
+      degraded.add(subject(List.copyOf(onTheWay)) + " being started or stopped");
+    }
     for (NodeStatus node : status.nodes()) {
       if (node.membership() != Membership.ONLINE) {
         degraded.add(node.name() + " is " + StatusText.word(node.membership()));
@@ -55,35 +77,61 @@ record StatusHealth(Health health, List<String> ailments) {
     return new StatusHealth(health, List.copyOf(ailments));
   }
 
-  /** Returns whether the cluster should keep a resource active. */
-  private static boolean isWanted(ResourceStatus resource, ClusterStatus status) {
-    return resource.application() != null
-        && resource.managed()
-        && resource.targetRole() != TargetRole.STOPPED
-        && resource.idleBecause() == null
-        && !status.stopAllResources();
+  /** Counts resources of which nothing more is known than their status. */
+  static List<InstanceCount> onceEach(List<ResourceStatus> resources, boolean stopAll) {
+    List<InstanceCount> counts = new ArrayList<>();
+    for (ResourceStatus resource : resources) {
+      boolean wanted =
+          resource.application() != null
+              && resource.targetRole() != TargetRole.STOPPED
+              && resource.idleBecause() == null
+              && !stopAll;
+      int active = places(resource, Phase.STARTED);
+      int changing = places(resource, Phase.STARTING) + places(resource, Phase.STOPPING);
+      counts.add(
+          new InstanceCount(resource.id(), false, false, wanted ? 1 : 0, active, changing, null));
+    }
+    return counts;
   }
 
-  private static void judge(ResourceStatus resource, List<String> nowhere, List<String> onTheWay) {
-    boolean moves = false;
-    for (Activity activity : resource.active()) {
-      if (activity.confirmed() && activity.phase() == Phase.STARTED) {
-        return;
+  private static int places(ResourceStatus resource, Phase phase) {
+    return (int)
+        resource.active().stream()
+            .filter(Activity::confirmed)
+            .filter(one -> one.phase() == phase)
+            .count();
+  }
+
+  /** Resources without any instance share an ailment if they share the remedy. */
+  private static void addMissing(List<InstanceCount> counts, List<String> ailments) {
+    Map<String, List<String>> absent = new LinkedHashMap<>();
+    List<String> incomplete = new ArrayList<>();
+    for (InstanceCount count : counts) {
+      String rest =
+          (count.promoted() ? "promoted" : "active")
+              + (count.remedy() == null ? "" : ": " + count.remedy());
+      if (count.active() == 0) {
+        absent.computeIfAbsent(rest, any -> new ArrayList<>()).add(count.resource());
+      } else {
+        incomplete.add(
+            "%s has %s of %s instances %s"
+                .formatted(count.resource(), count.active(), count.wanted(), rest));
       }
-      moves |=
-          activity.confirmed()
-              && (activity.phase() == Phase.STARTING || activity.phase() == Phase.STOPPING);
     }
-    (moves ? onTheWay : nowhere).add(resource.id());
+    List<String> all = new ArrayList<>();
+    absent.forEach((rest, names) -> all.add(subject(names) + " not " + rest));
+    all.addAll(incomplete);
+    ailments.addAll(all.subList(0, Math.min(NAMED, all.size())));
+    if (all.size() > NAMED) {
+      ailments.add("more resources lack instances");
+    }
   }
 
-  private static void add(List<String> names, String one, String several, List<String> ailments) {
-    if (names.isEmpty()) {
-      return;
-    }
+  /** Returns the first names with their verb, such as {@code cart, mail are}. */
+  private static String subject(List<String> names) {
     String named = String.join(", ", names.subList(0, Math.min(NAMED, names.size())));
     String more = names.size() > NAMED ? " and " + (names.size() - NAMED) + " more" : "";
-    ailments.add(named + more + " " + (names.size() == 1 ? one : several));
+    return named + more + (names.size() == 1 ? " is" : " are");
   }
 
   private static void add(int count, String what, List<String> ailments) {

@@ -1,17 +1,14 @@
 package io.pacekeeper.runtime;
 
 import io.pacekeeper.api.LocalStatus;
-import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.Resource;
-import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
-import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.ToolApi;
-import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.controller.NodeKnowledge;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.status.WantedInstances;
 import io.pacekeeper.runtime.operation.ActiveResources;
 import java.time.Duration;
 import java.time.Instant;
@@ -95,6 +92,16 @@ public record LocalView(NodeKnowledge knowledge, LongSupplier remaining) {
     return new LocalStatus.ResourceState(null, null, promotable, null, 0, false);
   }
 
+  /**
+   * Returns whether the node is a connected member with a lease, so that what it knows is current.
+   */
+  public boolean isInTouch() {
+    LocalStatus.State said = knowledge.state();
+    return knowledge.connected()
+        && remaining.getAsLong() > 0
+        && (said == LocalStatus.State.ONLINE || said == LocalStatus.State.LEAVING);
+  }
+
   /** Returns the state that the clock allows. */
   static LocalStatus.State state(LocalStatus.State said, Duration lease) {
     boolean member = said == LocalStatus.State.ONLINE || said == LocalStatus.State.LEAVING;
@@ -115,9 +122,10 @@ public record LocalView(NodeKnowledge knowledge, LongSupplier remaining) {
               role,
               role == null ? null : state.since(),
               resource.definition().isPromotable(),
-              wanted(id, knowledge.effective()),
+              WantedInstances.configured(id, knowledge.effective()),
               state.failcount(),
-              state.blocked()));
+              state.blocked(),
+              active.count(id)));
     }
     return result;
   }
@@ -135,28 +143,5 @@ public record LocalView(NodeKnowledge knowledge, LongSupplier remaining) {
                       (one, other) -> one.and(state)));
     }
     return result;
-  }
-
-  /** Returns how many instances are to be active or promoted, or null if that is left open. */
-  private static @Nullable Integer wanted(String id, EffectiveResources effective) {
-    ResourceDefinition definition = effective.definitions().get(id);
-    if (definition == null
-        || definition.maintenance()
-        || !definition.managed()
-        || effective.options().maintenanceMode()) {
-      return null;
-    }
-    TargetRole target = definition.targetRole();
-    if (target == TargetRole.STOPPED || effective.options().stopAllResources()) {
-      return 0;
-    }
-    if (definition.cloning() == null) {
-      return 1;
-    }
-    PromotionPolicy promotion = definition.cloning().promotion();
-    if (promotion == null) {
-      return null;
-    }
-    return target == TargetRole.UNPROMOTED ? 0 : promotion.max();
   }
 }

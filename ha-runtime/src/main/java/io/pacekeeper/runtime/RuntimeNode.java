@@ -52,6 +52,7 @@ final class RuntimeNode implements HaNode {
   private final @Nullable AlertRunner alerts;
   private final @Nullable SchedulerInputFiles inputs;
   private final ProgramWarning programs;
+  private final RecentClusterStatus recent;
 
   /** The active services of the cluster that have published something. */
   private volatile List<ActiveInstance> located = List.of();
@@ -87,6 +88,7 @@ final class RuntimeNode implements HaNode {
       @Nullable AlertRunner alerts,
       @Nullable SchedulerInputFiles inputs) {
     this.settings = settings;
+    this.recent = new RecentClusterStatus(settings.cluster(), settings.clock()::now, this::status);
     this.alerts = alerts;
     this.inputs = inputs;
     this.active = new ActiveResources(this::tellOfActive);
@@ -245,6 +247,11 @@ final class RuntimeNode implements HaNode {
   @Override
   public ClusterStatus status() {
     return view().status();
+  }
+
+  @Override
+  public Optional<ClusterStatus> recentStatus() {
+    return recent.get(view);
   }
 
   @Override

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.cli.shared.DisplayText;
 import java.time.Instant;
 import java.util.List;
@@ -37,6 +38,7 @@ final class StatusJson {
     json.put("stopAllResources", status.stopAllResources());
     addAll(json, "nodes", status.nodes(), StatusJson::node);
     addAll(json, "resources", status.resources(), StatusJson::resource);
+    addAll(json, "instances", status.instances(), StatusJson::instances);
     addAll(json, "failures", status.failures(), StatusJson::failure);
     addAll(json, "fencing", status.fencing(), StatusJson::fencing);
     ArrayNode warnings = json.putArray("warnings");
@@ -173,6 +175,16 @@ final class StatusJson {
     addAll(json, "maintenanceClaims", resource.maintenanceClaims(), StatusJson::claim);
     addAll(json, "stoppedClaims", resource.stoppedClaims(), StatusJson::claim);
     json.put("idleBecause", resource.idleBecause());
+  }
+
+  private static void instances(ObjectNode json, InstanceCount count) {
+    json.put("resource", count.resource())
+        .put("promoted", count.promoted())
+        .put("numbered", count.numbered())
+        .put("wanted", count.wanted())
+        .put("active", count.active())
+        .put("changing", count.changing())
+        .put("remedy", count.remedy());
   }
 
   private static void activity(ObjectNode json, ClusterStatus.Activity activity) {

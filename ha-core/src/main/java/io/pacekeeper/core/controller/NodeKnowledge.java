@@ -4,6 +4,8 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.pacekeeper.api.LocalStatus;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.Stored;
+import java.util.List;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param members the names of the members
  * @param effective the resources that the cluster is to run
  * @param report what the node has reported of its resources in this incarnation, or null
+ * @param documents all documents of the cluster, or null if the node does not follow them all
  */
 public record NodeKnowledge(
     LocalStatus.State state,
@@ -24,7 +27,8 @@ public record NodeKnowledge(
     @Nullable String dc,
     SortedSet<String> members,
     EffectiveResources effective,
-    @Nullable ReportDocument report) {
+    @Nullable ReportDocument report,
+    @Nullable List<Stored> documents) {
   public NodeKnowledge {
     members = ImmutableSortedSet.copyOfSorted(members);
   }

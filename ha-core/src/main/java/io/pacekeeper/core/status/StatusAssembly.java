@@ -82,7 +82,7 @@ record StatusAssembly(
         now,
         orEmpty(documents.get(DocumentKey.DIRECTIVES, DirectivesDocument.class)),
         ActivationReasons.of(documents.get(DocumentKey.HISTORY, HistoryDocument.class)),
-        IdleResources.of(cib, now),
+        IdleResources.of(cib),
         new HashMap<>(effective.definitions()));
   }
 
@@ -91,6 +91,8 @@ record StatusAssembly(
   }
 
   ClusterStatus assemble() {
+    Map<String, List<Activity>> active = activities();
+    WantedInstances wanted = new WantedInstances(cib, config, idle, active, now);
     return new ClusterStatus(
         "ZooKeeper",
         dc(),
@@ -101,10 +103,11 @@ record StatusAssembly(
         NodeAssembly.claims(directives.maintenance(), now),
         config.options().stopAllResources(),
         cib.nodes().values().stream().map(this::node).toList(),
-        resources(),
+        resources(active, wanted),
         failures(),
         fencing(),
-        warnings());
+        warnings(),
+        wanted.counts());
   }
 
   private @Nullable Dc dc() {
@@ -160,7 +163,24 @@ record StatusAssembly(
         : state.failure();
   }
 
-  private List<ResourceStatus> resources() {
+  /** Returns where each resource or numbered instance is, or could be, active. */
+  private Map<String, List<Activity>> activities() {
+    Map<String, List<Activity>> active = new HashMap<>();
+    for (NodeState node : cib.nodes().values()) {
+      node.resources()
+          .forEach(
+              (id, state) -> {
+                if (state.phase().isPossiblyActive()) {
+                  active.computeIfAbsent(id, r -> new ArrayList<>()).add(activity(node, id, state));
+                }
+              });
+    }
+    active.values().forEach(places -> places.sort(CONFIRMED_FIRST));
+    return active;
+  }
+
+  private List<ResourceStatus> resources(
+      Map<String, List<Activity>> active, WantedInstances wanted) {
     boolean readable = documents.get(DocumentKey.CONFIG, ConfigDocument.class) != null;
     Map<String, @Nullable String> applications = new HashMap<>();
     config
@@ -169,18 +189,13 @@ record StatusAssembly(
             (name, application) ->
                 application.resources().keySet().forEach(id -> applications.putIfAbsent(id, name)));
     NavigableSet<String> ids = new TreeSet<>(effective.definitions().keySet());
-    Map<String, List<Activity>> active = new HashMap<>();
+    ids.addAll(active.keySet());
+    ids.addAll(wanted.absent());
     Map<String, SortedMap<String, Integer>> failcounts = new TreeMap<>();
     for (NodeState node : cib.nodes().values()) {
       node.resources()
           .forEach(
               (id, state) -> {
-                if (state.phase().isPossiblyActive()) {
-                  if (!byId.containsKey(id)) {
-                    ids.add(id);
-                  }
-                  active.computeIfAbsent(id, r -> new ArrayList<>()).add(activity(node, id, state));
-                }
                 ResourceDefinition definition = definition(id);
                 if (state.failcount() > 0
                     && (definition == null || !FailureTimeout.isExpired(definition, state, now))) {
@@ -190,7 +205,6 @@ record StatusAssembly(
                 }
               });
     }
-    active.values().forEach(places -> places.sort(CONFIRMED_FIRST));
     // Numbered instances are listed instead of their resource.
     active.keySet().stream()
         .filter(InstanceName::isNumbered)
@@ -210,7 +224,7 @@ record StatusAssembly(
               failcounts.getOrDefault(id, new TreeMap<>()),
               claims(directives.resourceMaintenance(), InstanceName.resource(id)),
               claims(directives.stopped(), InstanceName.resource(id)),
-              idle.reason(id)));
+              wanted.idleBecause(id)));
     }
     return resources;
   }

@@ -72,7 +72,9 @@ class IdleResourcesTest {
             .status();
 
     assertThat(status.health()).isEqualTo(Health.FAILED);
-    assertThat(status.ailments()).first().isEqualTo("search is not active");
+    assertThat(status.ailments())
+        .first()
+        .isEqualTo("search is not active: see pk resource explain");
   }
 
   private static ClusterStatus withDisabled(
@@ -129,6 +131,6 @@ class IdleResourcesTest {
   @Test
   void whatWouldRunWithoutADisabledResourceIsNotActive() {
     assertThat(withDisabled("cart", resource("cart"), resource("ledger")).ailments())
-        .containsExactly("ledger is not active");
+        .containsExactly("ledger is not active: see pk resource explain");
   }
 }

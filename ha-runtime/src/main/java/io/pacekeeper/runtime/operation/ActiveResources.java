@@ -3,10 +3,12 @@ package io.pacekeeper.runtime.operation;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.ResourceListener;
+import io.pacekeeper.api.Role;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.runtime.log.LogContext;
 import io.pacekeeper.runtime.log.SafeLog;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -149,6 +151,15 @@ public final class ActiveResources {
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Returns how many instances of a resource are active, by role. */
+  public Map<Role, Integer> count(String resource) {
+    Map<Role, Integer> counts = new EnumMap<>(Role.class);
+    instances(resource)
+        .values()
+        .forEach(rights -> counts.merge(rights.newest().role(), 1, Integer::sum));
+    return counts;
   }
 
   /** Returns what holds of a resource or of its numbered instances, by name. */

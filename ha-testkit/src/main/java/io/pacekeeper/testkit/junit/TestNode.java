@@ -252,6 +252,12 @@ final class TestNode implements HaNode {
   }
 
   @Override
+  public Optional<ClusterStatus> recentStatus() {
+    LocalView known = view;
+    return known != null && known.isInTouch() ? Optional.of(status()) : Optional.empty();
+  }
+
+  @Override
   public Explanation explain(String resource) {
     return view().explain(resource);
   }

@@ -6,6 +6,8 @@ import java.util.Locale;
 final class MeterNames {
   static final String STATE = "pacekeeper.node.state";
   static final String DC = "pacekeeper.node.dc";
+  static final String DC_KNOWN = "pacekeeper.node.dc.known";
+  static final String HEALTH = "pacekeeper.cluster.health";
   static final String QUORUM = "pacekeeper.node.quorum";
   static final String MEMBERS = "pacekeeper.node.members";
   static final String LEASE_REMAINING = "pacekeeper.lease.remaining";
@@ -14,6 +16,7 @@ final class MeterNames {
 
   static final String ACTIVE = "pacekeeper.resource.active";
   static final String WANTED = "pacekeeper.resource.wanted";
+  static final String MISSING = "pacekeeper.resource.missing";
   static final String START_TIME = "pacekeeper.resource.start.time";
   static final String BLOCKED = "pacekeeper.resource.blocked";
   static final String FAILURES = "pacekeeper.resource.failures";
@@ -29,6 +32,7 @@ final class MeterNames {
   static final String OPERATION_TAG = "operation";
   static final String OUTCOME_TAG = "outcome";
   static final String STATE_TAG = "state";
+  static final String HEALTH_TAG = "health";
   static final String ROLE_TAG = "role";
   static final String CAUSE_TAG = "cause";
 

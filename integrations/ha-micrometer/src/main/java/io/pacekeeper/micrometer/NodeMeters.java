@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.Timer;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ClusterEvent.MoveCause;
+import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.LocalStatus;
 import io.pacekeeper.api.NodeObserver.Outcome;
@@ -55,6 +56,19 @@ final class NodeMeters implements AutoCloseable {
     }
     gauge(MeterNames.DC, "Whether the node is the DC", tags, known -> known.isDc() ? 1 : 0);
     gauge(
+        MeterNames.DC_KNOWN,
+        "Whether the node knows that its cluster has a DC",
+        tags,
+        known -> knowsDc(known) ? 1 : 0);
+    for (Health health : Health.values()) {
+      keep(
+          Gauge.builder(MeterNames.HEALTH, () -> isHealth(health))
+              .description(
+                  "1 for the health of the cluster, 0 for the others; NaN if it is not known")
+              .tags(tags.and(MeterNames.HEALTH_TAG, MeterNames.value(health)))
+              .register(registry));
+    }
+    gauge(
         MeterNames.QUORUM,
         "Whether the node is connected to a store that has a quorum",
         tags,
@@ -84,6 +98,19 @@ final class NodeMeters implements AutoCloseable {
       moves.put(
           cause, counter(MeterNames.MOVES, "Resources that the node as the DC has moved", caused));
     }
+  }
+
+  /** What a node that is cut off knew last does not count. */
+  private static boolean knowsDc(LocalStatus known) {
+    if (known.node().equals(known.dc())) {
+      return known.isDc();
+    }
+    return known.dc() != null && known.connected() && known.state() != LocalStatus.State.LOST;
+  }
+
+  private double isHealth(Health health) {
+    Health current = status.health();
+    return current == null ? Double.NaN : current == health ? 1 : 0;
   }
 
   private Tags outcome(Outcome outcome) {

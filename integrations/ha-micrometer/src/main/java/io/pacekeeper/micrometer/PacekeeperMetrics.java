@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Counters and timers begin with the binding, so bind a node before it joins to count its first
  * starts. The meters of a resource are removed with the resource, and all meters when the node is
- * closed. A scrape never waits for the node or for the cluster's store.
+ * closed. A scrape waits for nothing but {@link HaNode#recentStatus}, a quarter of a second at
+ * most.
  */
 public final class PacekeeperMetrics implements MeterBinder, AutoCloseable {
   private final HaNode node;

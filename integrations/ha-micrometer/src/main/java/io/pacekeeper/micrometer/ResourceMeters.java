@@ -12,6 +12,7 @@ import io.pacekeeper.api.LocalStatus.ResourceState;
 import io.pacekeeper.api.NodeObserver.Outcome;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Role;
+import io.pacekeeper.api.status.InstanceCount;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,9 +52,17 @@ final class ResourceMeters implements AutoCloseable {
     }
     gauge(
         MeterNames.WANTED,
-        "How many instances the cluster is to have in this role; NaN if that is left open",
+        "How many instances the cluster is to have in this role; NaN if that is not known",
         tags.and(MeterNames.ROLE_TAG, MeterNames.value(main)),
-        state -> state.wanted() == null ? Double.NaN : state.wanted());
+        this::wanted);
+    gauge(
+        MeterNames.MISSING,
+        "How many of the wanted instances no node has in this role; NaN if that is not known",
+        tags.and(MeterNames.ROLE_TAG, MeterNames.value(main)),
+        state -> {
+          InstanceCount count = status.count(id);
+          return count == null ? Double.NaN : count.missing();
+        });
     gauge(
         MeterNames.BLOCKED,
         "Whether a failure has blocked the resource until an administrator cleans up",
@@ -72,13 +81,30 @@ final class ResourceMeters implements AutoCloseable {
     own.add(failures);
   }
 
+  /** A node that is cut off still knows the configuration, so that alerts fire then, too. */
+  private double wanted(ResourceState state) {
+    InstanceCount count = status.count(id);
+    if (count != null) {
+      return count.wanted();
+    }
+    Integer configured = state.wanted();
+    return configured == null ? Double.NaN : configured;
+  }
+
   /** Asks the node itself each time, so that the answer is never older than the lease allows. */
+  private int instances(HaNode node, Role role) {
+    Role current = node.role(id).orElse(null);
+    ResourceState state = current == null ? null : state();
+    if (state != null && state.instances().values().stream().mapToInt(count -> count).sum() > 1) {
+      return state.instances().getOrDefault(role, 0);
+    }
+    return current == role ? 1 : 0;
+  }
+
   private void active(HaNode node, Role role) {
     own.add(
-        Gauge.builder(
-                MeterNames.ACTIVE,
-                () -> node.role(id).filter(current -> current == role).isPresent() ? 1 : 0)
-            .description("Whether the resource is active here in this role")
+        Gauge.builder(MeterNames.ACTIVE, () -> instances(node, role))
+            .description("How many instances of the resource are active here in this role")
             .tags(tags.and(MeterNames.ROLE_TAG, MeterNames.value(role)))
             .register(registry));
   }

@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -147,10 +148,48 @@ class ScrapeTest {
   }
 
   @Test
+  void numberedInstancesAndClonesAreCounted() {
+    assertThat(values("active", "shard").sum()).isEqualTo(5);
+    assertThat(values("wanted", "shard")).containsExactly(5.0, 5.0);
+    assertThat(values("wanted", "web")).containsExactly(2.0, 2.0);
+  }
+
+  private static DoubleStream values(String meter, String resource) {
+    return scraped.stream()
+        .filter(line -> line.startsWith("pacekeeper_resource_" + meter) && line.contains(resource))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))));
+  }
+
+  @Test
+  void aHealthyClusterRaisesNoAlertWhicheverNodeHasMeters() throws Exception {
+    for (String node : List.of("node1", "node2", "node4")) {
+      assertThat(alerts(only(node, scraped))).as(node).isEmpty();
+    }
+  }
+
+  @Test
+  void shardsThatFindNoPlaceRaiseAlerts() throws Exception {
+    assertThat(alerts(only("node2", cluster.withTooManyShards())))
+        .contains(
+            "PacekeeperClusterFailed",
+            "PacekeeperClusterNotHealthy",
+            "tenant has 1 started instances in shop");
+  }
+
+  private static List<String> only(String node, List<String> lines) {
+    return lines.stream().filter(line -> line.contains("node=\"" + node + "\"")).toList();
+  }
+
+  @Test
   void aSickClusterRaisesTheAlertsOfItsDiseases() throws Exception {
-    assertThat(alerts(line -> without("pacekeeper_resource_active", "ledger", line)))
-        .contains("PacekeeperNotExactlyOneActive", "ledger is started on 0 nodes of shop")
-        .doesNotContain("PacekeeperNoDc", "db is");
+    assertThat(
+            alerts(
+                line ->
+                    line.startsWith("pacekeeper_resource_missing") && line.contains("ledger")
+                        ? line.replaceAll("\\S+$", "1")
+                        : without("pacekeeper_resource_active", "ledger", line)))
+        .contains("PacekeeperNotExactlyOneActive", "ledger has 0 started instances in shop")
+        .doesNotContain("PacekeeperNoDc", "db has");
     assertThat(alerts(line -> without("pacekeeper_node_dc", "", line))).contains("PacekeeperNoDc");
     assertThat(alerts(line -> without("pacekeeper_lease_remaining", "node1", line)))
         .contains("PacekeeperLeaseRunningOut");
@@ -172,10 +211,14 @@ class ScrapeTest {
    * what it says of alerts that fire.
    */
   private static String alerts(UnaryOperator<String> change) throws Exception {
+    return alerts(scraped.stream().map(change).toList());
+  }
+
+  private static String alerts(List<String> lines) throws Exception {
     StringBuilder test = new StringBuilder("rule_files: ['" + ALERTS + "']\n");
     test.append("evaluation_interval: 1m\ntests:\n  - interval: 1m\n    input_series:\n");
-    for (String line : scraped) {
-      Matcher sample = Pattern.compile("(.*) (\\S+)").matcher(change.apply(line));
+    for (String line : lines) {
+      Matcher sample = Pattern.compile("(.*) (\\S+)").matcher(line);
       assertThat(sample.matches()).as(line).isTrue();
       test.append("      - series: '").append(sample.group(1)).append("'\n        values: '");
       test.append((sample.group(2) + " ").repeat(11)).append("'\n");

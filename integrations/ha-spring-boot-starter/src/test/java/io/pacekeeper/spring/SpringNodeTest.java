@@ -142,7 +142,7 @@ class SpringNodeTest {
       try (ConfigurableApplicationContext context = run(server.connectString())) {
         HttpResponse<String> early = get(context, "health");
         assertThat(early.statusCode()).as("without ZooKeeper").isEqualTo(200);
-        assertThat(early.body()).contains("\"state\":\"JOINING\"");
+        assertThat(early.body()).contains("\"state\":\"JOINING\"", "\"clusterHealth\":\"UNKNOWN\"");
         assertThat(get(context, "pacekeeper").body()).contains("\"problem\":\"");
 
         server.start();
@@ -152,6 +152,13 @@ class SpringNodeTest {
 
         assertThat(get(context, "health").body())
             .contains("\"pacekeeper\":{", "\"ledger\":\"STARTED\"", "\"state\":\"ONLINE\"");
+        await()
+            .atMost(PATIENCE)
+            .untilAsserted(
+                () ->
+                    assertThat(get(context, "health").body())
+                        .containsPattern("\"clusterHealth\":\"(HEALTHY|DEGRADED)\"")
+                        .contains("\"ailments\":["));
         assertThat(get(context, "health/readiness").body()).doesNotContain("pacekeeper");
         assertThat(get(context, "metrics").body()).contains("pacekeeper.node.state");
         assertThat(get(context, "pacekeeper").body())

@@ -1,8 +1,10 @@
 package io.pacekeeper.spring;
 
+import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.LocalStatus;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
@@ -29,7 +31,7 @@ final class NodeHealth {
     return left ? "OUT_OF_SERVICE" : "UP";
   }
 
-  /** Returns what the node knows, from memory. */
+  /** Returns what the node knows of itself and its cluster. */
   Map<String, Object> details() {
     LocalStatus local = node.localStatus();
     Map<String, String> active = new TreeMap<>();
@@ -46,6 +48,9 @@ final class NodeHealth {
     details.put("node", local.node());
     details.put("state", local.state().name());
     details.put("active", active);
+    Optional<ClusterStatus> cluster = node.recentStatus();
+    details.put("clusterHealth", cluster.map(status -> status.health().name()).orElse("UNKNOWN"));
+    cluster.ifPresent(status -> details.put("ailments", status.ailments()));
     if (closed.isCompletedExceptionally()) {
       details.put("problem", closed.handle((nothing, failure) -> failure.toString()).join());
     }

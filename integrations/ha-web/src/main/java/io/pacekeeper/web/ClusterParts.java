@@ -12,6 +12,7 @@ import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ResourceLocation;
@@ -25,6 +26,8 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -71,13 +74,15 @@ final class ClusterParts {
   /**
    * A resource.
    *
-   * @param rests why it need not run: a key of the texts, or null
+   * @param rests why the cluster does not start it: a key of the texts, or null
+   * @param lacking whether wanted instances of the resource are not active
    */
   record Row(
       String id,
       @Nullable GroupMembership group,
       @Nullable String kind,
       @Nullable String rests,
+      boolean lacking,
       @Nullable String idleBecause,
       List<Place> active,
       List<ClusterStatus.FailedOperation> failures,
@@ -121,6 +126,11 @@ final class ClusterParts {
     var failures =
         Multimaps.index(status.failures(), failure -> InstanceName.resource(failure.resource()));
     var pins = Multimaps.index(moves(view), ResourceLocation::resource);
+    Set<String> lacking =
+        status.instances().stream()
+            .filter(count -> count.missing() > 0)
+            .map(InstanceCount::resource)
+            .collect(Collectors.toSet());
     for (ClusterStatus.ResourceStatus resource : status.resources()) {
       String id = resource.id();
       ResourceDefinition definition = view.cib().resources().get(InstanceName.resource(id));
@@ -134,6 +144,7 @@ final class ClusterParts {
                       ? null
                       : definition.isPromotable() ? "promotable" : "clone",
                   rests(resource, status),
+                  lacking.contains(InstanceName.resource(id)),
                   resource.idleBecause(),
                   resource.active().stream().map(ClusterParts::place).toList(),
                   failures.get(id),

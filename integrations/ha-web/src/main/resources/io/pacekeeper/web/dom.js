@@ -65,7 +65,7 @@ export function badge(state, ...values) {
 }
 
 const ALIVE = ['STARTED', 'PROMOTED', 'UNPROMOTED', 'STARTING', 'STOPPING'];
-export const isDown = row => !row.rests && !row.active?.some(place => ALIVE.includes(place.state));
+export const isDown = row => row.lacking && !row.active?.some(place => ALIVE.includes(place.state));
 export const failureText = one => text('failure', text(one.operation), one.resource, one.node, time(one.at), one.reason ?? '');
 export const nodeStates = node => [
   badge(node.membership), node.leaving && badge('leaving'),

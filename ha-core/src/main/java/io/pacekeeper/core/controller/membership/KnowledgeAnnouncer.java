@@ -7,9 +7,11 @@ import io.pacekeeper.core.controller.NodeKnowledge;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.TermDocument;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class KnowledgeAnnouncer {
   private final NodeContext self;
   private boolean changed;
+  private @Nullable LeaseDocument lease;
   private @Nullable NodeKnowledge told;
 
   public KnowledgeAnnouncer(NodeContext self) {
@@ -26,7 +29,17 @@ public final class KnowledgeAnnouncer {
 
   /** A document was read that may have changed. */
   public void read(DocumentKey key) {
-    changed |= key.kind() == Kind.MEMBER || key.kind() == Kind.TERM || key.equals(self.reportKey);
+    if (key.equals(self.leaseKey)) {
+      LeaseDocument before = lease;
+      lease = self.documents.get(key, LeaseDocument.class);
+      changed |= !Objects.equals(before, lease); // A renewal is no news.
+      return;
+    }
+    changed |=
+        self.observes()
+            || key.kind() == Kind.MEMBER
+            || key.kind() == Kind.TERM
+            || key.equals(self.reportKey);
   }
 
   public void advance() {
@@ -38,7 +51,15 @@ public final class KnowledgeAnnouncer {
     changed = false;
     SortedSet<String> members = new TreeSet<>();
     self.documents.all(Kind.MEMBER).forEach(stored -> members.add(stored.key().node()));
-    told = new NodeKnowledge(state, self.isConnected(), dc(), members, effective, report());
+    told =
+        new NodeKnowledge(
+            state,
+            self.isConnected(),
+            dc(),
+            members,
+            effective,
+            report(),
+            knowsAll() ? self.documents.all() : null);
     self.out.add(new Effect.Known(told));
   }
 
@@ -49,7 +70,12 @@ public final class KnowledgeAnnouncer {
     return last != null
         && last.state() == state
         && last.connected() == self.isConnected()
-        && last.effective() == effective;
+        && last.effective() == effective
+        && (last.documents() != null) == knowsAll();
+  }
+
+  private boolean knowsAll() {
+    return self.observes() && self.hasRead();
   }
 
   private @Nullable String dc() {

@@ -13,7 +13,9 @@ import io.pacekeeper.core.controller.NodeKnowledge;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -89,6 +91,20 @@ class NodeKnowledgeTest {
     pass(30_000);
 
     assertThat(known("n2")).isSameAs(before);
+  }
+
+  @Test
+  void theDcAndTwoCandidatesKnowTheWholeStatus() {
+    join("n1", "n2", "n3", "n4");
+    standby("n4", true);
+    pass(2_000);
+
+    Instant now = cluster.now().wall();
+    for (String node : List.of("n1", "n2", "n3")) {
+      assertThat(ClusterView.of(known(node).documents(), now).status())
+          .isEqualTo(ClusterView.of(cluster.store.values(), now).status());
+    }
+    assertThat(known("n4").documents()).isNull();
   }
 
   @Test

@@ -1,0 +1,32 @@
+package io.pacekeeper.api.status;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How many instances of a resource should be active, and how many are. The health of a cluster and
+ * its meters follow from these counts. A promotable resource has two: one of all its instances, and
+ * one of those that are promoted.
+ *
+ * @param resource the id of the resource
+ * @param promoted whether only promoted instances are counted
+ * @param numbered whether the instances are numbered, so that none can stand in for another
+ * @param wanted how many there should be. A stop that somebody asked for lowers it, and maintenance
+ *     does not
+ * @param active how many there are, as members have reported
+ * @param changing how many more are being started, stopped, promoted or demoted
+ * @param remedy what to do about those that are missing, or null if none is
+ */
+public record InstanceCount(
+    String resource,
+    boolean promoted,
+    boolean numbered,
+    int wanted,
+    int active,
+    int changing,
+    @Nullable String remedy) {
+
+  /** Returns how many of the wanted instances are not active. */
+  public int missing() {
+    return Math.max(0, wanted - active);
+  }
+}

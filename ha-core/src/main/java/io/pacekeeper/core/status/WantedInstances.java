@@ -1,0 +1,306 @@
+package io.pacekeeper.core.status;
+
+import io.pacekeeper.api.ClonePolicy;
+import io.pacekeeper.api.ClusterStatus.Activity;
+import io.pacekeeper.api.ClusterStatus.Phase;
+import io.pacekeeper.api.PromotionPolicy;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Role;
+import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.api.status.InstanceCount;
+import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.cib.Tickets;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.protocol.InstanceName;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which instances are wanted and which of them are missing, for the status, the page, the
+ * meters and health checks alike.
+ *
+ * <p>Everything that is declared is wanted, unless somebody asked for its stop: by disabling it, by
+ * stopping all resources, by withholding a ticket, or by doing so to what it depends on. Failures
+ * and maintenance explain a stop, but do not make it wanted.
+ */
+public final class WantedInstances {
+  private static final String EXPLAIN = "see pk resource explain";
+
+  private final Cib cib;
+  private final ConfigDocument config;
+  private final IdleResources idle;
+  private final PossibleInstances possible;
+  private final Map<String, Tally> started = new HashMap<>();
+  private final Map<String, Tally> promoted = new HashMap<>();
+  private final List<InstanceCount> counts = new ArrayList<>();
+  private final Map<String, String> idleBecause = new HashMap<>();
+  private final SortedSet<String> absent = new TreeSet<>();
+
+  private record Tally(int active, int changing) {
+    static final Tally NONE = new Tally(0, 0);
+    static final Tally ACTIVE = new Tally(1, 0);
+    static final Tally CHANGING = new Tally(0, 1);
+
+    Tally plus(Tally other) {
+      return new Tally(active + other.active, changing + other.changing);
+    }
+  }
+
+  /**
+   * Counts the instances of a cluster.
+   *
+   * @param places where each resource or numbered instance is, or could be, active
+   */
+  WantedInstances(
+      Cib cib,
+      ConfigDocument config,
+      IdleResources idle,
+      Map<String, List<Activity>> places,
+      Instant now) {
+    this.cib = cib;
+    this.config = config;
+    this.idle = idle;
+    this.possible = new PossibleInstances(cib, now);
+    places.forEach(this::tally);
+    for (ResourceDefinition definition : cib.resources().values()) {
+      InstanceCount all = countStarted(definition);
+      counts.add(all);
+      ClonePolicy cloning = definition.cloning();
+      if (cloning != null && cloning.promotion() != null) {
+        counts.add(countPromoted(definition, cloning.promotion(), all));
+      }
+      if (all.numbered()) {
+        findAbsent(all, places);
+      }
+    }
+  }
+
+  /**
+   * Returns how many instances the configuration wants active, or promoted if the resource is
+   * promotable. Returns null if that depends on the state of the cluster.
+   */
+  public static @Nullable Integer configured(String id, EffectiveResources effective) {
+    ResourceDefinition definition = effective.definitions().get(id);
+    if (definition == null || Tickets.missing(definition, effective.tickets()) != null) {
+      return null;
+    }
+    ClonePolicy cloning = definition.cloning();
+    PromotionPolicy promotion = cloning == null ? null : cloning.promotion();
+    if (definition.targetRole() == TargetRole.STOPPED
+        || effective.options().stopAllResources()
+        || definition.targetRole() == TargetRole.UNPROMOTED) {
+      boolean managed =
+          definition.managed()
+              && !definition.maintenance()
+              && !effective.options().maintenanceMode();
+      return managed ? Integer.valueOf(0) : null;
+    }
+    if (promotion != null) {
+      return promotion.max();
+    }
+    if (cloning == null) {
+      return 1;
+    }
+    return cloning.max() == 0 ? null : Integer.valueOf(cloning.max());
+  }
+
+  /** Returns the counts, sorted by resource. */
+  List<InstanceCount> counts() {
+    return counts;
+  }
+
+  /** Returns the numbered instances that are wanted, and active nowhere. */
+  SortedSet<String> absent() {
+    return absent;
+  }
+
+  /** Returns why an enabled resource is not wanted, or null if it is. */
+  @Nullable String idleBecause(String resource) {
+    return idleBecause.get(resource);
+  }
+
+  private void tally(String name, List<Activity> places) {
+    ResourceDefinition definition = cib.resources().get(InstanceName.resource(name));
+    if (definition == null || !isInstance(name, definition)) {
+      return;
+    }
+    for (Activity place : places) {
+      if (!place.confirmed()) {
+        continue;
+      }
+      if (place.phase() == Phase.STARTED) {
+        started.merge(definition.id(), Tally.ACTIVE, Tally::plus);
+        if (place.role() == Role.PROMOTED) {
+          promoted.merge(definition.id(), Tally.ACTIVE, Tally::plus);
+        } else if (mayBePromoted(name, place.node())) {
+          promoted.merge(definition.id(), Tally.CHANGING, Tally::plus);
+        }
+        if (definition.isGloballyUnique()) {
+          return; // A number that is active twice does not make up for another.
+        }
+      } else if (place.phase() == Phase.STARTING || place.phase() == Phase.STOPPING) {
+        started.merge(definition.id(), Tally.CHANGING, Tally::plus);
+      }
+    }
+  }
+
+  /** What is left of an earlier definition is no instance of this one. */
+  private static boolean isInstance(String name, ResourceDefinition definition) {
+    ClonePolicy cloning = definition.cloning();
+    if (cloning == null || !cloning.globallyUnique()) {
+      return !InstanceName.isNumbered(name);
+    }
+    return InstanceName.isNumbered(name)
+        && (cloning.max() == 0 || InstanceName.instance(name) < cloning.max());
+  }
+
+  private boolean mayBePromoted(String name, String node) {
+    NodeState state = cib.nodes().get(node);
+    return state != null && state.resource(name).promotion().stage().isPossiblyPromoted();
+  }
+
+  private InstanceCount countStarted(ResourceDefinition definition) {
+    Tally tally = started.getOrDefault(definition.id(), Tally.NONE);
+    return count(definition, false, wanted(definition, tally), tally);
+  }
+
+  private int wanted(ResourceDefinition definition, Tally tally) {
+    String id = definition.id();
+    ClonePolicy cloning = definition.cloning();
+    boolean onEveryNode = cloning != null && cloning.max() == 0;
+    int declared = cloning == null ? 1 : cloning.max();
+    if (cloning != null && onEveryNode) {
+      declared = Math.min(cib.nodes().size(), room(id, cloning));
+      declared = Math.max(declared, Math.max(1, tally.active()));
+    }
+    int running = Math.min(declared, tally.active());
+    if (isDisabled(definition)) {
+      return cib.manages(definition) ? 0 : running;
+    }
+    if (idle.withoutCode().contains(id)) {
+      idleBecause.put(id, "no node has its code");
+      return 0;
+    }
+    String ticket = Tickets.missing(definition, cib.tickets());
+    if (ticket != null) {
+      if (tally.equals(Tally.NONE)) {
+        idleBecause.put(id, "needs the ticket " + ticket);
+      }
+      return running; // The loss of a ticket may freeze what runs.
+    }
+    if (running == declared) {
+      return declared;
+    }
+    PossibleInstances.Range range = possible.of(id, false);
+    if (range == null) {
+      return declared;
+    }
+    // "Every node" means those that its constraints allow.
+    int wanted = range.without(onEveryNode ? Math.max(1, range.unrestricted()) : declared);
+    if (wanted == 0 && tally.equals(Tally.NONE)) {
+      idleBecause.put(
+          id,
+          range.enabled() > 0
+              ? "depends on a disabled resource"
+              : "depends on a resource without its ticket");
+    }
+    return Math.max(running, wanted);
+  }
+
+  private InstanceCount countPromoted(
+      ResourceDefinition definition, PromotionPolicy promotion, InstanceCount all) {
+    Tally tally = promoted.getOrDefault(definition.id(), Tally.NONE);
+    int running = Math.min(promotion.max(), tally.active());
+    int wanted = promotion.max();
+    if (isDisabled(definition) || definition.targetRole() == TargetRole.UNPROMOTED) {
+      wanted = cib.manages(definition) ? 0 : running;
+    } else if (all.wanted() == 0 || Tickets.missing(definition, cib.tickets()) != null) {
+      wanted = running;
+    } else if (running < wanted) {
+      PossibleInstances.Range range = possible.of(definition.id(), true);
+      wanted = range == null ? wanted : Math.max(running, range.without(wanted));
+    }
+    return count(definition, true, wanted, tally);
+  }
+
+  private boolean isDisabled(ResourceDefinition definition) {
+    return definition.targetRole() == TargetRole.STOPPED || cib.options().stopAllResources();
+  }
+
+  private InstanceCount count(
+      ResourceDefinition definition, boolean ofPromoted, int wanted, Tally tally) {
+    return new InstanceCount(
+        definition.id(),
+        ofPromoted,
+        definition.isGloballyUnique(),
+        wanted,
+        tally.active(),
+        tally.changing(),
+        tally.active() < wanted ? remedy(definition, ofPromoted) : null);
+  }
+
+  /** Returns how many instances the nodes that could run a clone may have together. */
+  private int room(String id, ClonePolicy cloning) {
+    long nodes =
+        cib.nodes().values().stream()
+            .filter(node -> hasCode(node, id) && !node.standby() && !node.leaving())
+            .count();
+    return (int) Math.min(Integer.MAX_VALUE, nodes * cloning.nodeMax());
+  }
+
+  private static boolean hasCode(NodeState node, String id) {
+    return node.membership() == NodeState.Membership.ONLINE && node.agents().contains(id);
+  }
+
+  private String remedy(ResourceDefinition definition, boolean ofPromoted) {
+    if (cib.options().maintenanceMode()) {
+      return "end the maintenance of the cluster with "
+          + (config.options().maintenanceMode()
+              ? "pk property set maintenance-mode=false"
+              : "pk maintenance off");
+    }
+    if (definition.maintenance()) {
+      return "end the maintenance with pk resource unmaintenance";
+    }
+    if (!definition.managed()) {
+      return "set is-managed=true with pk resource meta";
+    }
+    String id = definition.id();
+    ClonePolicy cloning = definition.cloning();
+    int room = cloning == null || ofPromoted ? 0 : room(id, cloning);
+    if (cloning != null && room > 0 && room < cloning.max()) {
+      return cloning.globallyUnique()
+          ? "a node may run only %s, so raise nodeMax or run pk resource meta %s clone-node-max=%s"
+              .formatted(cloning.nodeMax(), id, cloning.max())
+          : "add nodes, or lower its clone-max";
+    }
+    return cib.nodes().values().stream().anyMatch(node -> node.maintenance() && hasCode(node, id))
+        ? "end the maintenance of nodes with pk node unmaintenance, or " + EXPLAIN
+        : EXPLAIN;
+  }
+
+  /** While no instance is listed, the resource itself is listed as stopped. */
+  private void findAbsent(InstanceCount count, Map<String, List<Activity>> places) {
+    if (count.missing() == 0) {
+      return;
+    }
+    List<String> names = new ArrayList<>();
+    for (int number = 0; number < count.wanted(); number++) {
+      String name = InstanceName.of(count.resource(), number);
+      if (!places.containsKey(name) && names.size() < count.missing()) {
+        names.add(name);
+      }
+    }
+    if (names.size() < count.wanted()) {
+      absent.addAll(names);
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package io.pacekeeper.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.LocalStatus.State;
+import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.NodeKnowledge;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.status.ClusterView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+class RecentClusterStatusTest {
+  private final AtomicInteger reads = new AtomicInteger();
+  private volatile Runnable whileReading = () -> {};
+  private volatile long seconds;
+  private final RecentClusterStatus recent = new RecentClusterStatus("shop", this::now, this::read);
+
+  private Moment now() {
+    return new Moment(Duration.ofSeconds(seconds).toNanos(), Instant.ofEpochSecond(seconds));
+  }
+
+  private ClusterStatus read() {
+    reads.incrementAndGet();
+    whileReading.run();
+    return ClusterView.of(List.of(), now().wall()).status();
+  }
+
+  private static LocalView view(@Nullable List<Stored> documents, boolean connected, long lease) {
+    EffectiveResources effective =
+        EffectiveResources.of(ConfigDocument.EMPTY, DirectivesDocument.EMPTY, Instant.EPOCH);
+    return new LocalView(
+        new NodeKnowledge(
+            State.ONLINE, connected, null, new TreeSet<>(), effective, null, documents),
+        () -> lease);
+  }
+
+  private void awaitStatusOf(long second, LocalView view) {
+    await()
+        .pollDelay(Duration.ZERO)
+        .untilAsserted(
+            () ->
+                assertThat(recent.get(view).map(ClusterStatus::lastUpdated))
+                    .contains(Instant.ofEpochSecond(second)));
+  }
+
+  @Test
+  void aNodeThatHasAllDocumentsReadsNothing() {
+    awaitStatusOf(0, view(List.of(), true, 1));
+
+    assertThat(reads).hasValue(0);
+  }
+
+  @Test
+  void anotherNodeReadsAtMostEveryTenSeconds() {
+    LocalView view = view(null, true, 1);
+    awaitStatusOf(0, view);
+    seconds = 9;
+    awaitStatusOf(0, view);
+    seconds = 10;
+    awaitStatusOf(10, view);
+
+    assertThat(reads).hasValue(2);
+  }
+
+  @Test
+  void aNodeThatIsCutOffDoesNotRepeatWhatItKnew() {
+    awaitStatusOf(0, view(List.of(), true, 1));
+
+    assertThat(recent.get(view(List.of(), false, 1))).isEmpty();
+    assertThat(recent.get(view(List.of(), true, 0))).isEmpty();
+    assertThat(recent.get(null)).isEmpty();
+  }
+
+  @Test
+  void aStoreThatHangsDelaysNobodyForLongAndItsLastAnswerExpires() {
+    LocalView view = view(null, true, 1);
+    awaitStatusOf(0, view);
+    CountDownLatch answer = new CountDownLatch(1);
+    whileReading = () -> Uninterruptibles.awaitUninterruptibly(answer);
+    try {
+      seconds = 10;
+      assertThat(recent.get(view)).isPresent();
+      seconds = 200;
+      assertThat(recent.get(view)).isEmpty();
+    } finally {
+      answer.countDown();
+    }
+  }
+
+  @Test
+  void aReadThatFailsLeavesTheStatusUnknown() {
+    LocalView view = view(null, true, 1);
+    awaitStatusOf(0, view);
+    whileReading =
+        () -> {
+          throw new HaException("no answer");
+        };
+    seconds = 10;
+
+    await().pollDelay(Duration.ZERO).until(() -> recent.get(view).isEmpty());
+  }
+}
