@@ -1,6 +1,7 @@
 package io.pacekeeper.api;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -145,7 +146,7 @@ public final class Resource {
     private boolean maintenance;
     private Requires requires = Requires.FENCING;
     private int migrationThreshold;
-    private Duration failureTimeout = Duration.ZERO;
+    private @Nullable Duration failureTimeout;
     private OperationDefinition start = OperationDefinition.DEFAULT_START;
     private OperationDefinition stop = OperationDefinition.DEFAULT_STOP;
     private final List<MonitorDefinition> monitors = new ArrayList<>();
@@ -213,11 +214,11 @@ public final class Resource {
     }
 
     /**
-     * Sets how long after the last failure the failures on a node are forgotten. Default zero:
-     * never.
+     * Sets how long after the last failure the failures on a node are forgotten; zero for never. By
+     * default a Java service is tried again, and its failures are forgotten after five minutes.
      */
     public Builder failureTimeout(Duration value) {
-      failureTimeout = value;
+      failureTimeout = Objects.requireNonNull(value, "failureTimeout");
       return this;
     }
 
@@ -433,7 +434,7 @@ public final class Resource {
               maintenance,
               requires,
               migrationThreshold,
-              failureTimeout,
+              definedFailureTimeout(),
               start,
               stop,
               monitors,
@@ -444,6 +445,15 @@ public final class Resource {
               new ResourceNeeds(utilization, allowUnhealthyNodes),
               handling),
           agents);
+    }
+
+    /** In the definition of a Java service zero means the default, so never is the longest time. */
+    private Duration definedFailureTimeout() {
+      Duration set = failureTimeout;
+      if (set == null) {
+        return Duration.ZERO;
+      }
+      return set.isZero() && handling.agent() == null ? ChronoUnit.FOREVER.getDuration() : set;
     }
 
     private <T> T named(String setting, Supplier<T> value) {

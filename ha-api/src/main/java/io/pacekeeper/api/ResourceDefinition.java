@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param migrationThreshold the number of failures after which the resource must leave a node; 0
  *     for never
  * @param failureTimeout how long after the last failure the failures on a node are forgotten; zero
- *     for never
+ *     for the default: five minutes for a Java service without a migration threshold, else never
  * @param start the timeout of a start, and what follows if it fails
  * @param stop the timeout of a stop, and what follows if it fails
  * @param monitors the recurring monitors

@@ -132,6 +132,8 @@ class DailyWorkTest {
 
   @Test
   void aFailedStartIsTriedAgainAfterACleanup() {
+    assertThat(shop.done("property", "set", "start-failure-is-fatal=true"))
+        .contains("start-failure-is-fatal: true (was auto)");
     shop.failing.add("start search");
     assertThat(shop.refused("resource", "restart", "search"))
         .isEqualTo(
@@ -149,6 +151,7 @@ class DailyWorkTest {
     assertThat(shop.status()).doesNotContain("Failed Resource Actions");
     assertThat(shop.done("resource", "cleanup", "search", "--node", "node1"))
         .isEqualTo("node1: there was no failure to forget\n");
+    shop.done("property", "unset", "start-failure-is-fatal");
   }
 
   @Test

@@ -123,7 +123,12 @@ public final class SavedInputs {
             state.token(),
             state.failcount(),
             new Failure(
-                failure.operation(), failure.onFail(), failure.timedOut(), "", failure.at()),
+                failure.operation(),
+                failure.onFail(),
+                failure.timedOut(),
+                "",
+                failure.at(),
+                failure.retry()),
             state.since(),
             state.promotion(),
             state.lockedSince(),

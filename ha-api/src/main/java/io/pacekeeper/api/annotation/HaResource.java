@@ -46,7 +46,8 @@ public @interface HaResource {
 
   /**
    * How long after the last failure the failures on a node are forgotten, such as {@code 10min}.
-   * Default 0s: never.
+   * Default 0s: five minutes, and a service that no node could start is tried again. With a {@link
+   * #migrationThreshold} the default is never.
    */
   String failureTimeout() default "0s";
 

@@ -154,9 +154,13 @@ public final class ClusterProperty {
     add(
         all,
         "start-failure-is-fatal",
-        "Whether a failed start bans the resource from that node until it is cleaned up.",
-        options -> Boolean.toString(options.startFailureIsFatal()),
-        (edited, value) -> edited.startFailureIsFatal = AttributeValue.flag(value));
+        "Whether a failed start bans the resource from that node until it is cleaned up. auto is "
+            + "like true, but a Java service is tried again when no other node is left.",
+        options ->
+            options.startFailureIsFatal() && !options.startFailureIsFinal()
+                ? "auto"
+                : Boolean.toString(options.startFailureIsFatal()),
+        EditedOptions::startFailure);
     add(
         all,
         "max-lease",

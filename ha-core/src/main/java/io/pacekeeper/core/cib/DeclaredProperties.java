@@ -3,6 +3,7 @@ package io.pacekeeper.core.cib;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -56,6 +57,20 @@ public final class DeclaredProperties {
       }
     }
     return next.withOptions(options);
+  }
+
+  /**
+   * Returns a configuration that is about to work at a newer feature set. Before {@link
+   * FeatureSet#UNATTENDED}, a declared {@code start-failure-is-fatal=true} was the default and left
+   * no trace in the options.
+   */
+  public static ConfigDocument upgraded(ConfigDocument config) {
+    ClusterProperty property = ClusterProperty.of("start-failure-is-fatal");
+    boolean lost =
+        config.featureSet() < FeatureSet.UNATTENDED
+            && config.options().startFailureIsFatal()
+            && "true".equals(of(config).get(property.name()));
+    return lost ? config.withOptions(property.set(config.options(), "true")) : config;
   }
 
   private static ClusterOptions changed(

@@ -13,6 +13,7 @@ final class EditedOptions {
   boolean maintenanceMode;
   boolean stopAllResources;
   boolean startFailureIsFatal;
+  boolean startFailureIsFinal;
   Duration maxLease;
   FencingAction fencingAction;
   Duration fencingTimeout;
@@ -32,6 +33,7 @@ final class EditedOptions {
     maintenanceMode = from.maintenanceMode();
     stopAllResources = from.stopAllResources();
     startFailureIsFatal = from.startFailureIsFatal();
+    startFailureIsFinal = from.startFailureIsFinal();
     maxLease = from.maxLease();
     fencingAction = from.fencing().action();
     fencingTimeout = from.fencing().timeout();
@@ -66,6 +68,22 @@ final class EditedOptions {
         clusterDelay,
         historyLimit,
         transition.build(),
-        placement.build());
+        placement.build(),
+        startFailureIsFinal);
+  }
+
+  /** Sets {@code start-failure-is-fatal}. */
+  void startFailure(String value) {
+    if (value.equalsIgnoreCase("auto")) {
+      startFailureIsFatal = true;
+      startFailureIsFinal = false;
+      return;
+    }
+    try {
+      startFailureIsFatal = AttributeValue.flag(value);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("it must be auto, true or false", e);
+    }
+    startFailureIsFinal = startFailureIsFatal;
   }
 }

@@ -14,6 +14,16 @@ import org.jspecify.annotations.Nullable;
 public final class FailureTimeout {
   private FailureTimeout() {}
 
+  /**
+   * Returns whether a resource recovers by default: it is a Java service, and nobody has said when
+   * it leaves a node or when its failures are forgotten.
+   */
+  public static boolean isLeftToCluster(ResourceDefinition definition) {
+    return definition.agent() == null
+        && definition.migrationThreshold() == 0
+        && definition.failureTimeout().isZero();
+  }
+
   /** Returns when the failures in this state expire, or null for never. */
   public static @Nullable Instant expiry(ResourceDefinition definition, ResourceState state) {
     Failure failure = state.failure();
@@ -25,9 +35,13 @@ public final class FailureTimeout {
     return failure.at().plus(definition.failureTimeout());
   }
 
-  /** Returns whether the failures in this state have expired. */
+  /**
+   * Returns whether the failures in this state have expired. So has a failed start that the node
+   * only reports so that other nodes are preferred.
+   */
   public static boolean isExpired(ResourceDefinition definition, ResourceState state, Instant now) {
     Instant expiry = expiry(definition, state);
-    return expiry != null && !now.isBefore(expiry);
+    return (expiry != null && !now.isBefore(expiry))
+        || (state.retry() != null && state.failcount() == 0);
   }
 }

@@ -5,6 +5,8 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.ResourceNeeds;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.document.ConfigDocument;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -62,7 +64,7 @@ public final class Overrides {
       case "is-managed" -> edited.managed = AttributeValue.flag(value);
       case "maintenance" -> edited.maintenance = AttributeValue.flag(value);
       case "migration-threshold" -> edited.migrationThreshold = AttributeValue.threshold(value);
-      case "failure-timeout" -> edited.failureTimeout = AttributeValue.duration(value);
+      case "failure-timeout" -> edited.failureTimeout = failureTimeout(definition, value);
       case "allow-unhealthy-nodes" -> edited.allowUnhealthyNodes = AttributeValue.flag(value);
       case "clone-max", "clone-node-max", "clone-min", "interleave", "ordered" ->
           edited.instances(name, value);
@@ -83,6 +85,14 @@ public final class Overrides {
       }
     }
     return built(edited, "resource " + definition.id() + ": ");
+  }
+
+  /** Zero means never. In the definition of a Java service it would mean the default. */
+  private static Duration failureTimeout(ResourceDefinition definition, String value) {
+    Duration timeout = AttributeValue.duration(value);
+    return timeout.isZero() && definition.agent() == null
+        ? ChronoUnit.FOREVER.getDuration()
+        : timeout;
   }
 
   /** Builds the definition. Error messages leave out the name of the resource. */

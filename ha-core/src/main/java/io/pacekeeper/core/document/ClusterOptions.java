@@ -18,6 +18,8 @@ import java.time.Duration;
  * @param historyLimit how many entries the history keeps
  * @param transition how a transition is carried out
  * @param placement what the capacity and the health of nodes mean
+ * @param startFailureIsFinal whether somebody has set {@code start-failure-is-fatal} to true, so
+ *     that Java services are not tried again either
  */
 public record ClusterOptions(
     boolean symmetricCluster,
@@ -30,7 +32,8 @@ public record ClusterOptions(
     Duration clusterDelay,
     int historyLimit,
     TransitionOptions transition,
-    PlacementOptions placement) {
+    PlacementOptions placement,
+    boolean startFailureIsFinal) {
   /** How many entries the history keeps unless told otherwise. */
   public static final int DEFAULT_HISTORY_LIMIT = 100;
 
@@ -45,6 +48,7 @@ public record ClusterOptions(
       new ClusterOptions(true, false, false, true, Duration.ofSeconds(60));
 
   public ClusterOptions {
+    startFailureIsFinal &= startFailureIsFatal;
     maxLease = Durations.atMostTenYears(maxLease);
     clusterDelay = Durations.atMostTenYears(clusterDelay);
     if (clusterDelay.isNegative()) {
@@ -55,6 +59,34 @@ public record ClusterOptions(
       throw new IllegalArgumentException(
           "historyLimit must be 1 to " + MOST_HISTORY + ", but is " + historyLimit);
     }
+  }
+
+  /** Creates options under which Java services are tried again after failed starts. */
+  public ClusterOptions(
+      boolean symmetricCluster,
+      boolean maintenanceMode,
+      boolean stopAllResources,
+      boolean startFailureIsFatal,
+      Duration maxLease,
+      FencingOptions fencing,
+      NoQuorumPolicy noQuorumPolicy,
+      Duration clusterDelay,
+      int historyLimit,
+      TransitionOptions transition,
+      PlacementOptions placement) {
+    this(
+        symmetricCluster,
+        maintenanceMode,
+        stopAllResources,
+        startFailureIsFatal,
+        maxLease,
+        fencing,
+        noQuorumPolicy,
+        clusterDelay,
+        historyLimit,
+        transition,
+        placement,
+        false);
   }
 
   /** Makes the same with the default limit of the history. */
@@ -129,7 +161,8 @@ public record ClusterOptions(
         clusterDelay,
         historyLimit,
         transition,
-        placement);
+        placement,
+        startFailureIsFinal);
   }
 
   /** Returns the same with other options about how a transition is carried out. */
@@ -145,7 +178,8 @@ public record ClusterOptions(
         clusterDelay,
         historyLimit,
         wanted,
-        placement);
+        placement,
+        startFailureIsFinal);
   }
 
   /** Returns the same with other options about capacity and health. */
@@ -161,6 +195,7 @@ public record ClusterOptions(
         clusterDelay,
         historyLimit,
         transition,
-        wanted);
+        wanted,
+        startFailureIsFinal);
   }
 }

@@ -190,6 +190,11 @@ public record ResourceState(
     return new ResourceState(next, 0, failcount, failure, null, promotion.with(stage));
   }
 
+  /** Returns the next attempt after a failed start, or null if the node plans none. */
+  public Failure.@Nullable Retry retry() {
+    return failure == null ? null : failure.retry();
+  }
+
   /** Returns whether its stop has failed, and its node halts for that. */
   public boolean haltsItsNode() {
     return phase == Phase.BLOCKED

@@ -14,6 +14,7 @@ import io.pacekeeper.core.scheduler.NodeStatus.Obstacle;
 import io.pacekeeper.core.scheduler.ResourceStatus.Lock;
 import io.pacekeeper.core.scheduler.ResourceStatus.NodeFailures;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,11 @@ final class ActionReasons {
 
   Roster roster() {
     return roster;
+  }
+
+  /** Returns when a resource is tried again that no node could start, or null. */
+  @Nullable Instant nextAttempt(int r) {
+    return Retries.nextAttempt(roster, history, nodes, decision, r);
   }
 
   History history() {

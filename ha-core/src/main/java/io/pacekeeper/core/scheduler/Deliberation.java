@@ -30,9 +30,10 @@ record Deliberation(
    * @param restless those resources
    */
   static Deliberation of(Cib cib, Instant now, Set<String> restless, boolean listScores) {
-    Roster roster = Roster.of(cib);
-    Deliberation decided = of(roster, now, restless, listScores);
-    Set<String> staying = new HashSet<>(RoundTrip.of(cib, decided, now));
+    Retries retries = Retries.decide(cib, each -> of(Roster.of(each), now, restless, listScores));
+    Deliberation decided = retries.decided();
+    Roster roster = decided.roster();
+    Set<String> staying = new HashSet<>(RoundTrip.of(retries.cib(), decided, now));
     boolean more = !staying.isEmpty();
     staying.addAll(restless);
     while (more) {

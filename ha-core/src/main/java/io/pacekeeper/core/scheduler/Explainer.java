@@ -17,6 +17,7 @@ import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.ResourceStatus.Hold;
 import io.pacekeeper.core.scheduler.ResourceStatus.Lock;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -64,13 +65,16 @@ final class Explainer {
     } else if (target == Decision.NOWHERE) {
       remedy = remedy();
     }
+    String summary = summary() + ".";
+    Instant attempt = reasons.nextAttempt(resource);
+    if (attempt != null) {
+      summary += " Its start has failed, and is tried again at %s.".formatted(attempt);
+      remedy = "remove the cause of the failure, which pk status shows";
+    }
+
     String id = roster.resources.get(resource).id();
     return new Explanation(
-        id,
-        target == Decision.NOWHERE ? null : places(),
-        id + " " + summary() + ".",
-        nodes,
-        remedy);
+        id, target == Decision.NOWHERE ? null : places(), id + " " + summary, nodes, remedy);
   }
 
   /** Describes a node while the resource is left alone. */

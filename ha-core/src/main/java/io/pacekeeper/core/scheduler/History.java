@@ -226,8 +226,8 @@ final class History {
       if (failure != null && failure.onFail() == OnFail.IGNORE) {
         return failure;
       }
-      NodeFailures failures = new NodeFailures(name, n, state.failcount(), failure);
-      if (state.failcount() > 0) {
+      NodeFailures failures = new NodeFailures(name, n, Retries.failcount(state), failure);
+      if (failures.failcount() > 0) {
         note.failures.add(failures);
       }
       if (failure != null && failure.onFail() == OnFail.STOP && note.stopped == null) {

@@ -36,6 +36,7 @@ import java.util.TreeMap;
  *   <li>A failed monitor with {@code on-fail=fence} restarts the resource. A failed stop is its
  *       node's own affair: the node halts.
  *   <li>A resource runs only on nodes that have code for it; a cloned group where all of it can.
+ *   <li>A Java service that no node could start is tried again when its nodes say so.
  *   <li>What the application of a node has released goes to another node, if one can run it.
  *   <li>A live cluster comes to rest: what would move or restart only to come back to where it is
  *       stays there.
@@ -150,6 +151,23 @@ public final class Scheduler {
       }
     }
     return lacking;
+  }
+
+  /** Returns when each resource is tried again that lacks a node because its start has failed. */
+  public static SortedMap<String, Instant> nextAttempts(Cib cib, Instant now) {
+    SortedMap<String, Instant> attempts = new TreeMap<>();
+    if (Retries.waitsForDelay(cib)) {
+      Deliberation decided = Deliberation.of(cib.with(Releases.of(cib, now)), now, false);
+      for (int r = 0; r < decided.roster().resources.size(); r++) {
+        Instant at =
+            Retries.nextAttempt(
+                decided.roster(), decided.history(), decided.nodes(), decided.decision(), r);
+        if (at != null) {
+          attempts.put(decided.roster().resources.get(r).id(), at);
+        }
+      }
+    }
+    return attempts;
   }
 
   private static ActionReasons reasons(

@@ -16,6 +16,7 @@ final class ShortcutTerms {
           // These act through the status of a resource, or through the roster.
           "maintenanceMode",
           "startFailureIsFatal",
+          "startFailureIsFinal",
           "transition.shutdownLock",
           "transition.shutdownLockLimit",
           "transition.moveLimit",

@@ -366,6 +366,7 @@ record StatusAssembly(
     addNotices(warnings);
     addLackingCapacity(warnings);
     addHeldBack(warnings);
+    warnings.addAll(RetryWarning.of(cib, now));
     for (DocumentKey key : documents.keys(DocumentKey.Kind.HOST)) {
       HostDocument host = documents.get(key, HostDocument.class);
       if (host != null && !cib.nodes().containsKey(key.node())) {

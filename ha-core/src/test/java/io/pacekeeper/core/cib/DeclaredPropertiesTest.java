@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pacekeeper.api.fencing.FencingDefinition;
+import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -59,5 +61,19 @@ class DeclaredPropertiesTest {
             IneffectiveSettings.of(deploy(FIRST, Map.of("shutdown-lock-limit", "5s")), List.of()))
         .containsExactly(
             "shutdown-lock-limit has no effect: set the cluster property shutdown-lock");
+  }
+
+  @Test
+  void aFatalStartThatAnOlderVersionDeclaredHoldsAfterTheUpgrade() {
+    ConfigDocument older =
+        deploy(ConfigDocument.EMPTY, Map.of("start-failure-is-fatal", "true"))
+            .withOptions(ClusterOptions.DEFAULTS)
+            .withFeatureSet(FeatureSet.PLANS);
+    assertThat(DeclaredProperties.upgraded(older).options().startFailureIsFinal()).isTrue();
+    assertThat(
+            DeclaredProperties.upgraded(FIRST.withFeatureSet(FeatureSet.PLANS))
+                .options()
+                .startFailureIsFinal())
+        .isFalse();
   }
 }

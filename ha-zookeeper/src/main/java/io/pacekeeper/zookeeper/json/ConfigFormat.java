@@ -99,6 +99,7 @@ final class ConfigFormat {
         .flag("maintenanceMode", options.maintenanceMode(), absent.maintenanceMode())
         .flag("stopAllResources", options.stopAllResources(), absent.stopAllResources())
         .flag("startFailureIsFatal", options.startFailureIsFatal(), absent.startFailureIsFatal())
+        .flag("startFailureIsFinal", options.startFailureIsFinal(), absent.startFailureIsFinal())
         .text("maxLease", options.maxLease(), absent.maxLease())
         .word("stonithAction", options.fencing().action(), absent.fencing().action())
         .text("stonithTimeout", options.fencing().timeout(), absent.fencing().timeout())
@@ -146,7 +147,8 @@ final class ConfigFormat {
         fields.duration("clusterDelay", absent.clusterDelay()),
         fields.integer("historyLimit", absent.historyLimit()),
         transition(fields, absent.transition()),
-        PlacementFormats.options(fields));
+        PlacementFormats.options(fields),
+        fields.flag("startFailureIsFinal", absent.startFailureIsFinal()));
   }
 
   private static TransitionOptions transition(JsonReader fields, TransitionOptions absent) {

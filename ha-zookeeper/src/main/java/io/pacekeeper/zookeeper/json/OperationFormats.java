@@ -272,9 +272,21 @@ public final class OperationFormats {
               .flag(FallbackValues.DEMOTES, failure.onFail() == OnFail.DEMOTE, false)
               .flag("timedOut", failure.timedOut(), false)
               .text("reason", failure.reason())
-              .text("at", failure.at()));
+              .text("at", failure.at())
+              .objectUnlessEmpty("retry", retry(failure.retry())));
     }
     out.objectUnlessEmpty("promotion", promotion(state.promotion()));
+  }
+
+  private static JsonWriter retry(Failure.@Nullable Retry retry) {
+    JsonWriter out = JsonWriter.empty();
+    return retry == null ? out : out.text("at", retry.at()).flag("due", retry.due(), false);
+  }
+
+  private static Failure.@Nullable Retry retry(@Nullable JsonReader fields) {
+    return fields == null
+        ? null
+        : new Failure.Retry(fields.instant("at"), fields.flag("due", false));
   }
 
   private static JsonWriter promotion(PromotionState promotion) {
@@ -310,7 +322,8 @@ public final class OperationFormats {
                 FallbackValues.onFail(failure, null),
                 failure.flag("timedOut", false),
                 failure.text("reason"),
-                failure.instant("at")),
+                failure.instant("at"),
+                retry(failure.objectOrNull("retry"))),
         since == NEVER ? null : Instant.ofEpochMilli(since),
         promotion(fields.objectOrNull("promotion")),
         lockedSince == NEVER ? null : Instant.ofEpochMilli(lockedSince),

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.dc;
 
+import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.document.ChangeNote;
@@ -44,7 +45,9 @@ final class FeatureSetUpgrade {
             self.node(),
             "the cluster works at feature set %s, which every member knows".formatted(all));
     return new Transaction.Set(
-        DocumentKey.CONFIG, stored.version(), config.withFeatureSet(all).with(note));
+        DocumentKey.CONFIG,
+        stored.version(),
+        DeclaredProperties.upgraded(config).withFeatureSet(all).with(note));
   }
 
   /**

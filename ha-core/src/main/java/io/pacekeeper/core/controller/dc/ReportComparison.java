@@ -65,10 +65,15 @@ final class ReportComparison {
               ResourceState then =
                   before == null || !same ? null : before.resources().get(resource);
               Failure failure = state.failure();
-              if (failure != null && (then == null || !failure.equals(then.failure()))) {
+              if (failure != null && !isKnown(failure, then)) {
                 failures.add(failed(node, resource, failure, state.failcount(), at));
               }
             });
+  }
+
+  /** A failure stays the same when its next attempt becomes due. */
+  private static boolean isKnown(Failure failure, @Nullable ResourceState then) {
+    return then != null && failure.withRetry(then.retry()).equals(then.failure());
   }
 
   private static Note failed(

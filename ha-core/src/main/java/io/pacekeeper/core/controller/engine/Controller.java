@@ -20,6 +20,7 @@ import io.pacekeeper.core.controller.membership.Leaving;
 import io.pacekeeper.core.controller.membership.Reporter;
 import io.pacekeeper.core.controller.membership.ServiceDirectory;
 import io.pacekeeper.core.controller.resources.AdministratorRequests;
+import io.pacekeeper.core.controller.resources.FailureRules;
 import io.pacekeeper.core.controller.resources.ForbiddenOperations;
 import io.pacekeeper.core.controller.resources.Services;
 import io.pacekeeper.core.controller.state.DocumentCache;
@@ -27,7 +28,6 @@ import io.pacekeeper.core.controller.state.DocumentCache.News;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.WakeTimes;
-import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -451,14 +451,13 @@ public final class Controller {
   }
 
   private Services.Conditions conditions(Moment now) {
-    ConfigDocument config = self.config();
-    boolean fatal = config == null || config.options().startFailureIsFatal();
+    FailureRules rules = FailureRules.of(self.config());
     NodeDocument said = documents.get(DocumentKey.node(self.node()), NodeDocument.class);
     boolean alone =
         self.effective().options().maintenanceMode()
             || (said != null && said.isMaintenance(now.wall()));
     return new Services.Conditions(
-        self.mayAct(now), fatal, self::definition, definition -> alone || definition.maintenance());
+        self.mayAct(now), rules, self::definition, definition -> alone || definition.maintenance());
   }
 
   private long nextWake(Moment now) {

@@ -11,12 +11,17 @@ import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
  * Counts the failures of resources, and forgets them when {@code failure-timeout} has passed. If a
  * resource fails again and again soon after its start, each further start waits longer.
+ *
+ * <p>By default the failures of a Java service are forgotten after a while. After a failed start
+ * the node also reports, after a growing delay, that another attempt is due. The DC makes it if no
+ * other node is left.
  *
  * <p>All of this uses the monotonic clock. The wall-clock time of a failure is for people, and for
  * other nodes that forget it by themselves.
@@ -27,6 +32,21 @@ final class FailureCounter {
 
   /** The delay of the third start in a row. The second one is not delayed. */
   static final Duration FIRST_DELAY = Duration.ofMillis(250);
+
+  /** The delay of the next attempt after a failed start. It doubles with each further one. */
+  private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
+
+  /** The longest such delay, and so how long a service stays down after an outage. */
+  private static final Duration LONGEST_RETRY = Duration.ofSeconds(30);
+
+  /** How long the failures of a Java service count by default. */
+  private static final Duration COUNTED = Duration.ofMinutes(5);
+
+  /**
+   * How long other nodes are preferred if a start fails again as soon as it is forgotten. Otherwise
+   * a broken node that a service prefers would interrupt it every five minutes.
+   */
+  private static final Duration AVOIDED = Duration.ofDays(1);
 
   private final ServiceTable table;
   private final long longestDelayNanos;
@@ -50,7 +70,10 @@ final class FailureCounter {
     if (isForgettable(service, now, given)) {
       service.failcount = 0;
     }
-    boolean fatal = operation == Operation.START && given.startFailureIsFatal();
+    boolean fatal = operation == Operation.START && given.failures().startFailureIsFatal();
+    if (operation == Operation.START) {
+      countStart(service, given);
+    }
     service.failcount = fatal ? Score.INFINITY : Score.add(service.failcount, 1);
     String description = reason;
     if (operation != Operation.STOP && onFail != OnFail.IGNORE) {
@@ -66,6 +89,7 @@ final class FailureCounter {
     service.failure =
         new Failure(operation, onFail, reason.startsWith("timed out"), description, now.wall());
     failed.put(service.id, service);
+    planRetry(service, now, given);
     table.changed();
     table.out.publish(
         new ClusterEvent.OperationFailed(
@@ -136,6 +160,30 @@ final class FailureCounter {
     return delayed;
   }
 
+  private static void countStart(Service service, Conditions given) {
+    Long forgotten = service.forgottenNanos;
+    if (forgotten != null) {
+      // Other nodes may have been trying until now.
+      Duration soon = COUNTED.plus(given.definition(service).start().timeout());
+      service.relapsed = service.begunNanos - forgotten < soon.toNanos();
+      service.failedStarts = service.relapsed ? service.failedStarts : 0;
+      service.forgottenNanos = null;
+    }
+    service.failedStarts = Math.min(service.failedStarts + 1, Score.INFINITY - 1);
+  }
+
+  /** A start has succeeded. Those that failed before it still count, but ban nothing any more. */
+  void started(Service service) {
+    Failure failure = service.failure;
+    if (service.isAvoided()) {
+      service.failure = null;
+    } else if (failure != null && failure.retry() != null) {
+      service.failcount = service.failedStarts;
+      service.failure = failure.withRetry(null);
+    }
+    service.forgetFailedStarts();
+  }
+
   /** Ends delays, and forgets failures, whose time is over. */
   void advance(Moment now, Conditions given) {
     for (Service service : failed.values()) {
@@ -143,21 +191,73 @@ final class FailureCounter {
         delays(service, now);
       }
       if (rests(service) && isForgettable(service, now, given)) {
-        service.failcount = 0;
-        service.failure = null;
-        table.changed();
+        forget(service, now);
       }
+      planRetry(service, now, given);
     }
     failed.values().removeIf(service -> service.failure == null && !service.delayed);
   }
 
+  private void forget(Service service, Moment now) {
+    Failure failure = service.failure;
+    boolean retried = failure != null && failure.retry() != null;
+    boolean avoided = retried && service.relapsed && !service.isAvoided();
+    service.failcount = 0;
+    if (!avoided) {
+      service.failure = null;
+      service.forgottenNanos = retried ? Long.valueOf(now.nanos()) : null;
+    }
+    table.changed();
+  }
+
+  /** Keeps the next attempt in the report up to date, also when the configuration changes. */
+  private void planRetry(Service service, Moment now, Conditions given) {
+    Failure failure = service.failure;
+    if (failure == null) {
+      return;
+    }
+
+    Failure.Retry retry = null;
+    if (FailureRules.bans(service) && endsByItself(service, given)) {
+      long delay = retryDelay(service);
+      boolean due = failure.retry() != null && failure.retry().due();
+      due |= rests(service) && now.nanos() - service.failedNanos - delay >= 0;
+      retry = new Failure.Retry(failure.at().plusNanos(delay), due);
+    }
+    if (!Objects.equals(retry, failure.retry())) {
+      service.failure = retry == null && service.isAvoided() ? null : failure.withRetry(retry);
+      table.changed();
+    }
+  }
+
+  private static long retryDelay(Service service) {
+    int doublings = Math.min(Math.max(service.failedStarts - 1, 0), 10);
+    long delay = Math.min(FIRST_RETRY.toNanos() << doublings, LONGEST_RETRY.toNanos());
+    // A longer restartDelay would hold the start back anyway.
+    return Math.max(delay, service.startAtNanos - service.failedNanos);
+  }
+
+  private static boolean endsByItself(Service service, Conditions given) {
+    return given.failures().endsByItself(service, given.definition(service));
+  }
+
   private static boolean isForgettable(Service service, Moment now, Conditions given) {
+    long at = forgetAtNanos(service, given);
+    return at != Long.MAX_VALUE && now.nanos() - at >= 0;
+  }
+
+  /** Returns when the failures of a resource are forgotten; MAX_VALUE for never. */
+  private static long forgetAtNanos(Service service, Conditions given) {
+    if (endsByItself(service, given)) {
+      boolean restarted = service.begunNanos - service.failedNanos > 0;
+      return (restarted ? service.begunNanos : service.failedNanos)
+          + (service.isAvoided() ? AVOIDED : COUNTED).toNanos();
+    }
     Duration timeout = given.definition(service).failureTimeout();
     Failure failure = service.failure;
-    return failure != null
-        && failure.onFail() != OnFail.BLOCK
-        && !timeout.isZero()
-        && now.nanos() - service.failedNanos - timeout.toNanos() >= 0;
+    return failure == null || failure.onFail() == OnFail.BLOCK || timeout.isZero()
+        ? Long.MAX_VALUE
+        : service.failedNanos + timeout.toNanos();
   }
 
   /** Returns whether what follows from the failure is done. Until then it is needed. */
@@ -170,12 +270,12 @@ final class FailureCounter {
   long wakeAtNanos(Conditions given) {
     long wake = Long.MAX_VALUE;
     for (Service service : failed.values()) {
-      Duration timeout = given.definition(service).failureTimeout();
-      if (service.failure != null
-          && service.failure.onFail() != OnFail.BLOCK
-          && !timeout.isZero()
-          && rests(service)) {
-        wake = WakeTimes.earlier(wake, service.failedNanos + timeout.toNanos());
+      if (service.failure != null && rests(service)) {
+        wake = WakeTimes.earlier(wake, forgetAtNanos(service, given));
+        Failure.Retry retry = service.failure.retry();
+        if (retry != null && !retry.due()) {
+          wake = WakeTimes.earlier(wake, service.failedNanos + retryDelay(service));
+        }
       }
       if (service.delayed) {
         wake = WakeTimes.earlier(wake, service.startAtNanos);

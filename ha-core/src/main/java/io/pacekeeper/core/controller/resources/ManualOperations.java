@@ -79,6 +79,7 @@ final class ManualOperations {
       service.failcount = 0;
       service.failure = null;
       service.soonFailed = 0;
+      service.forgetFailedStarts();
       if (!service.isPossiblyActive()) {
         service.probed = null;
       }

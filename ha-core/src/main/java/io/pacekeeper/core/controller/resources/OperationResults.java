@@ -149,6 +149,7 @@ final class OperationResults {
     } else {
       service.phase = Phase.STARTED;
       service.since = now.wall();
+      failures.started(service);
       table.scheduleMonitors(service, given.definition(service), now);
       table.out.publish(
           new ClusterEvent.ResourceStarted(table.node, service.id, service.token, took(run, now)));

@@ -75,6 +75,15 @@ public final class Service {
   /** How often in a row it has failed soon after its start or promotion. */
   int soonFailed;
 
+  /** How many starts have failed in a row. */
+  int failedStarts;
+
+  /** When the failure of the last start was forgotten; null if it was not. */
+  @Nullable Long forgottenNanos;
+
+  /** Whether a start has failed again soon after that. */
+  boolean relapsed;
+
   /** When it may be started or promoted again after such failures. */
   long startAtNanos;
 
@@ -295,6 +304,20 @@ public final class Service {
 
   private boolean isRunning(Operation operation) {
     return run != null && run.operation() == operation;
+  }
+
+  /**
+   * Returns whether a failed start does not count any more, but other nodes are still preferred.
+   */
+  boolean isAvoided() {
+    return failcount == 0 && failure != null && failure.retry() != null;
+  }
+
+  /** A start has succeeded, or an administrator has cleaned up. */
+  void forgetFailedStarts() {
+    failedStarts = 0;
+    forgottenNanos = null;
+    relapsed = false;
   }
 
   /** Returns whether the report can leave this resource out. */

@@ -38,21 +38,18 @@ public final class Services {
   /** What this node may do now, and the definitions that apply. */
   public record Conditions(
       boolean mayBegin,
-      boolean startFailureIsFatal,
+      FailureRules failures,
       Function<String, ResourceDefinition> definitions,
       Function<ResourceDefinition, Boolean> leftAlone) {
 
     /** Returns the same with more resources that the cluster leaves alone. */
     public Conditions withLeftAlone(Predicate<ResourceDefinition> more) {
       return new Conditions(
-          mayBegin,
-          startFailureIsFatal,
-          definitions,
-          one -> leftAlone.apply(one) || more.test(one));
+          mayBegin, failures, definitions, one -> leftAlone.apply(one) || more.test(one));
     }
 
     Conditions withStartsThatMayFail() {
-      return new Conditions(mayBegin, false, definitions, leftAlone);
+      return new Conditions(mayBegin, failures.withStartsThatMayFail(), definitions, leftAlone);
     }
 
     ResourceDefinition definition(Service service) {

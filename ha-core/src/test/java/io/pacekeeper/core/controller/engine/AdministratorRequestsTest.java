@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.TinyCluster.Fate;
@@ -78,7 +79,7 @@ class AdministratorRequestsTest {
 
   @Test
   void aResourceWhoseStartFailedIsStartedAgainAfterACleanup() {
-    Node node = cluster.add("n1", a);
+    Node node = cluster.add("n1", Overrides.apply(a, "failure-timeout", "1h"));
     node.service = run -> run.operation() == Operation.START ? "no disk" : null;
     node.connect();
     pass(3000);

@@ -199,7 +199,7 @@ public final class ServicesBench {
   private Services.Conditions conditions() {
     return new Services.Conditions(
         mayBegin,
-        startFailureIsFatal,
+        new FailureRules(startFailureIsFatal, false, false),
         id -> definitions.getOrDefault(id, resource(id, OnFail.FENCE)),
         definition -> leftAlone.contains(definition.id()));
   }

@@ -1,0 +1,55 @@
+package io.pacekeeper.core.controller.resources;
+
+import io.pacekeeper.api.OnFail;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Score;
+import io.pacekeeper.core.cib.FailureTimeout;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.Failure;
+import io.pacekeeper.core.protocol.FeatureSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the configuration of the cluster says about failures.
+ *
+ * @param startFailureIsFatal whether a failed start bans the resource from the node
+ * @param retries whether that ban ends for a Java service when no other node is left
+ * @param forgets whether the failures of Java services are forgotten by default
+ */
+public record FailureRules(boolean startFailureIsFatal, boolean retries, boolean forgets) {
+  /** Returns the rules of a configuration; Pacemaker's if there is none. */
+  public static FailureRules of(@Nullable ConfigDocument config) {
+    if (config == null) {
+      return new FailureRules(true, false, false);
+    }
+    boolean unattended = config.featureSet() >= FeatureSet.UNATTENDED;
+    return new FailureRules(
+        config.options().startFailureIsFatal(),
+        unattended && !config.options().startFailureIsFinal(),
+        unattended);
+  }
+
+  FailureRules withStartsThatMayFail() {
+    return new FailureRules(false, retries, forgets);
+  }
+
+  /** Returns whether the last failure of a service ends without a timeout or a cleanup. */
+  boolean endsByItself(Service service, ResourceDefinition definition) {
+    Failure failure = service.failure;
+    if (failure == null || !forgets || !FailureTimeout.isLeftToCluster(definition)) {
+      return false;
+    }
+    OnFail onFail = failure.onFail();
+    boolean recovers =
+        onFail == OnFail.RESTART || onFail == OnFail.FENCE || onFail == OnFail.DEMOTE;
+    return recovers
+        && failure.operation() != Operation.STOP
+        && (!bans(service) || (retries && failure.operation() == Operation.START));
+  }
+
+  /** Returns whether the last failure of a service keeps it from this node. */
+  static boolean bans(Service service) {
+    return service.failcount >= Score.INFINITY || service.isAvoided();
+  }
+}

@@ -1,0 +1,159 @@
+package io.pacekeeper.core.scheduler;
+
+import io.pacekeeper.api.ClonePolicy;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Score;
+import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.document.Failure;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.scheduler.ResourceStatus.NodeFailures;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lifts the bans after failed starts of what has no other node left. The nodes say in their reports
+ * when the delay is over, so no clock and no memory of the DC is involved.
+ *
+ * <p>An instance waits for the delays of all nodes, so that a large cluster tries no more often
+ * than a small one. Then the node that was tried longest ago comes first, so that each has its
+ * turn.
+ *
+ * @param cib the cluster without the bans that were lifted
+ * @param decided the decision about it
+ */
+record Retries(Cib cib, Deliberation decided) {
+  /** After so many nodes that other constraints rule out, all remaining bans are lifted at once. */
+  private static final int MOST_PASSED = 4;
+
+  /** A failed start that keeps an instance from a node. */
+  private record Ban(String name, int node, long token, Failure.Retry retry, boolean stopped) {}
+
+  /** Returns the number of failures that the engine is to see. */
+  static int failcount(ResourceState state) {
+    Failure.Retry retry = state.retry();
+    if (retry == null) {
+      return state.failcount();
+    }
+    boolean underWay = state.phase() == Phase.STARTING || state.phase() == Phase.UNKNOWN;
+    return retry.due() && underWay ? 0 : Score.INFINITY;
+  }
+
+  /** Decides about a cluster, and again with fewer bans while that could give more a node. */
+  static Retries decide(Cib cib, Function<Cib, Deliberation> decider) {
+    Retries last = new Retries(cib, decider.apply(cib));
+    for (int passed = 0; passed <= MOST_PASSED; passed++) {
+      List<Ban> lifted = last.toLift(passed == MOST_PASSED);
+      if (lifted.isEmpty()) {
+        break;
+      }
+      Cib next = last.without(lifted);
+      last = new Retries(next, decider.apply(next));
+    }
+    return last;
+  }
+
+  /** Returns whether the delay after any failed start is still running. */
+  static boolean waitsForDelay(Cib cib) {
+    return cib.nodes().values().stream()
+        .flatMap(node -> node.resources().values().stream())
+        .map(ResourceState::retry)
+        .anyMatch(retry -> retry != null && !retry.due());
+  }
+
+  /** Returns when the next instance of a resource is tried that waits for a delay, or null. */
+  static @Nullable Instant nextAttempt(
+      Roster roster, History history, NodeStatus nodes, Decision decision, int r) {
+    return bans(roster, history, nodes, r).stream()
+        .filter(bans -> missing(roster, decision, r, bans.get(0).name()) > 0)
+        .flatMap(
+            bans ->
+                bans.stream()
+                    .filter(ban -> !ban.retry().due())
+                    .map(ban -> ban.retry().at().truncatedTo(ChronoUnit.SECONDS))
+                    .max(Comparator.naturalOrder())
+                    .stream())
+        .min(Comparator.naturalOrder())
+        .orElse(null);
+  }
+
+  private List<Ban> toLift(boolean all) {
+    Roster roster = decided.roster();
+    List<Ban> lifted = new ArrayList<>();
+    for (int r = 0; r < roster.resources.size(); r++) {
+      for (List<Ban> bans : bans(roster, decided.history(), decided.nodes(), r)) {
+        long missing = missing(roster, decided.decision(), r, bans.get(0).name());
+        if (missing > 0 && bans.stream().allMatch(ban -> ban.retry().due())) {
+          bans.stream()
+              .filter(Ban::stopped)
+              .sorted(Comparator.comparingLong(Ban::token))
+              .limit(all ? bans.size() : missing)
+              .forEach(lifted::add);
+        }
+      }
+    }
+    return lifted;
+  }
+
+  /** Returns the bans of a wanted resource that can be lifted, by instance. */
+  private static Collection<List<Ban>> bans(
+      Roster roster, History history, NodeStatus nodes, int r) {
+    ResourceStatus status = history.of(r);
+    if (status.failures().isEmpty()
+        || status.hold() != null
+        || status.stopped() != null
+        || roster.options.stopAllResources()
+        || roster.resources.get(r).targetRole() == TargetRole.STOPPED) {
+      return List.of();
+    }
+
+    SortedMap<String, List<Ban>> bans = new TreeMap<>();
+    for (NodeFailures failures : status.failures()) {
+      int n = failures.node();
+      ResourceState state = roster.nodes.get(n).resource(failures.name());
+      Failure.Retry retry = state.retry();
+      if (retry != null && nodes.isAvailable(n) && roster.hasCode(r, n)) {
+        bans.computeIfAbsent(failures.name(), name -> new ArrayList<>())
+            .add(new Ban(failures.name(), n, state.token(), retry, state.phase() == Phase.STOPPED));
+      }
+    }
+    return bans.values();
+  }
+
+  /** Returns how many instances of this name have no node. */
+  private static long missing(Roster roster, Decision decision, int r, String name) {
+    ResourceDefinition definition = roster.resources.get(r);
+    ClonePolicy cloning = definition.cloning();
+    if (cloning == null || cloning.globallyUnique()) {
+      return decision.assigned(r).stream().anyMatch(one -> one.name().equals(name)) ? 0 : 1;
+    }
+    long wanted = cloning.max() > 0 ? cloning.max() : roster.nodes.size();
+    return wanted - decision.assigned(r).size();
+  }
+
+  private Cib without(List<Ban> lifted) {
+    Map<String, SortedMap<String, ResourceState>> states = new HashMap<>();
+    for (Ban ban : lifted) {
+      NodeState node = decided.roster().nodes.get(ban.node());
+      states
+          .computeIfAbsent(node.name(), name -> new TreeMap<>(node.resources()))
+          .put(ban.name(), new ResourceState(Phase.STOPPED, ban.token(), 0, null));
+    }
+    SortedMap<String, NodeState> nodes = new TreeMap<>(cib.nodes());
+    states.forEach(
+        (name, others) -> nodes.computeIfPresent(name, (any, node) -> node.withResources(others)));
+    return cib.withNodes(nodes);
+  }
+}
