@@ -1,5 +1,6 @@
 package io.pacekeeper.api;
 
+import io.pacekeeper.api.status.Warning;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -312,8 +313,13 @@ public sealed interface ClusterEvent {
     }
   }
 
-  /** A warning for the administrator. */
-  record Warned(String node, String warning) implements ClusterEvent {
+  /** A warning for the administrator, from this node. Its text may be reworded; its kind stays. */
+  record Warned(String node, String warning, Warning.Kind kind) implements ClusterEvent {
+    /** Creates a warning of no particular kind. */
+    public Warned(String node, String warning) {
+      this(node, warning, Warning.Kind.OTHER);
+    }
+
     @Override
     public String describe() {
       return node + ": " + warning;

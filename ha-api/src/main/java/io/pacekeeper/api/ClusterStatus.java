@@ -1,6 +1,7 @@
 package io.pacekeeper.api;
 
 import io.pacekeeper.api.status.InstanceCount;
+import io.pacekeeper.api.status.Warning;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Collections;
@@ -11,13 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The status of a cluster: its nodes, where its resources run, and what failed. {@link
- * HaNode#status} returns it.
- *
- * <pre>{@code
- * if (node.status().health() == ClusterStatus.Health.FAILED) {
- *   alarm(node.status().ailments());
- * }
- * }</pre>
+ * HaNode#status} returns it. {@link #health} and {@link #ailments} sum it up.
  *
  * @param stack the kind of store that the cluster uses, such as {@code ZooKeeper}
  * @param dc the designated controller (DC), the node that makes the decisions, or null if none was
@@ -34,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param fencing the nodes that were confirmed dead, newest first
  * @param warnings warnings for the administrator, one sentence each
  * @param instances how many instances of each resource are wanted and active, sorted by resource
+ * @param warningDetails the same warnings in the same order, each with its kind
  */
 public record ClusterStatus(
     String stack,
@@ -49,7 +45,42 @@ public record ClusterStatus(
     List<FailedOperation> failures,
     List<FencingEvent> fencing,
     List<String> warnings,
-    List<InstanceCount> instances) {
+    List<InstanceCount> instances,
+    List<Warning> warningDetails) {
+
+  /** Creates a status whose warnings have no particular kind. */
+  public ClusterStatus(
+      String stack,
+      @Nullable Dc dc,
+      Instant lastUpdated,
+      @Nullable Change lastChange,
+      int resourcesConfigured,
+      boolean maintenanceMode,
+      List<Claim> maintenanceClaims,
+      boolean stopAllResources,
+      List<NodeStatus> nodes,
+      List<ResourceStatus> resources,
+      List<FailedOperation> failures,
+      List<FencingEvent> fencing,
+      List<String> warnings,
+      List<InstanceCount> instances) {
+    this(
+        stack,
+        dc,
+        lastUpdated,
+        lastChange,
+        resourcesConfigured,
+        maintenanceMode,
+        maintenanceClaims,
+        stopAllResources,
+        nodes,
+        resources,
+        failures,
+        fencing,
+        warnings,
+        instances,
+        List.of());
+  }
 
   /** Creates a status in which each enabled resource should be active once. */
   public ClusterStatus(
@@ -399,6 +430,7 @@ public record ClusterStatus(
     fencing = List.copyOf(fencing);
     warnings = List.copyOf(warnings);
     instances = List.copyOf(instances);
+    warningDetails = StatusHealth.withKinds(warnings, warningDetails);
   }
 
   /** Returns the health of the cluster. */
@@ -413,15 +445,20 @@ public record ClusterStatus(
 
   /** Returns this status with another time, so that two statuses can be compared. */
   public ClusterStatus at(Instant moment) {
-    return copy(moment, warnings);
+    return copy(moment, warningDetails);
   }
 
-  /** Returns this status with other warnings. */
+  /** Returns this status with other warnings. Those that it has already keep their kinds. */
   public ClusterStatus withWarnings(List<String> others) {
+    return withWarningDetails(StatusHealth.withKinds(others, warningDetails));
+  }
+
+  /** Returns this status with other warnings, which have kinds. */
+  public ClusterStatus withWarningDetails(List<Warning> others) {
     return copy(lastUpdated, others);
   }
 
-  private ClusterStatus copy(Instant moment, List<String> allWarnings) {
+  private ClusterStatus copy(Instant moment, List<Warning> allWarnings) {
     return new ClusterStatus(
         stack,
         dc,
@@ -435,8 +472,9 @@ public record ClusterStatus(
         resources,
         failures,
         fencing,
-        allWarnings,
-        instances);
+        allWarnings.stream().map(Warning::text).toList(),
+        instances,
+        allWarnings);
   }
 
   /**

@@ -10,7 +10,9 @@ import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.Phase;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.status.InstanceCount;
+import io.pacekeeper.api.status.Warning;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -92,6 +94,15 @@ record StatusHealth(Health health, List<String> ailments) {
           new InstanceCount(resource.id(), false, false, wanted ? 1 : 0, active, changing, null));
     }
     return counts;
+  }
+
+  /** Returns warnings with the kinds that are known of their texts. */
+  static List<Warning> withKinds(List<String> texts, List<Warning> known) {
+    Map<String, Warning> byText = new HashMap<>();
+    known.forEach(warning -> byText.put(warning.text(), warning));
+    return texts.stream()
+        .map(text -> byText.getOrDefault(text, new Warning(Warning.Kind.OTHER, null, text)))
+        .toList();
   }
 
   private static int places(ResourceStatus resource, Phase phase) {

@@ -11,6 +11,7 @@ import io.pacekeeper.api.ClusterStatus.NodeDetails;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.Phase;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
+import io.pacekeeper.api.status.Warning;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -130,6 +131,16 @@ class ClusterStatusTest {
         .contains(
             "  * Health: degraded (ledger is being started or stopped; node1 is UNCLEAN; 1"
                 + " warning)\n");
+  }
+
+  @Test
+  void aWarningKeepsItsKindInCopies() {
+    Warning late = new Warning(Warning.Kind.LEASE, "node1", "it is late");
+    ClusterStatus status = status().withWarningDetails(List.of(late)).at(Instant.EPOCH);
+
+    assertThat(status.warnings()).containsExactly("it is late");
+    assertThat(status.withWarnings(List.of("new", "it is late")).warningDetails())
+        .containsExactly(new Warning(Warning.Kind.OTHER, null, "new"), late);
   }
 
   @Test

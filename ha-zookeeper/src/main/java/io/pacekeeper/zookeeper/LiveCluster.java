@@ -3,6 +3,7 @@ package io.pacekeeper.zookeeper;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Effect.Interest;
 import io.pacekeeper.core.controller.Input;
@@ -34,9 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 @ToolApi
 public final class LiveCluster implements AutoCloseable {
-  /** How a warning of the DC goes on after the node's name if it is about a lease. */
-  private static final String SILENT = " has not renewed its lease";
-
   private static final Interest EVERYTHING = new Interest("", true);
 
   /** How long it is waited for what comes with a change, so that it is seen at once. */
@@ -91,11 +89,13 @@ public final class LiveCluster implements AutoCloseable {
     /** Returns the status with all that is seen, which may be news to the DC. */
     public ClusterStatus status() {
       ClusterStatus status = cluster.status();
-      List<String> warnings = new ArrayList<>(status.warnings());
-      warnings.removeIf(
-          warning -> silent.keySet().stream().anyMatch(node -> warning.startsWith(node + SILENT)));
-      warnings.addAll(silent.values());
-      return status.withWarnings(warnings);
+      List<Warning> warnings = new ArrayList<>(status.warningDetails());
+      silent.forEach(
+          (node, text) -> {
+            warnings.removeIf(one -> one.kind() == Warning.Kind.LEASE && node.equals(one.node()));
+            warnings.add(new Warning(Warning.Kind.LEASE, node, text));
+          });
+      return status.withWarningDetails(warnings);
     }
   }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.status.InstanceCount;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.cli.shared.DisplayText;
 import java.time.Instant;
 import java.util.List;
@@ -43,6 +44,7 @@ final class StatusJson {
     addAll(json, "fencing", status.fencing(), StatusJson::fencing);
     ArrayNode warnings = json.putArray("warnings");
     status.warnings().forEach(warnings::add);
+    addAll(json, "warningDetails", status.warningDetails(), StatusJson::warning);
     return write(json, readable);
   }
 
@@ -185,6 +187,12 @@ final class StatusJson {
         .put("active", count.active())
         .put("changing", count.changing())
         .put("remedy", count.remedy());
+  }
+
+  private static void warning(ObjectNode json, Warning warning) {
+    json.put("kind", DisplayText.word(warning.kind()))
+        .put("node", warning.node())
+        .put("text", warning.text());
   }
 
   private static void activity(ObjectNode json, ClusterStatus.Activity activity) {

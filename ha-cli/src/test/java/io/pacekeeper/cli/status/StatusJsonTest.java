@@ -107,7 +107,10 @@ class StatusJsonTest {
             "means":"lease",
             "by":"node1",
             "at":"2026-01-02T03:04:05Z"}],
-            "warnings":["reports/node2 cannot be read"]}\
+            "warnings":["reports/node2 cannot be read"],
+            "warningDetails":[{"kind":"other",
+            "node":null,
+            "text":"reports/node2 cannot be read"}]}\
             """);
   }
 

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.status;
 
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.HistoryDocument.Entry;
@@ -8,8 +9,6 @@ import io.pacekeeper.core.document.LeaseDocument;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -23,7 +22,7 @@ final class LeaseWarnings {
 
   private LeaseWarnings() {}
 
-  static List<String> of(DocumentSet documents, Instant now) {
+  static void addTo(Warnings warnings, DocumentSet documents, Instant now) {
     HistoryDocument history = documents.get(DocumentKey.HISTORY, HistoryDocument.class);
     Map<String, Entry> newest = new TreeMap<>();
     if (history != null) {
@@ -34,7 +33,6 @@ final class LeaseWarnings {
         }
       }
     }
-    List<String> warnings = new ArrayList<>();
     newest.forEach(
         (node, entry) -> {
           LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
@@ -44,11 +42,12 @@ final class LeaseWarnings {
               && !HistoryDocument.isGoodNews(entry)
               && now.isBefore(entry.at().plus(lease.length()).plus(SLACK))) {
             warnings.add(
+                Warning.Kind.LEASE,
+                node,
                 "%s, as %s saw at %s"
                     .formatted(
                         entry.text(), entry.dc(), entry.at().truncatedTo(ChronoUnit.SECONDS)));
           }
         });
-    return warnings;
   }
 }

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.status;
 
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.cib.FailedProbes;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
@@ -8,16 +9,13 @@ import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.node.ExternalStates;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
 
 /** Names the hosts that may still run resources although their JVM is gone, or cannot tell. */
 final class LeftoverWarnings {
   private LeftoverWarnings() {}
 
-  static List<String> of(DocumentSet documents, Collection<NodeState> nodes) {
-    List<String> warnings = new ArrayList<>();
+  static void addTo(Warnings warnings, DocumentSet documents, Collection<NodeState> nodes) {
     for (NodeState node : nodes) {
       LeaseDocument lease = documents.get(DocumentKey.lease(node.name()), LeaseDocument.class);
       if (node.membership() == Membership.UNCLEAN && lease != null && lease.state().isOver()) {
@@ -37,22 +35,25 @@ final class LeftoverWarnings {
                     + " and run pk fence confirm "
                     + node.name();
         warnings.add(
+            Warning.Kind.FENCING,
+            node.name(),
             "the host of %s may still run %s: %s"
                 .formatted(node.name(), String.join(", ", node.resources().keySet()), remedy));
       } else if (node.membership() == Membership.ONLINE) {
         addFailedProbes(node, warnings);
       }
     }
-    return warnings;
   }
 
-  private static void addFailedProbes(NodeState node, List<String> warnings) {
+  private static void addFailedProbes(NodeState node, Warnings warnings) {
     node.resources()
         .forEach(
             (id, state) -> {
               Failure probe = state.isUnprobed() ? FailedProbes.find(node.resources(), id) : null;
               if (probe != null) {
                 warnings.add(
+                    Warning.Kind.BLOCKED,
+                    node.name(),
                     "%s is blocked, because %s cannot tell whether it runs there: %s: %s"
                         .formatted(
                             id, node.name(), probe.reason(), FailedProbes.remedy(id, node.name())));

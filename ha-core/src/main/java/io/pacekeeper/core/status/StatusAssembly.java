@@ -13,6 +13,7 @@ import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.api.status.Warning.Kind;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.FailedProbes;
@@ -30,6 +31,7 @@ import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.HostDocument;
 import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.MemberDocument.LeftAlone;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ResourceState;
@@ -93,6 +95,7 @@ record StatusAssembly(
   ClusterStatus assemble() {
     Map<String, List<Activity>> active = activities();
     WantedInstances wanted = new WantedInstances(cib, config, idle, active, now);
+    Warnings warnings = warnings();
     return new ClusterStatus(
         "ZooKeeper",
         dc(),
@@ -106,8 +109,9 @@ record StatusAssembly(
         resources(active, wanted),
         failures(),
         fencing(),
-        warnings(),
-        wanted.counts());
+        warnings.texts(),
+        wanted.counts(),
+        warnings.all());
   }
 
   private @Nullable Dc dc() {
@@ -321,56 +325,72 @@ record StatusAssembly(
   }
 
   /** Adds the problems in the declarations of nodes. */
-  private void addNotices(List<String> warnings) {
+  private void addNotices(Warnings warnings) {
     for (DocumentKey key : documents.keys(DocumentKey.Kind.MEMBER)) {
       MemberDocument member = documents.get(key, MemberDocument.class);
       if (member != null && member.notice() != null) {
-        warnings.add(key.node() + ": " + member.notice());
+        Kind kind =
+            member.leftAlone().equals(LeftAlone.NOTHING) ? Kind.CONFIGURATION : Kind.DECISION;
+        warnings.add(kind, key.node(), key.node() + ": " + member.notice());
       }
     }
   }
 
   /** The status is needed most when the scheduler fails, so it must not fail with it. */
-  private void addLackingCapacity(List<String> warnings) {
+  private void addLackingCapacity(Warnings warnings) {
     try {
       for (String resource : Scheduler.lackingCapacity(cib, now)) {
         warnings.add(
+            Kind.CAPACITY,
+            null,
             "%s runs nowhere, as no node has enough capacity left for it: see pk resource explain %s"
                 .formatted(resource, resource));
       }
     } catch (RuntimeException | StackOverflowError e) {
-      warnings.add("it is not known which resources lack capacity (%s): report this".formatted(e));
+      warnings.add(
+          Kind.DECISION,
+          null,
+          "it is not known which resources lack capacity (%s): report this".formatted(e));
     }
   }
 
-  private void addHeldBack(List<String> warnings) {
+  private void addHeldBack(Warnings warnings) {
     String lack = cib.lackOfMembers();
     if (lack != null) {
-      warnings.add("nothing starts, because " + lack + ": start more nodes, or lower it");
+      warnings.add(
+          Kind.MEMBERSHIP,
+          null,
+          "nothing starts, because " + lack + ": start more nodes, or lower it");
     }
     MultiplyActive.with(MultipleActive.BLOCK, cib)
         .forEach(
             (id, places) ->
                 warnings.add(
+                    Kind.BLOCKED,
+                    null,
                     "%s is active on %s, and multiple-active is block: stop it on all nodes but one with pk resource debug"
                         .formatted(id, places)));
   }
 
-  private List<String> warnings() {
-    List<String> warnings = new ArrayList<>(documents.problems());
-    warnings.addAll(effective.warnings());
-    warnings.addAll(idle.warnings(config));
-    warnings.addAll(new DeviceWarnings(documents, cib.nodes().values()).of(config));
-    warnings.addAll(LeaseWarnings.of(documents, now));
-    warnings.addAll(LeftoverWarnings.of(documents, cib.nodes().values()));
+  private Warnings warnings() {
+    Warnings warnings = new Warnings();
+    warnings.addAll(Kind.STORE, documents.problems());
+    warnings.addAll(Kind.CONFIGURATION, effective.warnings());
+    warnings.addAll(Kind.NO_CODE, idle.warnings(config));
+    warnings.addAll(
+        Kind.FENCING_DEVICE, new DeviceWarnings(documents, cib.nodes().values()).of(config));
+    LeaseWarnings.addTo(warnings, documents, now);
+    LeftoverWarnings.addTo(warnings, documents, cib.nodes().values());
     addNotices(warnings);
     addLackingCapacity(warnings);
     addHeldBack(warnings);
-    warnings.addAll(RetryWarning.of(cib, now));
+    warnings.addAll(Kind.RESOURCE, RetryWarning.of(cib, now));
     for (DocumentKey key : documents.keys(DocumentKey.Kind.HOST)) {
       HostDocument host = documents.get(key, HostDocument.class);
       if (host != null && !cib.nodes().containsKey(key.node())) {
         warnings.add(
+            Kind.MEMBERSHIP,
+            key.node(),
             "%s is not in the cluster, but its JVM runs (%s pid %s): it %s"
                 .formatted(key.node(), host.host(), host.pid(), host.waitsFor()));
       }
@@ -380,6 +400,8 @@ record StatusAssembly(
       FencingDocument.Request open = history == null ? null : history.request();
       if (open != null) {
         warnings.add(
+            Kind.FENCING,
+            key.node(),
             "%s is to be fenced (%s), as requested by %s: %s"
                 .formatted(
                     key.node(),
@@ -391,6 +413,8 @@ record StatusAssembly(
     for (NodeState node : cib.nodes().values()) {
       if (node.membership() == Membership.UNCLEAN && !config.options().fencing().isLeaseEnough()) {
         warnings.add(
+            Kind.FENCING,
+            node.name(),
             "%s is unclean, and fencing is set to companion: its companion, a fencing device or pk fence confirm must confirm it dead"
                 .formatted(node.name()));
       }
@@ -399,10 +423,12 @@ record StatusAssembly(
               (id, state) -> {
                 if (isBlocked(state)) {
                   warnings.add(
+                      Kind.BLOCKED,
+                      node.name(),
                       "%s is blocked on %s, and is left alone until it is cleaned up"
                           .formatted(id, node.name()));
                 } else if (state.outdated() && node.membership() == Membership.ONLINE) {
-                  warnings.add(waitsForRestart(id, node));
+                  warnings.add(Kind.RESOURCE, node.name(), waitsForRestart(id, node));
                 }
               });
     }

@@ -10,6 +10,7 @@ import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ClusterOptions;
@@ -52,6 +53,9 @@ class IdleResourcesTest {
 
     assertThat(status.health()).isEqualTo(Health.DEGRADED);
     assertThat(status.ailments()).containsExactly("1 warning");
+    assertThat(status.warningDetails())
+        .extracting(Warning::kind)
+        .containsExactly(Warning.Kind.NO_CODE);
     assertThat(status.warnings())
         .containsExactly(
             "no node has code for search: if it is not needed any more, run pk resource forget"

@@ -9,6 +9,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.DirectivesDocument;
@@ -212,6 +213,10 @@ class StatusDetailsTest {
 
     assertThat(documents.view().status().warnings())
         .containsExactly("it is silent, as node1 saw at 2025-12-31T23:59:55Z");
+    assertThat(documents.view().status().warningDetails())
+        .singleElement()
+        .returns(Warning.Kind.LEASE, Warning::kind)
+        .returns("node1", Warning::node);
     assertThat(ClusterView.of(documents.all(), NOW.plusSeconds(60)).status().warnings()).isEmpty();
     documents.with(DocumentKey.HISTORY, HistoryDocument.EMPTY.with(List.of(silent, again), 9));
     assertThat(documents.view().status().warnings()).isEmpty();

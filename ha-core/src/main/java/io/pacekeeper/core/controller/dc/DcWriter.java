@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.document.DocumentKey;
@@ -141,7 +142,7 @@ final class DcWriter {
   private void problem(String problem) {
     if (!problem.equals(lastProblem)) {
       lastProblem = problem;
-      self.out.publish(new ClusterEvent.Warned(self.node(), problem));
+      self.out.publish(new ClusterEvent.Warned(self.node(), problem, Warning.Kind.STORE));
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.state.NodeContext;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +54,7 @@ final class DecisionFailures {
             "this node is the DC and cannot decide what to start or stop (%s): everything is left as it is; undo the last change of the configuration or of an application, and report this error"
                 .formatted(describe(e));
         self.setDecisionProblem(problem);
-        self.out.publish(new ClusterEvent.Warned(self.node(), problem));
+        self.out.publish(new ClusterEvent.Warned(self.node(), problem, Warning.Kind.DECISION));
         history.decision("the DC cannot decide: " + describe(e));
       }
       return null;

@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller.dc;
 
 import com.google.common.collect.ImmutableSortedSet;
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.EffectiveResources;
@@ -321,7 +322,7 @@ public final class DesignatedController {
     SortedMap<String, OrdersDocument> orders = planner.orders();
     String warning = planner.warning();
     if (warning != null && !warning.equals(plannerWarning)) {
-      warn(warning);
+      self.out.publish(new ClusterEvent.Warned(self.node(), warning, Warning.Kind.DECISION));
     }
     plannerWarning = warning;
     addSyncs(orders, nodes, next);
@@ -429,7 +430,7 @@ public final class DesignatedController {
   }
 
   private void warn(String warning) {
-    self.out.publish(new ClusterEvent.Warned(self.node(), warning));
+    self.out.publish(new ClusterEvent.Warned(self.node(), warning, Warning.Kind.CONFIGURATION));
   }
 
   public long wakeAtNanos(Moment now) {

@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.CibAssembly;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
@@ -231,7 +232,7 @@ final class RestlessResources {
                 left.size() == 1 ? "it is" : "they are",
                 left.first());
     self.setRestless(left, "this node is the DC, and found a problem: " + text);
-    self.out.publish(new ClusterEvent.Warned(self.node(), text));
+    self.out.publish(new ClusterEvent.Warned(self.node(), text, Warning.Kind.DECISION));
     history.decision(text);
   }
 }

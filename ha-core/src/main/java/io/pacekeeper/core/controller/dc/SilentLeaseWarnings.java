@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.controller.state.WakeTimes;
@@ -77,7 +78,7 @@ final class SilentLeaseWarnings {
                 Duration.ofNanos(now.nanos() - since).toMillis(),
                 Duration.ofNanos(Math.max(0, seen.dueAtNanos() - now.nanos())).toMillis());
     history.lease(node, text);
-    self.out.publish(new ClusterEvent.Warned(self.node(), text));
+    self.out.publish(new ClusterEvent.Warned(self.node(), text, Warning.Kind.LEASE));
   }
 
   long wakeAtNanos() {

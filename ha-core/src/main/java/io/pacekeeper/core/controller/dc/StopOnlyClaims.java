@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.MultipleActive;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.cib.MultiplyActive;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.document.ChangeNote;
@@ -45,7 +46,8 @@ final class StopOnlyClaims {
             new ClusterEvent.Warned(
                 self.node(),
                 "%1$s is disabled, because %2$s: check its data, then run pk resource enable %1$s"
-                    .formatted(id, reason)));
+                    .formatted(id, reason),
+                Warning.Kind.BLOCKED));
       }
     }
     DocumentKey key = DocumentKey.DIRECTIVES;

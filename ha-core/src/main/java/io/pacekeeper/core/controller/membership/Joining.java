@@ -7,6 +7,7 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.Services;
@@ -379,7 +380,7 @@ public final class Joining {
   }
 
   private void warn(String warning) {
-    self.out.publish(new ClusterEvent.Warned(self.node(), warning));
+    self.out.publish(new ClusterEvent.Warned(self.node(), warning, Warning.Kind.CONFIGURATION));
   }
 
   /** Returns the resources that this node has Java code for. The report names the others. */

@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller.membership;
 
 import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.ForbiddenOperations;
 import io.pacekeeper.core.controller.resources.Services;
@@ -321,7 +322,7 @@ public final class Reporter {
     self.setNotice(notice);
     if (notice != null && !notice.equals(lastNotice)) {
       lastNotice = notice;
-      warn(notice);
+      self.out.publish(new ClusterEvent.Warned(self.node(), notice, Warning.Kind.CONFIGURATION));
     }
     ConfigDocument next = declarations.config();
     if (next == null) {
@@ -355,7 +356,7 @@ public final class Reporter {
   }
 
   private void warn(String warning) {
-    self.out.publish(new ClusterEvent.Warned(self.node(), warning));
+    self.out.publish(new ClusterEvent.Warned(self.node(), warning, Warning.Kind.STORE));
   }
 
   /** Returns how long a report waits for the operations that are open now. */

@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller.membership;
 
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.NodeContext;
@@ -61,7 +62,8 @@ final class ThreadLiveness {
               self.node(),
               "no operation thread has responded for "
                   + Duration.ofNanos(now.nanos() - sinceNanos).toMillis()
-                  + " ms; the lease is not renewed until one does"));
+                  + " ms; the lease is not renewed until one does",
+              Warning.Kind.THREADS));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller.resources;
 
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
@@ -212,7 +213,7 @@ public final class AdministratorRequests {
     String refusal = "its answers to requests of administrators are refused: " + detail;
     if (!refusal.equals(lastRefusal)) {
       lastRefusal = refusal;
-      self.out.publish(new ClusterEvent.Warned(self.node(), refusal));
+      self.out.publish(new ClusterEvent.Warned(self.node(), refusal, Warning.Kind.STORE));
     }
   }
 

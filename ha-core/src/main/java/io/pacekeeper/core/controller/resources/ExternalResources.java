@@ -7,6 +7,7 @@ import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.AgentResult;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.AgentResult.Recovery;
@@ -341,7 +342,9 @@ public final class ExternalResources {
       table.scheduleMonitors(service, definition, now);
       table.out.publish(
           new ClusterEvent.Warned(
-              table.node, service.id + " was found running on this host, and is taken over"));
+              table.node,
+              service.id + " was found running on this host, and is taken over",
+              Warning.Kind.RESOURCE));
     }
   }
 

@@ -4,6 +4,7 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Notification;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.OperationDefinition;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.Services.Conditions;
@@ -119,7 +120,8 @@ final class Notifier {
       table.out.publish(
           new ClusterEvent.Warned(
               table.node,
-              "a notification of " + service.id + " failed, and the cluster goes on: " + failure));
+              "a notification of " + service.id + " failed, and the cluster goes on: " + failure,
+              Warning.Kind.RESOURCE));
     }
   }
 

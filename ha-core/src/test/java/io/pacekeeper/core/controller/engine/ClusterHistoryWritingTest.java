@@ -7,6 +7,7 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.TinyCluster.Fate;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
@@ -292,7 +293,10 @@ class ClusterHistoryWritingTest {
         .matches(
             "n3 has not renewed its lease for 4\\d{3} ms: if it does not within 4\\d{3} ms more,"
                 + " its services are started elsewhere");
-    assertThat(events).filteredOn(ClusterEvent.Warned.class::isInstance).hasSize(1);
+    assertThat(events)
+        .filteredOn(ClusterEvent.Warned.class::isInstance)
+        .extracting(event -> ((ClusterEvent.Warned) event).kind())
+        .containsExactly(Warning.Kind.LEASE);
     cluster.node("n3").paused = false;
     pass(3000);
     assertThat(texts(HistoryDocument.Kind.LEASE))

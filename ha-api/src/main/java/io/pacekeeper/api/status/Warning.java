@@ -1,0 +1,50 @@
+package io.pacekeeper.api.status;
+
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A warning for the administrator. Programs should go by its kind, because its text may be reworded
+ * in any version.
+ *
+ * @param kind what it is about
+ * @param node the node that it is about, or null if it names no single one
+ * @param text one sentence for people
+ */
+public record Warning(Kind kind, @Nullable String node, String text) {
+
+  /** What a warning is about. Later versions may add kinds. */
+  public enum Kind {
+    /** A declaration or setting is contradictory, risky, or has no effect. */
+    CONFIGURATION,
+    /** No node has the code of a resource. */
+    NO_CODE,
+    /** A document in the store is unreadable or missing, or the store has refused a write. */
+    STORE,
+    /** A node is late in renewing its lease. */
+    LEASE,
+    /** Too few nodes are online, or a JVM runs outside the cluster. */
+    MEMBERSHIP,
+    /** A node is to be fenced, or its death has to be confirmed. */
+    FENCING,
+    /** A fencing device cannot be used. */
+    FENCING_DEVICE,
+    /** No node has enough capacity for a resource. */
+    CAPACITY,
+    /** A resource is left as it is until an administrator acts. */
+    BLOCKED,
+    /** A resource needs attention for another reason, such as a restart that is pending. */
+    RESOURCE,
+    /** The DC cannot decide or plan, or holds back a resource that moves again and again. */
+    DECISION,
+    /** The threads of a node do not respond. */
+    THREADS,
+    /** None of the other kinds. */
+    OTHER
+  }
+
+  public Warning {
+    Objects.requireNonNull(kind, "kind");
+    Objects.requireNonNull(text, "text");
+  }
+}
