@@ -1,5 +1,6 @@
 package io.pacekeeper.runtime;
 
+import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
@@ -22,6 +23,14 @@ public interface ClusterLayer extends AutoCloseable {
    * @param mailbox receives inputs for the controller; may be called on any thread and never blocks
    */
   void start(Consumer<? super Input.FromLayer> mailbox);
+
+  /**
+   * Sets who is told if the layer cannot repair itself, so that only a restart helps. Called before
+   * {@link #start}.
+   *
+   * @param listener receives a cause whose message calls the node "it"; never blocks
+   */
+  default void whenBroken(Consumer<? super HaException> listener) {}
 
   /**
    * Executes a request of the controller without blocking. The requests of a session take effect in

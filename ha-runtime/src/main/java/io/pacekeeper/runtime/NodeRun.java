@@ -32,7 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +63,10 @@ final class NodeRun {
   private final NodeThread thread;
   private final NodeLoop loop;
   private final ClusterReader reader;
-  private final AtomicBoolean ending = new AtomicBoolean();
+
+  /** The thread that ends this run. */
+  private final AtomicReference<@Nullable Thread> ending = new AtomicReference<>();
+
   private final CompletableFuture<Void> joined = new CompletableFuture<>();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
@@ -72,6 +75,12 @@ final class NodeRun {
 
   private volatile String lastWord = NO_CONNECTION;
   private volatile boolean leaving;
+
+  /** Why the controller has finished, or null if it has not. */
+  private volatile @Nullable String finishedBy;
+
+  /** Whether the callback knows of the end. Only the ending thread uses it. */
+  private boolean endReported;
 
   /**
    * The callbacks of a run.
@@ -137,7 +146,7 @@ final class NodeRun {
     ThreadedFencer fencer =
         new ThreadedFencer(fencing, deviceCalls, deviceMonitors, guard::mayBegin);
     fencer.runAgentsOn(agents);
-    this.thread = new NodeThread(cluster, settings.clock(), guard, this::died);
+    this.thread = new NodeThread(cluster, settings.clock(), guard, this::loopEnded);
     this.loop =
         new NodeLoop(
             controller,
@@ -167,6 +176,7 @@ final class NodeRun {
     thread.start(loop);
     deviceMonitors.begin();
     try {
+      layer.whenBroken(this::layerBroke);
       layer.start(this::take);
     } catch (RuntimeException e) {
       end(new HaException(settings.node() + " could not be started", e));
@@ -219,7 +229,7 @@ final class NodeRun {
   }
 
   boolean isLeaving() {
-    return leaving || ending.get();
+    return leaving || ending.get() != null;
   }
 
   /**
@@ -330,24 +340,33 @@ final class NodeRun {
   }
 
   private void finished(String reason) {
+    finishedBy = reason;
     thread.stop();
-    String unasked = settings.node() + " ended by itself: " + reason;
-    endSoon(leaving ? null : new HaException(unasked));
   }
 
-  private void died(Throwable cause) {
-    endSoon(new HaException(settings.node() + " ended by itself: its controller failed", cause));
+  private void layerBroke(HaException cause) {
+    finishedBy = cause.getMessage();
+    thread.fail(cause);
   }
 
-  private void endSoon(@Nullable HaException cause) {
-    Thread closer = new Thread(() -> end(cause), "ha-" + settings.cluster() + "-end");
-    closer.setDaemon(true);
-    closer.start();
+  private void loopEnded(@Nullable Throwable failure) {
+    String reason = finishedBy;
+    String unasked = settings.node() + " ended by itself: ";
+    if (failure != null) {
+      String why = reason == null ? "its controller failed" : reason;
+      if (ending.get() == null) {
+        LOG.error("cluster={} this node stops: {}", settings.cluster(), why, failure);
+      }
+      end(new HaException(unasked + why, failure));
+    } else if (reason != null) {
+      end(leaving ? null : new HaException(unasked + reason));
+    }
   }
 
-  /** Closes everything, in the reverse order of its creation. */
+  /** Closes everything, in the reverse order of its creation. If it throws, call it again. */
   private void end(@Nullable HaException cause) {
-    if (!ending.compareAndSet(false, true)) {
+    ending.compareAndSet(null, Thread.currentThread());
+    if (ending.get() != Thread.currentThread()) {
       return;
     }
     LOG.attempt("end the warm-up", warmup::end);
@@ -362,16 +381,16 @@ final class NodeRun {
     }
     LOG.attempt("end the companion", companion::end);
     guard.close();
-    try {
+    if (!endReported) {
       callbacks.ended().accept(cause);
-      lastWord = cause == null ? "it has left" : String.valueOf(cause.getMessage());
-      joined.completeExceptionally(new JoinException(settings.node(), lastWord));
-    } finally {
-      if (cause == null) {
-        ended.complete(null);
-      } else {
-        ended.completeExceptionally(cause);
-      }
+      endReported = true;
+    }
+    lastWord = cause == null ? "it has left" : String.valueOf(cause.getMessage());
+    joined.completeExceptionally(new JoinException(settings.node(), lastWord));
+    if (cause == null) {
+      ended.complete(null);
+    } else {
+      ended.completeExceptionally(cause);
     }
   }
 

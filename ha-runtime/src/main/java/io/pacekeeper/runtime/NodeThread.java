@@ -1,7 +1,7 @@
 package io.pacekeeper.runtime;
 
 import io.pacekeeper.runtime.lease.LeaseGuard;
-import io.pacekeeper.runtime.log.SafeLog;
+import io.pacekeeper.runtime.thread.Persistent;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -11,31 +11,31 @@ import org.jspecify.annotations.Nullable;
  * The thread that runs a node's loop. It sleeps until an input is posted or a timer is due.
  *
  * <p>An exception in the loop is a bug, and the thread ends. If resources may be active, it halts
- * the JVM first, because nothing could stop them any more.
+ * the JVM first, because nothing could stop them any more. The same thread then ends the run,
+ * because the JVM may be unable to start another one.
  */
 final class NodeThread {
-  private static final SafeLog LOG = new SafeLog(NodeThread.class);
-
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  private final String cluster;
   private final Clock clock;
   private final LeaseGuard guard;
-  private final Consumer<? super Throwable> died;
+  private final Consumer<@Nullable Throwable> ended;
+  private final Persistent ending = new Persistent(this::end);
   private final Thread thread;
   private volatile @Nullable NodeLoop loop;
   private volatile boolean stopped;
+  private volatile @Nullable Throwable failure;
 
   /**
    * Creates the thread without starting it.
    *
-   * @param died called on the thread with the exception that ended it
+   * @param ended called on the thread when the loop is over, with the exception that ended it, if
+   *     any; called again if it throws
    */
-  NodeThread(String cluster, Clock clock, LeaseGuard guard, Consumer<? super Throwable> died) {
-    this.cluster = cluster;
+  NodeThread(String cluster, Clock clock, LeaseGuard guard, Consumer<@Nullable Throwable> ended) {
     this.clock = clock;
     this.guard = guard;
-    this.died = died;
+    this.ended = ended;
     this.thread = new Thread(this::run, "ha-" + cluster + "-controller");
     thread.setDaemon(true);
   }
@@ -56,8 +56,17 @@ final class NodeThread {
     wake();
   }
 
-  /** Waits a few seconds for the thread to end. */
+  /** Ends the thread as if the loop had thrown this. */
+  void fail(Throwable cause) {
+    failure = cause;
+    stop();
+  }
+
+  /** Waits a few seconds for the thread to end, unless it is the caller. */
   void awaitEnd() {
+    if (isCurrent()) {
+      return;
+    }
     try {
       thread.join(PATIENCE.toMillis());
     } catch (InterruptedException e) {
@@ -78,8 +87,9 @@ final class NodeThread {
         }
       }
     } catch (Throwable e) {
-      end(e);
+      failure = e;
     }
+    ending.run();
   }
 
   private void sleep(long wakeAtNanos) {
@@ -92,14 +102,13 @@ final class NodeThread {
     }
   }
 
-  private void end(Throwable e) {
-    try {
-      if (guard.isArmed()) {
-        guard.halt("its controller failed while resources were active: " + e);
-      }
-    } finally {
-      LOG.error("cluster={} the controller failed; this node stops", cluster, e);
-      died.accept(e);
+  private void end() {
+    Throwable e = failure;
+    // The end of the run closes the guard, so it must not begin before the guard has this request.
+    if (e != null && guard.isArmed() && !guard.isHalting()) {
+      guard.halt("its controller failed while resources were active: " + e);
     }
+    Persistent.requireMemory();
+    ended.accept(e);
   }
 }

@@ -20,6 +20,7 @@ import io.pacekeeper.runtime.event.EventDispatcher;
 import io.pacekeeper.runtime.log.SafeLog;
 import io.pacekeeper.runtime.operation.ActiveResources;
 import io.pacekeeper.runtime.operation.Observers;
+import io.pacekeeper.runtime.thread.Persistent;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -66,6 +67,7 @@ final class RuntimeNode implements HaNode {
   private final Observers observers = new Observers();
   private final AtomicBoolean closing = new AtomicBoolean();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private final Persistent ender = new Persistent(this::end);
   private final ReentrantLock lock = new ReentrantLock();
 
   /**
@@ -375,9 +377,14 @@ final class RuntimeNode implements HaNode {
 
   private void closeSoon() {
     if (closing.compareAndSet(false, true)) {
-      Thread closer = new Thread(this::end, "ha-" + settings.cluster() + "-close");
-      closer.setDaemon(true);
-      closer.start();
+      try {
+        Thread closer = new Thread(ender, "ha-" + settings.cluster() + "-close");
+        closer.setDaemon(true);
+        closer.start();
+      } catch (OutOfMemoryError e) {
+        // There is no thread. The caller may be the last one who knows that the node has to end.
+        ender.run();
+      }
     }
   }
 
@@ -385,7 +392,7 @@ final class RuntimeNode implements HaNode {
   private void end() {
     NodeRun ending = current();
     try {
-      if (ending != null) {
+      if (ending != null && !closed.isDone()) {
         ending.leave("close was called");
         ending.awaitEnded(patience());
       }

@@ -284,6 +284,23 @@ class RuntimeNodeTest {
   }
 
   @Test
+  void aNodeWhoseLayerCannotBeRepairedEndsByItselfAndSaysWhy() {
+    ClusterLayer broken =
+        new SilentLayer() {
+          @Override
+          public void whenBroken(Consumer<? super HaException> listener) {
+            listener.accept(new HaException("its client is broken"));
+          }
+        };
+    HaNode node = FakeNodeBuilder.on(() -> broken).node("node1").halter(halts::add).start();
+
+    assertThat(node.whenClosed().toCompletableFuture())
+        .failsWithin(Duration.ofSeconds(10))
+        .withThrowableThat()
+        .withMessageContaining("node1 ended by itself: its client is broken");
+  }
+
+  @Test
   void aNodeWhoseLoopFailsWithSomethingActiveIsHalted() throws Exception {
     FailingAfterwards layer = new FailingAfterwards(store.layer());
     HaNode node =

@@ -2,6 +2,7 @@ package io.pacekeeper.runtime.companion;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.runtime.log.SafeLog;
+import io.pacekeeper.runtime.thread.Persistent;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -46,6 +47,7 @@ public final class CompanionProcess implements OuterGuard {
   private final Terms terms;
   private final Listener listener;
   private final Thread thread;
+  private final Missing missing = new Missing();
 
   /** Guards changes of the newest state. */
   private final ReentrantLock saying = new ReentrantLock();
@@ -129,7 +131,7 @@ public final class CompanionProcess implements OuterGuard {
     this.launch = launch;
     this.terms = terms;
     this.listener = listener;
-    this.thread = new Thread(this::run, "ha-" + cluster + "-companion");
+    this.thread = new Thread(new Persistent(this::run), "ha-" + cluster + "-companion");
     thread.setDaemon(true);
   }
 
@@ -213,6 +215,9 @@ public final class CompanionProcess implements OuterGuard {
   }
 
   private void run() {
+    // If this thread has failed, its companion has ended, too.
+    missing.since("it is being started");
+    missing.look();
     Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
     try (JarCopies jars =
         new JarCopies(
@@ -222,7 +227,6 @@ public final class CompanionProcess implements OuterGuard {
   }
 
   private void keepRunning(JarCopies jars) {
-    Missing missing = new Missing();
     Duration backoff = FIRST_BACKOFF;
     while (!closing) {
       Life current = null;
@@ -230,7 +234,7 @@ public final class CompanionProcess implements OuterGuard {
       try {
         current = begin(jars);
         life = current;
-        attend(current, missing);
+        attend(current);
         reason = "it ended with the exit status " + exitStatus(current);
       } catch (IOException e) {
         reason = e.getMessage() == null ? e.toString() : e.getMessage();
@@ -256,13 +260,13 @@ public final class CompanionProcess implements OuterGuard {
           reason,
           backoff.toMillis());
       missing.since(reason);
-      sleep(backoff, missing);
+      sleep(backoff);
       Duration doubled = backoff.multipliedBy(2);
       backoff = doubled.compareTo(LONGEST_BACKOFF) < 0 ? doubled : LONGEST_BACKOFF;
     }
   }
 
-  private void sleep(Duration time, Missing missing) {
+  private void sleep(Duration time) {
     long until = System.nanoTime() + time.toNanos();
     while (!closing && System.nanoTime() - until < 0) {
       LockSupport.parkNanos(this, until - System.nanoTime());
@@ -272,13 +276,19 @@ public final class CompanionProcess implements OuterGuard {
 
   private Life begin(JarCopies jars) throws IOException {
     WatchedProcess jvm = WatchedProcess.thisJvm();
-    Life begun = new Life(CompanionCommand.start(launch.mainClass(), jars));
     String greeting = greeting(jvm);
-    // On its own thread, because a companion that does not read blocks the pipe.
-    Thread reader = new Thread(() -> greetAndRead(begun, greeting), answers);
-    reader.setDaemon(true);
-    reader.start();
-    return begun;
+    Process process = CompanionCommand.start(launch.mainClass(), jars);
+    try {
+      Life begun = new Life(process);
+      // On its own thread, because a companion that does not read blocks the pipe.
+      Thread reader = new Thread(() -> greetAndRead(begun, greeting), answers);
+      reader.setDaemon(true);
+      reader.start();
+      return begun;
+    } catch (RuntimeException | Error e) {
+      process.destroyForcibly();
+      throw e;
+    }
   }
 
   private String greeting(WatchedProcess jvm) {
@@ -306,7 +316,7 @@ public final class CompanionProcess implements OuterGuard {
   }
 
   /** Sends the newest state to a process until that has ended or should end. */
-  private void attend(Life current, Missing missing) throws IOException {
+  private void attend(Life current) throws IOException {
     while (!current.ended) {
       Told told = newest;
       if (closing && told.reason().isEmpty()) {
@@ -427,9 +437,9 @@ public final class CompanionProcess implements OuterGuard {
     void over(long pid) {
       if (sinceNanos != null) {
         LOG.info("{} the companion, process {}, guards this JVM", name, pid);
+        listener.guards();
         sinceNanos = null;
         told = false;
-        listener.guards();
       }
     }
 
@@ -440,9 +450,9 @@ public final class CompanionProcess implements OuterGuard {
     void look() {
       Long since = sinceNanos;
       if (since != null && !told && System.nanoTime() - since > terms.missing().toNanos()) {
-        told = true;
         LOG.warn("{} no companion has guarded this JVM for a while: {}", name, reason);
         listener.doesNotGuard();
+        told = true;
       }
     }
   }

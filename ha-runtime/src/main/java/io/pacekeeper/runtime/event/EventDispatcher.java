@@ -5,6 +5,7 @@ import io.pacekeeper.api.ClusterListener;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.runtime.log.LogContext;
 import io.pacekeeper.runtime.log.SafeLog;
+import io.pacekeeper.runtime.thread.Persistent;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -56,6 +57,9 @@ public final class EventDispatcher implements Consumer<ClusterEvent>, AutoClosea
   private final AtomicBoolean started = new AtomicBoolean();
   private final AtomicLong dropped = new AtomicLong();
 
+  /** Whether the thread has taken {@link Item#END}. Only the thread uses it. */
+  private boolean last;
+
   /**
    * Creates a dispatcher.
    *
@@ -65,7 +69,7 @@ public final class EventDispatcher implements Consumer<ClusterEvent>, AutoClosea
     this.log = log;
     this.cluster = log.cluster();
     this.others = others;
-    this.thread = new Thread(this::run, "ha-" + cluster + "-events");
+    this.thread = new Thread(new Persistent(this::run), "ha-" + cluster + "-events");
     thread.setDaemon(true);
   }
 
@@ -125,9 +129,10 @@ public final class EventDispatcher implements Consumer<ClusterEvent>, AutoClosea
   private void run() {
     // For as long as the thread lives, because only listeners use it.
     log.enter();
-    while (true) {
+    while (!last) {
       try {
         Item item = next();
+        last = item.isLast();
         warnOfDropped();
         ClusterEvent event = item.event();
         if (event != null) {
@@ -135,9 +140,6 @@ public final class EventDispatcher implements Consumer<ClusterEvent>, AutoClosea
         }
         news.set(false);
         LOG.attempt("tell the listeners of resources", others);
-        if (item.isLast()) {
-          return;
-        }
       } catch (InterruptedException e) {
         // A listener interrupted the thread, which must go on until close() is called.
         LOG.debug("cluster={} the thread of the events was interrupted", cluster, e);

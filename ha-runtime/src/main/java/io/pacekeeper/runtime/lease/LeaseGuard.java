@@ -151,6 +151,11 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
     return haltReason.get() != null || lateNanos(deadlines, nanoTime.getAsLong()) >= 0;
   }
 
+  /** Returns whether the halt has been requested. */
+  public boolean isHalting() {
+    return haltReason.get() != null;
+  }
+
   /** Returns whether a resource that may run only once is, or could be, active. */
   public boolean isArmed() {
     Effect.Guard current = deadlines;
@@ -177,7 +182,24 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
       watch();
     } catch (Throwable e) {
       // Nothing may be active without a guard.
-      end("its guard failed: " + e, wordNanos);
+      haltAfter(e);
+    }
+  }
+
+  /** Halts even if the heap is too full to put the reason into words, or for the first attempt. */
+  private void haltAfter(Throwable failure) {
+    try {
+      say("its guard failed: " + failure, wordNanos);
+    } catch (Throwable e) {
+      // The exit status has to do.
+    }
+    while (true) {
+      try {
+        halter.halt(HALT_STATUS);
+        return;
+      } catch (Throwable e) {
+        LockSupport.parkNanos(this, LOOK_EVERY_NANOS);
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.runtime.log.SafeLog;
+import io.pacekeeper.runtime.thread.Persistent;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -156,9 +157,9 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
     if (alive == limit) {
       return null; // The next thread that is free takes it.
     }
-    alive++;
     made++;
     called = new OperationThread(this, "ha-" + cluster + "-operation-" + made);
+    alive++;
     return called;
   }
 
@@ -212,7 +213,7 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
         alive--;
         return null;
       }
-      fresh = call();
+      fresh = callIfPossible();
     } finally {
       lock.unlock();
     }
@@ -223,6 +224,15 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
       LOG.error("an operation thread could not be started", e);
     }
     return action;
+  }
+
+  /** Like {@link #call}, for a thread that has taken a task and must not lose it. */
+  private @Nullable OperationThread callIfPossible() {
+    try {
+      return call();
+    } catch (OutOfMemoryError e) {
+      return null;
+    }
   }
 
   private boolean isWork() {
@@ -262,16 +272,20 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
     private final OperationThreads owner;
     private final Condition call;
 
+    /** The pool counts this thread until its work returns, so it must not die. */
+    private final Persistent work;
+
     private OperationThread(OperationThreads owner, String name) {
       super(name);
       this.owner = owner;
       this.call = owner.lock.newCondition();
+      this.work = new Persistent(() -> owner.work(this));
       setDaemon(true);
     }
 
     @Override
     public void run() {
-      owner.work(this);
+      work.run();
     }
   }
 }

@@ -125,6 +125,21 @@ class CompanionProcessTest {
     assertThat(missing).hasValue(0);
   }
 
+  @Test
+  @Tag("thorough")
+  void anErrorOnItsThreadIsFollowedByAnotherCompanion() {
+    whenItGuards =
+        () -> {
+          if (guards.get() == 1) {
+            throw new OutOfMemoryError("planted by a test");
+          }
+        };
+
+    companion.start();
+
+    await().atMost(PATIENCE).until(() -> guards.get() == 2);
+  }
+
   /** It would write into the application's log files, or fill the pipe. */
   @Test
   void itDoesNotUseTheLoggingBackendOnItsClassPath() {

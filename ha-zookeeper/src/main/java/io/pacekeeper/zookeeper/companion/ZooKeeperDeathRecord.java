@@ -102,6 +102,7 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
       try {
         ZooKeeper zooKeeper = session.connected();
         if (zooKeeper == null) {
+          session.repair();
           LockSupport.parkNanos(WARM_AGAIN_NANOS);
         } else {
           plan.follow(zooKeeper);

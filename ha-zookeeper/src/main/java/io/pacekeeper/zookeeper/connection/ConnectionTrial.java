@@ -79,7 +79,7 @@ public final class ConnectionTrial {
   }
 
   /** Returns what an exception says, as a part of a sentence. */
-  static String sentence(Exception e) {
+  static String sentence(Throwable e) {
     String message = e.getMessage();
     return message == null || message.isEmpty()
         ? e.toString()

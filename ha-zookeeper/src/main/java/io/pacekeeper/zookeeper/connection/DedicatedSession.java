@@ -6,6 +6,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ConnectStringParser;
+import org.apache.zookeeper.client.StaticHostProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +26,18 @@ public final class DedicatedSession implements AutoCloseable {
     private volatile boolean connected;
     private volatile boolean over;
     private volatile @Nullable ZooKeeper zooKeeper;
+    private final ClientThreads threads =
+        new ClientThreads(
+            new StaticHostProvider(
+                new ConnectStringParser(options.connectString()).getServerAddresses()));
+
+    boolean isOver() {
+      return over || threads.hasEnded();
+    }
 
     @Override
     public void process(WatchedEvent event) {
+      threads.inWatcher();
       switch (event.getState()) {
         case SyncConnected -> connected = true;
         case Expired -> {
@@ -55,7 +66,7 @@ public final class DedicatedSession implements AutoCloseable {
   public @Nullable ZooKeeper await(long untilNanos) throws IOException {
     while (!closed && System.nanoTime() - untilNanos < 0) {
       Handle current = handle;
-      if (current == null || current.over) {
+      if (current == null || current.isOver()) {
         replace();
       } else if (current.connected) {
         return current.zooKeeper;
@@ -69,12 +80,25 @@ public final class DedicatedSession implements AutoCloseable {
   /** Returns the handle if it is connected now, else null. Any thread may call this. */
   public @Nullable ZooKeeper connected() {
     Handle current = handle;
-    return current != null && current.connected && !current.over ? current.zooKeeper : null;
+    return current != null && current.connected && !current.isOver() ? current.zooKeeper : null;
   }
 
   /** Has another session take the place of this one, perhaps at another server. */
   public void replace() throws IOException {
     replace(handle);
+  }
+
+  /** Replaces a handle that will never connect again, if that is possible now. */
+  public void repair() {
+    Handle current = handle;
+    // A login that is refused would be refused every time.
+    ZooKeeper zooKeeper = current == null ? null : current.zooKeeper;
+    if (current != null
+        && current.isOver()
+        && zooKeeper != null
+        && zooKeeper.getState() != ZooKeeper.States.AUTH_FAILED) {
+      replaceQuietly(current);
+    }
   }
 
   private void replaceQuietly(Handle former) {
@@ -97,6 +121,7 @@ public final class DedicatedSession implements AutoCloseable {
             options.sessionTimeoutMillis(),
             next,
             false,
+            next.threads,
             options.clientConfig());
     Credentials credentials = options.credentials();
     if (credentials != null) {
@@ -112,7 +137,7 @@ public final class DedicatedSession implements AutoCloseable {
     closed = true;
     Handle last = handle;
     handle = null;
-    ZooKeeper zooKeeper = last == null ? null : last.zooKeeper;
+    ZooKeeper zooKeeper = closable(last);
     if (zooKeeper != null) {
       try {
         zooKeeper.close((int) Duration.ofSeconds(1).toMillis());
@@ -124,7 +149,7 @@ public final class DedicatedSession implements AutoCloseable {
 
   /** Closing waits for the server; whoever needs another one has no time for that. */
   private static void end(@Nullable Handle former) {
-    ZooKeeper zooKeeper = former == null ? null : former.zooKeeper;
+    ZooKeeper zooKeeper = closable(former);
     if (zooKeeper != null) {
       daemon(
           () -> {
@@ -135,6 +160,16 @@ public final class DedicatedSession implements AutoCloseable {
             }
           });
     }
+  }
+
+  /** Returns the client, unless closing it would wait forever for its send thread. */
+  private static @Nullable ZooKeeper closable(@Nullable Handle handle) {
+    ZooKeeper zooKeeper = handle == null ? null : handle.zooKeeper;
+    if (handle == null || zooKeeper == null || !handle.threads.hasSenderEnded()) {
+      return zooKeeper;
+    }
+    zooKeeper.getTestable().injectSessionExpiration(); // Ends the event thread.
+    return null;
   }
 
   private static void daemon(Runnable work) {

@@ -1,11 +1,13 @@
 package io.pacekeeper.zookeeper.connection;
 
+import io.pacekeeper.api.HaException;
 import io.pacekeeper.runtime.log.SafeLog;
+import io.pacekeeper.runtime.thread.Persistent;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.curator.CuratorZookeeperClient;
 import org.apache.curator.RetryPolicy;
 import org.apache.curator.RetrySleeper;
@@ -15,13 +17,16 @@ import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.HostProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection to ZooKeeper. Curator starts, replaces and closes the handles: there is another
- * one when a session has expired; whether a handle is connected is heard from the handle itself,
- * because Curator tells it late and through a queue that may drop it. Curator's framework, which
- * retries and has two threads, is not used.
+ * The connection to ZooKeeper. Curator starts, replaces and closes the handles. Its framework,
+ * which retries and has two threads, is not used. The state comes from the handle itself, because
+ * Curator reports it late and through a queue that may drop it.
+ *
+ * <p>A supervisor thread looks at the handle once a second, and has it replaced if it is of no use
+ * any more, for whatever reason. It relies on no event, because a broken client sends none.
  */
 public final class ZooKeeperConnection implements AutoCloseable {
   private static final SafeLog log = new SafeLog(ZooKeeperConnection.class);
@@ -29,31 +34,69 @@ public final class ZooKeeperConnection implements AutoCloseable {
   /** How long closing may take before it goes on in the background. */
   private static final int CLOSE_TIMEOUT_MILLIS = 5_000;
 
-  /** How long it takes until somebody who was not believed tries again. */
-  private static final int LOGIN_AGAIN_MILLIS = 5_000;
+  private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
-  /** Hears of the connection; called on ZooKeeper's event thread. */
+  /** After how many looks a refused login is tried again. */
+  private static final int LOGIN_AGAIN_LOOKS = 5;
+
+  /** The fewest looks that a handle has for its first connection, and for an answer. */
+  private static final int PATIENT_LOOKS = 20;
+
+  /** After so many clients in a row that broke or could not be created, a restart may help more. */
+  static final int MOST_FAULTS = 60;
+
+  /** Hears of the connection, on ZooKeeper's event thread or the supervisor. Must not block. */
   public interface Listener {
     /** The handle is connected, for the first time or again. */
     void connected(ZooKeeper zooKeeper);
 
-    /** The handle is not connected, or there is another one from now on. */
+    /** The handle is not connected. */
     void disconnected();
 
-    /** The servers do not believe who this is; it is tried again with another handle. */
+    /** The servers refuse the credentials; another handle tries again. */
     void loginRefused();
+
+    /** The handle is given up, and may never answer what it was asked. */
+    void abandoned();
+
+    /** Called at each look. Returns for how many looks the oldest answer has been missing. */
+    int look();
+
+    /** No client has worked for a long time. The supervisor goes on trying. */
+    void broken(HaException cause);
+  }
+
+  /** Creates ZooKeeper's client. */
+  @FunctionalInterface
+  interface Clients {
+    ZooKeeper create(Watcher watcher, HostProvider servers) throws IOException;
   }
 
   private final ZooKeeperOptions options;
   private final Listener listener;
+  private final Clients clients;
+  private final long lookNanos;
   private final CuratorZookeeperClient curator;
-  private final AtomicReference<@Nullable Handle> latest = new AtomicReference<>();
+  private final Thread supervisor = thread(new Persistent(this::supervise), "supervisor");
+  private volatile @Nullable Handle latest;
   private volatile boolean closed;
-  private volatile String refusal = "";
+
+  /** Why there is no handle, or null if there is one. */
+  private volatile @Nullable Throwable obstacle;
+
+  /** The faults since a handle last worked. Only the supervisor uses it. */
+  private int faults;
 
   public ZooKeeperConnection(ZooKeeperOptions options, Listener listener) {
+    this(options, listener, clients(options), LOOK_EVERY);
+  }
+
+  ZooKeeperConnection(
+      ZooKeeperOptions options, Listener listener, Clients clients, Duration lookEvery) {
     this.options = options;
     this.listener = listener;
+    this.clients = clients;
+    this.lookNanos = lookEvery.toNanos();
     int timeout = options.sessionTimeoutMillis();
     // Nobody waits for the connection; Curator warns if its timeout is longer than the session's.
     this.curator =
@@ -68,6 +111,17 @@ public final class ZooKeeperConnection implements AutoCloseable {
             false);
   }
 
+  static Clients clients(ZooKeeperOptions options) {
+    return (watcher, servers) ->
+        new ZooKeeper(
+            options.connectString(),
+            options.sessionTimeoutMillis(),
+            watcher,
+            false,
+            servers,
+            options.clientConfig());
+  }
+
   /**
    * Begins to connect, and goes on trying.
    *
@@ -77,13 +131,17 @@ public final class ZooKeeperConnection implements AutoCloseable {
     try {
       curator.start();
     } catch (Exception e) {
-      refusal = ConnectionTrial.sentence(e);
-    }
-    if (latest.get() == null) {
-      curator.close();
       throw new IllegalArgumentException(
-          "the ZooKeeper client cannot be created for " + options.describe() + ": " + refusal);
+          "the ZooKeeper client cannot be created for %s: %s"
+              .formatted(options.describe(), ConnectionTrial.sentence(e)));
     }
+    supervisor.start();
+  }
+
+  /** Returns why no client can be created now, or null if there is one. */
+  public @Nullable String obstacle() {
+    Throwable cause = obstacle;
+    return cause == null ? null : "no client can be created: " + ConnectionTrial.sentence(cause);
   }
 
   /**
@@ -91,10 +149,10 @@ public final class ZooKeeperConnection implements AutoCloseable {
    * not answered is answered as lost.
    */
   public void leaveServer() {
-    Handle current = latest.get();
+    Handle current = latest;
     if (current != null && current.connected && !closed && options.hasSeveralServers()) {
       log.warn("a ZooKeeper server does not answer: trying the next one");
-      thread(() -> leaveServer(current.zooKeeper.join())).start();
+      thread(() -> leaveServer(current.zooKeeper.join()), "leave").start();
     }
   }
 
@@ -114,41 +172,83 @@ public final class ZooKeeperConnection implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    Thread closing = thread(this::endSession);
-    closing.start();
+    LockSupport.unpark(supervisor);
     try {
-      closing.join(CLOSE_TIMEOUT_MILLIS);
+      supervisor.join(CLOSE_TIMEOUT_MILLIS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void endSession() {
-    log.attempt("close Curator's client", curator::close);
-    // Curator loads a class to close the handle. If it could not, the session would live on.
-    Handle last = latest.get();
-    try {
-      if (last != null) {
-        last.zooKeeper.join().close();
+  private void supervise() {
+    while (!closed) {
+      Thread.interrupted();
+      LockSupport.parkNanos(this, lookNanos);
+      Handle current = latest;
+      if (current != null && !closed) {
+        look(current);
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    }
+    endSession();
+  }
+
+  private void look(Handle handle) {
+    String fault = handle.fault(listener.look());
+    if (fault != null) {
+      faults++;
+      replace(handle);
+      log.warn("the ZooKeeper client of {} is replaced: {}", options.describe(), fault);
+    } else if (handle.isSpent()) {
+      replace(handle);
+    } else if (handle.connected || handle.unconnectedLooks > PATIENT_LOOKS / 2) {
+      faults = 0;
+    }
+    if (faults >= MOST_FAULTS) {
+      String why = fault == null ? obstacle() : fault;
+      HaException broken =
+          new HaException(
+              "its ZooKeeper client has failed %s times in a row: %s".formatted(faults, why));
+      listener.broken(broken);
+      faults = 0;
     }
   }
 
   private void replace(Handle handle) {
-    if (handle != latest.get() || closed) {
-      return;
-    }
     try {
-      curator.reset();
-    } catch (Exception e) {
-      refusal = ConnectionTrial.sentence(e);
+      Persistent.requireMemory();
+      handle.abandon();
+      // If Curator has failed to create the last handle, this call is the next attempt.
+      if (curator.getZooKeeper() == handle.zooKeeper.join()) {
+        curator.reset();
+      }
+      obstacle = null;
+    } catch (Exception | Error e) {
+      obstacle = e;
+      faults++;
     }
   }
 
-  private static Thread thread(Runnable work) {
-    Thread thread = new Thread(work, "ha-zookeeper-curator");
+  private void endSession() {
+    Handle last = latest;
+    if (last == null) {
+      return;
+    }
+    if (last.abandoned || last.threads.hasSenderEnded()) {
+      // Closing would wait for the send thread forever.
+      log.attempt("give up the ZooKeeper client", last::abandon);
+      return;
+    }
+    log.attempt("close Curator's client", curator::close);
+    try {
+      // Curator loads a class to close the handle. If it could not, the session would live on.
+      last.zooKeeper.join().close();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static Thread thread(Runnable work, String name) {
+    Thread thread = new Thread(work, "ha-zookeeper-" + name);
     thread.setDaemon(true);
     return thread;
   }
@@ -157,98 +257,148 @@ public final class ZooKeeperConnection implements AutoCloseable {
   private final class Handles implements ZookeeperFactory {
     @Override
     public ZooKeeper newZooKeeper(
-        String connectString, int sessionTimeout, Watcher watcher, boolean canBeReadOnly)
-        throws Exception {
-
-      Handle before = latest.get();
-      if (before != null && before.connected) {
-        before.connected = false;
-        listener.disconnected();
-      }
-      Handle handle = new Handle(watcher);
-      ZooKeeper zooKeeper;
+        String connectString, int sessionTimeout, Watcher curatorsWatcher, boolean canBeReadOnly)
+        throws IOException {
+      // Curator does not hear the events: it would replace an expired handle on the event thread,
+      // and never try again if that fails.
+      Handle handle = new Handle();
+      ZooKeeper zooKeeper = clients.create(handle, handle.threads);
       try {
-        zooKeeper =
-            new ZooKeeper(
-                connectString,
-                sessionTimeout,
-                handle,
-                canBeReadOnly,
-                options.servers(),
-                options.clientConfig());
-      } catch (IOException | RuntimeException e) {
-        refusal = ConnectionTrial.sentence(e);
-        throw e;
+        Credentials credentials = options.credentials();
+        if (credentials != null) {
+          // Before anybody hears of the handle, so that no request goes ahead of it.
+          zooKeeper.addAuthInfo(Credentials.SCHEME, credentials.token());
+        }
+      } catch (RuntimeException | Error e) {
+        handle.failed = true;
       }
-      Credentials credentials = options.credentials();
-      if (credentials != null) {
-        // Before anybody hears of the handle, so that no request goes ahead of it.
-        zooKeeper.addAuthInfo(Credentials.SCHEME, credentials.token());
-      }
-      latest.set(handle);
+      latest = handle;
       handle.zooKeeper.complete(zooKeeper);
       return zooKeeper;
     }
   }
 
-  /** Hears what becomes of one handle, and lets Curator hear it afterwards. */
+  /** One client of ZooKeeper, and what is known of it. */
   private final class Handle implements Watcher {
-    private final Watcher curatorsWatcher;
+    private final ClientThreads threads = new ClientThreads(options.servers());
     private final CompletableFuture<ZooKeeper> zooKeeper = new CompletableFuture<>();
     private volatile boolean connected;
-    private final AtomicInteger connections = new AtomicInteger();
+    private volatile boolean wasConnected;
+    private volatile long lostNanos;
 
-    Handle(Watcher curatorsWatcher) {
-      this.curatorsWatcher = curatorsWatcher;
-    }
+    /** Whether an event was lost, or the handle could not be prepared. */
+    private volatile boolean failed;
+
+    private volatile boolean abandoned;
+
+    /** Looks are counted instead of time, so that a pause of the JVM is not taken for a fault. */
+    private int unconnectedLooks;
+
+    private int refusedLooks;
 
     @Override
     public void process(WatchedEvent event) {
-      // The first event may come before the constructor of the handle has returned.
-      ZooKeeper mine = zooKeeper.join();
-      if (event.getType() == EventType.None && this == latest.get() && !closed) {
-        changed(mine, event.getState());
+      try {
+        threads.inWatcher();
+        // The first event may come before the constructor of the handle has returned.
+        ZooKeeper mine = zooKeeper.join();
+        if (event.getType() == EventType.None) {
+          changed(mine, event.getState());
+        }
+      } catch (RuntimeException | Error e) {
+        failed = true;
+        throw e;
       }
-      curatorsWatcher.process(event);
     }
 
-    /**
-     * Takes a new session if this one is not back within its timeout. Servers that have lost their
-     * data would refuse it forever.
-     */
-    private void giveUpLater(ZooKeeper mine) {
-      int lost = connections.get();
-      CompletableFuture.delayedExecutor(
-              mine.getSessionTimeout(), TimeUnit.MILLISECONDS, Runnable::run)
-          .execute(
-              () -> {
-                if (connections.get() == lost && this == latest.get() && !closed) {
-                  mine.getTestable().injectSessionExpiration();
-                }
-              });
-    }
-
-    private void changed(ZooKeeper mine, Event.KeeperState state) {
+    private synchronized void changed(ZooKeeper mine, Event.KeeperState state) {
+      if (abandoned || failed || closed) {
+        return;
+      }
       switch (state) {
         case SyncConnected -> {
           connected = true;
-          connections.incrementAndGet();
+          wasConnected = true;
           listener.connected(mine);
         }
         case SaslAuthenticated -> {}
         default -> {
-          if (connected) {
-            connected = false;
-            listener.disconnected();
-            giveUpLater(mine);
-          }
+          disconnect();
           if (state == Event.KeeperState.AuthFailed) {
-            // This handle never tries again, and what issues tickets may just have been away.
             listener.loginRefused();
-            CompletableFuture.delayedExecutor(
-                    LOGIN_AGAIN_MILLIS, TimeUnit.MILLISECONDS, work -> thread(work).start())
-                .execute(() -> replace(this));
+          } else if (state == Event.KeeperState.Expired) {
+            LockSupport.unpark(supervisor);
           }
+        }
+      }
+    }
+
+    private void disconnect() {
+      if (connected) {
+        lostNanos = System.nanoTime();
+        listener.disconnected();
+        connected = false;
+      }
+    }
+
+    /** Returns what is broken in this client, or null. */
+    @Nullable String fault(int unansweredLooks) {
+      // In this order, because the threads also end after the state has.
+      boolean ended = threads.hasEnded();
+      if (abandoned || !zooKeeper.join().getState().isAlive()) {
+        return null;
+      } else if (ended) {
+        return "one of its threads has died";
+      } else if (failed) {
+        return "it has failed to handle an event";
+      }
+      // The client swallows what a callback throws. A silent server is noticed long before.
+      return connected && unansweredLooks > patientLooks() ? "it has lost an answer" : null;
+    }
+
+    /** Returns whether this client is unlikely to connect again. */
+    boolean isSpent() {
+      ZooKeeper mine = zooKeeper.join();
+      ZooKeeper.States state = mine.getState();
+      if (abandoned || state == ZooKeeper.States.CLOSED) {
+        return true;
+      } else if (state == ZooKeeper.States.AUTH_FAILED) {
+        // This handle never tries again, and what issues tickets may just have been away.
+        return ++refusedLooks > LOGIN_AGAIN_LOOKS;
+      } else if (connected) {
+        return false;
+      }
+      unconnectedLooks++;
+      // Servers that have lost their data would refuse the session forever.
+      return wasConnected
+          ? System.nanoTime() - lostNanos > TimeUnit.MILLISECONDS.toNanos(mine.getSessionTimeout())
+          : unconnectedLooks > 2 * patientLooks();
+    }
+
+    private long patientLooks() {
+      return Math.max(PATIENT_LOOKS, options.sessionTimeout().toNanos() / lookNanos);
+    }
+
+    /**
+     * Ends the threads without waiting. The session stays until it times out, and so does the
+     * member document, which the node takes over before anybody misses it.
+     */
+    synchronized void abandon() {
+      if (abandoned) {
+        return;
+      }
+      ZooKeeper mine = zooKeeper.join();
+      if (mine.getState().isAlive()) {
+        mine.getTestable().injectSessionExpiration();
+      }
+      disconnect();
+      listener.abandoned();
+      abandoned = true;
+      if (threads.hasSenderEnded()) {
+        try {
+          mine.getTestable().closeSocket();
+        } catch (IOException e) {
+          log.debug("the socket of a dead ZooKeeper client cannot be closed", e);
         }
       }
     }

@@ -47,6 +47,9 @@ final class ChangeWatcher {
   /** The documents that are being read, and whether each has to be read once more. */
   private final ConcurrentMap<DocumentKey, Boolean> underWay = new ConcurrentHashMap<>();
 
+  /** How many looks each of those readings has seen. */
+  private final ConcurrentMap<DocumentKey, Integer> looks = new ConcurrentHashMap<>();
+
   private volatile @Nullable Interest interest;
 
   /** The handle whose watches are set, and what it watches or was asked to. */
@@ -118,6 +121,22 @@ final class ChangeWatcher {
     if (begins[0]) {
       read(key);
     }
+  }
+
+  /** Counts a look, and returns how many the oldest reading has seen. */
+  int look() {
+    looks.keySet().retainAll(underWay.keySet());
+    int most = 0;
+    for (DocumentKey key : underWay.keySet()) {
+      most = Math.max(most, looks.merge(key, 1, Integer::sum));
+    }
+    return most;
+  }
+
+  /** Forgets the readings of a handle that may never finish them. */
+  void abandon() {
+    underWay.clear();
+    looks.clear();
   }
 
   private Set<String> wanted() {
@@ -219,13 +238,13 @@ final class ChangeWatcher {
         new DocumentReader.Answer() {
           @Override
           public void found(Stored stored) {
-            mailbox.accept(new Input.Changed(stored));
+            pass(zooKeeper, new Input.Changed(stored));
             finished(key);
           }
 
           @Override
           public void absent() {
-            mailbox.accept(new Input.Removed(key));
+            pass(zooKeeper, new Input.Removed(key));
             finished(key);
           }
 
@@ -239,7 +258,15 @@ final class ChangeWatcher {
         });
   }
 
+  /** Drops what an abandoned handle has read, which may be older than what its successor has. */
+  private void pass(ZooKeeper zooKeeper, Input.FromLayer news) {
+    if (connected.get() == zooKeeper) {
+      mailbox.accept(news);
+    }
+  }
+
   private void finished(DocumentKey key) {
+    looks.remove(key);
     Boolean again = underWay.computeIfPresent(key, (k, more) -> more ? Boolean.FALSE : null);
     if (again != null) {
       read(key);

@@ -38,10 +38,20 @@ final class PendingRequests {
     pending.forEach(Pending::giveUp);
   }
 
+  /** Counts a look, and returns how many the oldest request has seen. For one thread only. */
+  int look() {
+    int most = 0;
+    for (Pending request : pending) {
+      most = Math.max(most, ++request.looks);
+    }
+    return most;
+  }
+
   /** One request. */
   final class Pending {
     private final Input.FromLayer ifNothingIsKnown;
     private final AtomicBoolean answered = new AtomicBoolean();
+    private int looks;
 
     private Pending(Input.FromLayer ifNothingIsKnown) {
       this.ifNothingIsKnown = ifNothingIsKnown;
@@ -49,9 +59,15 @@ final class PendingRequests {
 
     void answer(Input.FromLayer input) {
       if (answered.compareAndSet(false, true)) {
+        try {
+          mailbox.accept(input);
+        } catch (Error e) {
+          // It has not arrived, so it is still owed.
+          answered.set(false);
+          throw e;
+        }
         pending.remove(this);
         silence.answered();
-        mailbox.accept(input);
       }
     }
 

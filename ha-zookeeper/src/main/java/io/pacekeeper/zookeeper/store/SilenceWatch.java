@@ -53,21 +53,27 @@ final class SilenceWatch {
 
   /** Something was answered. */
   synchronized void answered() {
-    unanswered--;
+    unanswered = Math.max(0, unanswered - 1);
     silentLooks = 0;
+  }
+
+  /** What was asked will not be answered any more. */
+  synchronized void forget() {
+    unanswered = 0;
   }
 
   private void look() {
     boolean silent;
     synchronized (this) {
-      looking = unanswered > 0;
-      if (!looking) {
+      looking = false;
+      if (unanswered == 0) {
         return;
       }
       silentLooks++;
       silent = silentLooks == LOOKS;
       silentLooks = silent ? 0 : silentLooks;
       later.execute(this::look);
+      looking = true; // Not before: if there is no next look, the next request begins one.
     }
     if (silent) {
       onSilence.run();

@@ -1,5 +1,6 @@
 package io.pacekeeper.zookeeper.store;
 
+import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.DocumentKey;
@@ -19,6 +20,7 @@ import io.pacekeeper.zookeeper.json.JacksonCheck;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -54,6 +56,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
 
   private volatile @Nullable Started sinceStart;
   private volatile @Nullable Session session;
+  private volatile Consumer<? super HaException> onBroken = cause -> {};
 
   /** Why the servers do not admit this node, if they said so since it was connected last. */
   private volatile @Nullable String refusal;
@@ -112,6 +115,11 @@ public final class ZooKeeperLayer implements ClusterLayer {
             new PendingRequests(mailbox, silence),
             new ChangeWatcher(paths, reader, this::connected, isToBeRead, mailbox));
     connection.start();
+  }
+
+  @Override
+  public void whenBroken(Consumer<? super HaException> listener) {
+    onBroken = listener;
   }
 
   @Override
@@ -325,14 +333,20 @@ public final class ZooKeeperLayer implements ClusterLayer {
 
   /** Makes the handle ready before anybody hears that it is connected. */
   private final class Connected implements ZooKeeperConnection.Listener {
+    /** For how many looks a connected handle has not become ready; negative if none is about to. */
+    private final AtomicInteger unreadyLooks = new AtomicInteger(-1);
+
     @Override
     public void connected(ZooKeeper zooKeeper) {
       long mine = epoch.incrementAndGet();
+      unreadyLooks.set(0);
       silence.asked();
       Consumer<Code> done =
           code -> {
             silence.answered();
-            ready(zooKeeper, mine, code);
+            if (!ZooKeeperErrors.isLossOfConnection(code)) {
+              ready(zooKeeper, mine, code);
+            }
           };
       if (options.creating()) {
         containers.ensure(zooKeeper, done);
@@ -341,12 +355,9 @@ public final class ZooKeeperLayer implements ClusterLayer {
       }
     }
 
-    private void ready(ZooKeeper zooKeeper, long mine, Code code) {
+    private synchronized void ready(ZooKeeper zooKeeper, long mine, Code code) {
       Started started = sinceStart;
-      if (started == null
-          || closed.get()
-          || epoch.get() != mine
-          || ZooKeeperErrors.isLossOfConnection(code)) {
+      if (started == null || closed.get() || epoch.get() != mine) {
         return;
       }
       if (code == Code.SESSIONCLOSEDREQUIRESASLAUTH) {
@@ -368,6 +379,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
       refusal = null;
       started.watcher().apply(zooKeeper);
       started.mailbox().accept(new Input.Connected(id));
+      unreadyLooks.set(-1);
     }
 
     @Override
@@ -384,14 +396,35 @@ public final class ZooKeeperLayer implements ClusterLayer {
     }
 
     @Override
-    public void disconnected() {
+    public synchronized void disconnected() {
       epoch.incrementAndGet();
+      unreadyLooks.set(-1);
       boolean wasReady = session != null;
       session = null;
       Started started = sinceStart;
       if (started != null && wasReady && !closed.get()) {
         started.mailbox().accept(new Input.Disconnected());
       }
+    }
+
+    @Override
+    public void abandoned() {
+      Started started = Objects.requireNonNull(sinceStart);
+      started.answers().giveUp();
+      started.watcher().abandon();
+      silence.forget();
+    }
+
+    @Override
+    public int look() {
+      Started started = Objects.requireNonNull(sinceStart);
+      int unready = unreadyLooks.updateAndGet(looks -> looks < 0 ? looks : looks + 1);
+      return Math.max(unready, Math.max(started.answers().look(), started.watcher().look()));
+    }
+
+    @Override
+    public void broken(HaException cause) {
+      onBroken.accept(cause);
     }
   }
 }

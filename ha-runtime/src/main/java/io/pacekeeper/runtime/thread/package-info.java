@@ -1,0 +1,7 @@
+/** Keeps the threads of a node working when the JVM lacks memory or threads for a while. */
+@NullMarked
+@ToolApi
+package io.pacekeeper.runtime.thread;
+
+import io.pacekeeper.api.ToolApi;
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,60 @@
+package io.pacekeeper.zookeeper.connection;
+
+import java.net.InetSocketAddress;
+import java.util.Collection;
+import org.apache.zookeeper.client.HostProvider;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The two threads of one ZooKeeper client. If one dies, the client goes on calling itself connected
+ * and answers nothing. It does not reveal them, so they are noted when they call: the send thread
+ * asks for a server, and the event thread calls the watcher.
+ */
+final class ClientThreads implements HostProvider {
+  private final HostProvider servers;
+  private volatile @Nullable Thread sender;
+  private volatile @Nullable Thread events;
+
+  ClientThreads(HostProvider servers) {
+    this.servers = servers;
+  }
+
+  /** Notes the calling thread as the event thread. */
+  void inWatcher() {
+    events = Thread.currentThread();
+  }
+
+  /** Returns whether a thread has ended. Both also do when the session ends. */
+  boolean hasEnded() {
+    return hasEnded(sender) || hasEnded(events);
+  }
+
+  boolean hasSenderEnded() {
+    return hasEnded(sender);
+  }
+
+  private static boolean hasEnded(@Nullable Thread thread) {
+    return thread != null && !thread.isAlive();
+  }
+
+  @Override
+  public InetSocketAddress next(long spinDelay) {
+    sender = Thread.currentThread();
+    return servers.next(spinDelay);
+  }
+
+  @Override
+  public int size() {
+    return servers.size();
+  }
+
+  @Override
+  public void onConnected() {
+    servers.onConnected();
+  }
+
+  @Override
+  public boolean updateServerList(Collection<InetSocketAddress> list, InetSocketAddress current) {
+    return servers.updateServerList(list, current);
+  }
+}
