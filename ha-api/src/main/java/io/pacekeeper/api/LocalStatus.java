@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param leaseLength the time that a renewal lasts
  * @param dc the designated controller (DC), or null if no member is DC as far as this node knows
  * @param members the names of the members, as far as this node knows
- * @param resources the resources that this node has code for, by id
+ * @param resources the resources that this node has code for, by id. On a node that runs the agents
+ *     of its host, these include what administrators have made
  */
 public record LocalStatus(
     String cluster,

@@ -47,6 +47,9 @@ public interface NodeObserver {
   /** This node has made a decision as the DC. Called on the thread that controls the node. */
   default void decided(Duration took) {}
 
-  /** A resource was added to this node or removed from it. Called on the thread that did that. */
+  /**
+   * A resource was added to this node or removed from it. Called on the thread that did that, or on
+   * one of the node if an administrator did.
+   */
   default void resourcesChanged() {}
 }

@@ -2,6 +2,7 @@ package io.pacekeeper.runtime;
 
 import io.pacekeeper.api.LocalStatus;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.core.controller.NodeKnowledge;
@@ -102,6 +103,23 @@ public record LocalView(NodeKnowledge knowledge, LongSupplier remaining) {
         && (said == LocalStatus.State.ONLINE || said == LocalStatus.State.LEAVING);
   }
 
+  /**
+   * Returns the resources of agents that this node runs for the cluster without declaring them,
+   * each with whether it is promotable.
+   */
+  Map<String, Boolean> hosted() {
+    Map<String, Boolean> hosted = new HashMap<>();
+    ReportDocument report = knowledge.report();
+    if (report != null && report.probes().everything()) {
+      for (ResourceDefinition definition : knowledge.effective().definitions().values()) {
+        if (definition.agent() != null) {
+          hosted.put(definition.id(), definition.isPromotable());
+        }
+      }
+    }
+    return hosted;
+  }
+
   /** Returns the state that the clock allows. */
   static LocalStatus.State state(LocalStatus.State said, Duration lease) {
     boolean member = said == LocalStatus.State.ONLINE || said == LocalStatus.State.LEAVING;
@@ -112,8 +130,10 @@ public record LocalView(NodeKnowledge knowledge, LongSupplier remaining) {
       Collection<Resource> resources, ActiveResources active) {
     Map<String, Reported> reported = reported(knowledge.report());
     SortedMap<String, LocalStatus.ResourceState> result = new TreeMap<>();
-    for (Resource resource : resources) {
-      String id = resource.id();
+    Map<String, Boolean> promotable = hosted();
+    resources.forEach(one -> promotable.put(one.id(), one.definition().isPromotable()));
+    for (Map.Entry<String, Boolean> resource : promotable.entrySet()) {
+      String id = resource.getKey();
       Role role = active.find(id).map(activation -> activation.role()).orElse(null);
       Reported state = reported.getOrDefault(id, Reported.NOTHING);
       result.put(
@@ -121,7 +141,7 @@ public record LocalView(NodeKnowledge knowledge, LongSupplier remaining) {
           new LocalStatus.ResourceState(
               role,
               role == null ? null : state.since(),
-              resource.definition().isPromotable(),
+              resource.getValue(),
               WantedInstances.configured(id, knowledge.effective()),
               state.failcount(),
               state.blocked(),

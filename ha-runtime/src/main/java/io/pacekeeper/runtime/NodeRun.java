@@ -319,7 +319,9 @@ final class NodeRun {
   }
 
   private void knows(NodeKnowledge knowledge) {
-    callbacks.view().accept(new LocalView(knowledge, guard::remainingNanos));
+    LocalView known = new LocalView(knowledge, guard::remainingNanos);
+    callbacks.view().accept(known);
+    callbacks.observers().hosts(settings.cluster(), known.hosted());
   }
 
   private void heard(ClusterEvent event) {

@@ -6,8 +6,10 @@ import io.pacekeeper.runtime.log.SafeLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,8 @@ public final class Observers {
   private static final NodeObserver.Running NOBODY = (outcome, thrown) -> {};
 
   private final List<NodeObserver> all = new CopyOnWriteArrayList<>();
+  private final AtomicBoolean untold = new AtomicBoolean();
+  private volatile Map<String, Boolean> hosted = Map.of();
 
   public void add(NodeObserver observer) {
     all.add(Objects.requireNonNull(observer, "observer"));
@@ -56,6 +60,30 @@ public final class Observers {
   /** This node has got or lost a resource. */
   public void resourcesChanged() {
     tell(NodeObserver::resourcesChanged);
+  }
+
+  /**
+   * This node runs these resources for the cluster. Observers hear of a change on another thread,
+   * because the caller controls the node and must not wait for them.
+   *
+   * @param resources whether each is promotable, by id
+   */
+  public void hosts(String cluster, Map<String, Boolean> resources) {
+    if (resources.equals(hosted)) {
+      return;
+    }
+    hosted = resources;
+    if (!all.isEmpty() && untold.compareAndSet(false, true)) {
+      Thread thread =
+          new Thread(
+              () -> {
+                untold.set(false);
+                resourcesChanged();
+              },
+              "ha-" + cluster + "-observers");
+      thread.setDaemon(true);
+      thread.start();
+    }
   }
 
   private void tell(Consumer<NodeObserver> call) {

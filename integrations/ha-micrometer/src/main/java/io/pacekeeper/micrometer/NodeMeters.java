@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
 
 /** The meters of one node in one registry. */
 final class NodeMeters implements AutoCloseable {
@@ -150,13 +151,19 @@ final class NodeMeters implements AutoCloseable {
     }
     Map<String, LocalStatus.ResourceState> now = node.localStatus().resources();
     Set<String> gone = new HashSet<>(resources.keySet());
-    gone.removeAll(now.keySet());
+    gone.removeIf(id -> isCurrent(id, now.get(id)));
     gone.forEach(this::remove);
     now.forEach(
         (id, state) ->
             resources.computeIfAbsent(
                 id,
                 added -> new ResourceMeters(registry, tags, node, status, id, state.promotable())));
+  }
+
+  /** The roles in the tags change when an administrator makes a resource promotable. */
+  private boolean isCurrent(String id, LocalStatus.@Nullable ResourceState state) {
+    ResourceMeters meters = resources.get(id);
+    return state != null && meters != null && meters.isPromotable() == state.promotable();
   }
 
   private void remove(String id) {

@@ -27,6 +27,7 @@ final class ResourceMeters implements AutoCloseable {
   private final MeterRegistry registry;
   private final RecentStatus status;
   private final String id;
+  private final boolean promotable;
   private final Tags tags;
   private final List<Meter> own = new ArrayList<>();
   private final Counter failures;
@@ -44,6 +45,7 @@ final class ResourceMeters implements AutoCloseable {
     this.registry = registry;
     this.status = status;
     this.id = id;
+    this.promotable = promotable;
     this.tags = ofNode.and(MeterNames.RESOURCE_TAG, id);
     Role main = promotable ? Role.PROMOTED : Role.STARTED;
     active(node, main);
@@ -145,6 +147,10 @@ final class ResourceMeters implements AutoCloseable {
         .tag(MeterNames.OPERATION_TAG, MeterNames.value(timed.operation()))
         .tag(MeterNames.OUTCOME_TAG, MeterNames.value(timed.outcome()))
         .register(registry);
+  }
+
+  boolean isPromotable() {
+    return promotable;
   }
 
   void failed() {

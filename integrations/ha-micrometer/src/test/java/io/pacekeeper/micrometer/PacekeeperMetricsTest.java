@@ -173,6 +173,17 @@ class PacekeeperMetricsTest {
     assertThat(registry.getMeters()).isEmpty();
   }
 
+  @Test
+  void aResourceThatBecomesPromotableGetsOtherRoles() {
+    node.put("db", null, false, 1);
+    new PacekeeperMetrics(node).bindTo(registry);
+    node.put("db", Role.PROMOTED, true, 1);
+
+    assertThat(gauge("pacekeeper.resource.active", "resource", "db", "role", "promoted")).isOne();
+    assertThat(registry.find("pacekeeper.resource.wanted").tag("role", "started").meters())
+        .isEmpty();
+  }
+
   private List<String> resources() {
     return registry.getMeters().stream()
         .map(meter -> meter.getId().getTag("resource"))
