@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.DocumentKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -135,6 +139,23 @@ class BrowserTest {
 
     browser.sees("#resource-ledger", markup);
     assertThat(browser.driver.findElements(By.cssSelector("img[src=x]"))).isEmpty();
+  }
+
+  @Tag("thorough")
+  @Test
+  void whatHasStoppedInMaintenanceIsShownAsNotRunning() {
+    browser.logIn(server, "bob");
+    List<Claim> byAnn = List.of(new Claim("ann", "", Instant.now(), null));
+    shop.admin.change(
+        DocumentKey.DIRECTIVES,
+        DirectivesDocument.EMPTY,
+        before -> before.withMaintenance(byAnn, Shop.NOTE));
+    browser.sees("#resource-mailer", "left alone");
+
+    shop.node("node3").close();
+
+    browser.sees("#resource-mailer", "Not running", "left alone");
+    browser.sees("#health", "Failed", "mailer is not active", "pk maintenance off");
   }
 
   /** The pictures of the docs. {@code ci/screenshots} copies them there. */
