@@ -22,6 +22,7 @@ import io.pacekeeper.core.controller.membership.ServiceDirectory;
 import io.pacekeeper.core.controller.resources.AdministratorRequests;
 import io.pacekeeper.core.controller.resources.FailureRules;
 import io.pacekeeper.core.controller.resources.ForbiddenOperations;
+import io.pacekeeper.core.controller.resources.RemovedResources;
 import io.pacekeeper.core.controller.resources.Services;
 import io.pacekeeper.core.controller.state.DocumentCache;
 import io.pacekeeper.core.controller.state.DocumentCache.News;
@@ -65,6 +66,7 @@ public final class Controller {
   private final NodeContext self;
   private final Services services;
   private final ForbiddenOperations forbidden;
+  private final RemovedResources removed;
   private final LeaseKeeper keeper;
   private final Joining joining;
   private final Reporter reporter;
@@ -121,6 +123,7 @@ public final class Controller {
             options.settings().timing(),
             out);
     forbidden = new ForbiddenOperations(self, services);
+    removed = new RemovedResources(self, services);
     keeper = new LeaseKeeper(self, services);
     joining = new Joining(self, services, keeper);
     reporter = new Reporter(self, services, forbidden, joining);
@@ -177,9 +180,9 @@ public final class Controller {
       }
     } else if (input instanceof Input.Changed changed) {
       news(changed.stored().key(), documents.put(changed.stored()), now);
-    } else if (input instanceof Input.Removed removed) {
-      boolean known = documents.remove(removed.key());
-      news(removed.key(), known ? News.CONTENT : News.NONE, now);
+    } else if (input instanceof Input.Removed gone) {
+      boolean known = documents.remove(gone.key());
+      news(gone.key(), known ? News.CONTENT : News.NONE, now);
     } else if (input instanceof Input.Committed committed) {
       committed(committed);
     } else if (input instanceof Input.Conflicted conflicted) {
@@ -226,8 +229,8 @@ public final class Controller {
       services.promotionScore(set.resource(), set.token(), set.score());
     } else if (input instanceof Input.ResourceAdded added) {
       self.declare(added.definition());
-    } else if (input instanceof Input.ResourceRemoved removed) {
-      self.withdraw(removed.resource());
+    } else if (input instanceof Input.ResourceRemoved gone) {
+      self.withdraw(gone.resource());
     } else if (input instanceof Input.EligibilityChanged changed) {
       self.setObstacle(changed.obstacle());
     } else if (input instanceof Input.GuardChanged changed) {
@@ -363,6 +366,7 @@ public final class Controller {
       forbidden.drop(now);
       services.advance(now, conditions(now));
       forbidden.confirm();
+      removed.advance();
       healthMonitor.advance(now);
       reporter.advance(now);
       election.advance(now);
