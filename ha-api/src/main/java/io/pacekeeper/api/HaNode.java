@@ -50,7 +50,7 @@ public interface HaNode extends AutoCloseable {
 
   /**
    * Removes a resource from this node. If it is active here, it is stopped, and the cluster starts
-   * it on another node that has it.
+   * it on another node that has it. If no node has it any more, the cluster drops it.
    */
   void remove(String resource);
 

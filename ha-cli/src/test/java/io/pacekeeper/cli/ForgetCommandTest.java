@@ -26,7 +26,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void whatNoNodeHasCodeForIsForgottenUntilTheCodeIsBack() {
+  void theSettingsOfARemovedServiceStayUntilTheyAreForgotten() {
     try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder)) {
       zooKeeper.start();
       Map<String, String> environment = Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString());
@@ -48,18 +48,18 @@ class ForgetCommandTest {
                 "pk: search is not forgotten, because node1 has code for it; to stop it, run pk"
                     + " resource disable search\n");
 
+        Run.pk(environment, "resource", "disable", "search");
         node.remove("search");
         await()
             .atMost(PATIENCE)
-            .until(() -> Run.pk(environment, "status").out().contains("no node has code for"));
-        run = Run.pk(environment, "status");
-        assertThat(run.status()).isEqualTo(3);
-        assertThat(run.out()).contains("Health: degraded (1 warning)", "pk resource forget search");
-        Run.pk(environment, "resource", "meta", "search", "priority=5");
-        run = Run.pk(environment, "resource", "forget", "search");
-        assertThat(run.out()).isEqualTo("search is forgotten\n");
-        run = Run.pk(environment, "status");
-        assertThat(run.out()).doesNotContain("search").contains("Health: healthy");
+            .untilAsserted(
+                () ->
+                    assertThat(Run.pk(environment, "status").out())
+                        .doesNotContain("search")
+                        .contains("Health: healthy"));
+        run = Run.pk(environment, "resource", "forget", "search", "search");
+        assertThat(run.status()).isEqualTo(ExitStatus.DONE);
+        assertThat(run.out()).isEqualTo("search is forgotten\nsearch is not in the cluster\n");
 
         node.add(resource("search"));
         await()

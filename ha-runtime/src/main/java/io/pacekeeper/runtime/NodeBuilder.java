@@ -288,8 +288,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
   /**
    * Sets the name of the application that declares the resources, and the version of its
-   * declarations. If nodes declare different versions, the cluster uses the highest. Default {@code
-   * default} and 1.
+   * declarations. A change takes effect when all nodes of the application declare it, or at once if
+   * it has a higher version. Default {@code default} and 1.
    */
   public B application(String name, long version) {
     options = options.withApplication(name, version);

@@ -31,6 +31,7 @@ import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
@@ -100,6 +101,9 @@ public final class SampleDocuments {
             amounts("memory", 4096)));
     samples.put(DocumentKey.member("node1"), member());
     samples.put(DocumentKey.plan("node1"), plan());
+    samples.put(
+        DocumentKey.declared("node1"),
+        new DeclaredDocument("shop", config().applications().values().iterator().next()));
     samples.put(DocumentKey.lease("node1"), lease());
     samples.put(DocumentKey.orders("node1"), orders());
     samples.put(DocumentKey.report("node1"), report());

@@ -162,7 +162,7 @@ final class ClusterDestroy implements Callable<Integer> {
 
   private static SortedSet<String> withTraces(ClusterSnapshot snapshot) {
     SortedSet<String> nodes = new TreeSet<>(snapshot.nodes());
-    for (Kind kind : NodeRemoval.TRACES) {
+    for (Kind kind : Kind.TRACES) {
       snapshot.all(kind).forEach(stored -> nodes.add(stored.key().node()));
     }
     return nodes;

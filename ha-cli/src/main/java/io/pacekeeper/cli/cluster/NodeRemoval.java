@@ -26,17 +26,6 @@ import java.util.TreeMap;
 final class NodeRemoval {
   private static final int MOST_ATTEMPTS = 10;
 
-  /** What is deleted of a node. */
-  static final List<Kind> TRACES =
-      List.of(
-          Kind.NODE,
-          Kind.ORDERS,
-          Kind.REPORT,
-          Kind.FENCING,
-          Kind.REQUESTS,
-          Kind.ANSWERS,
-          Kind.PLAN);
-
   private final ZooKeeperClusterClient client;
   private final String node;
   private final ChangeNote note;
@@ -133,7 +122,7 @@ final class NodeRemoval {
    */
   static List<Transaction.Step> steps(ClusterSnapshot snapshot, String node) {
     List<Transaction.Step> steps = new ArrayList<>();
-    for (Kind kind : TRACES) {
+    for (Kind kind : Kind.TRACES) {
       Stored trace = snapshot.stored(new DocumentKey(kind, node));
       if (trace != null) {
         steps.add(new Transaction.Delete(trace.key(), trace.version()));

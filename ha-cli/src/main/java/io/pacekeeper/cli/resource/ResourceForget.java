@@ -14,6 +14,7 @@ import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -26,7 +27,8 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
       "Removes resources that no node has code for any more, and what was set for them.",
-      "A node that comes back with the code declares them again."
+      "The cluster drops a resource by itself when no node declares it, but keeps those settings.",
+      "A node that comes back with the code declares it again."
     })
 final class ResourceForget implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -39,18 +41,21 @@ final class ResourceForget implements Callable<Integer> {
   public Integer call() {
     try (ZooKeeperClusterClient client = parent.connectToAny()) {
       ClusterView view = client.view();
-      // All of them are known and unused before anything is changed.
-      resources.forEach(resource -> ClusterLookup.resource(view, resource));
+      // All of them are unused before anything is changed.
+      ClusterLookup.config(view);
       resources.forEach(resource -> requireUnused(view, resource));
       for (String resource : resources) {
-        forget(client, resource);
-        spec.commandLine().getOut().println(resource + " is forgotten");
+        // No error, because the cluster may have been faster than a script.
+        String result = forget(client, resource) ? " is forgotten" : " is not in the cluster";
+        spec.commandLine().getOut().println(resource + result);
       }
     }
     return ExitStatus.DONE;
   }
 
-  private void forget(ZooKeeperClusterClient client, String resource) {
+  /** Returns whether there was anything to remove. */
+  private boolean forget(ZooKeeperClusterClient client, String resource) {
+    AtomicBoolean found = new AtomicBoolean();
     ChangeNote note = CommandAuthor.note(spec, "forget " + resource);
     client.change(
         DocumentKey.CONFIG,
@@ -58,10 +63,19 @@ final class ResourceForget implements Callable<Integer> {
         before -> {
           // A node may have joined meanwhile.
           requireUnused(client.view(), resource);
-          return before.without(resource).with(note);
+          ConfigDocument after = before.without(resource);
+          found.set(!after.equals(before));
+          return found.get() ? after.with(note) : before;
         });
     client.change(
-        DocumentKey.DIRECTIVES, DirectivesDocument.EMPTY, before -> before.without(resource, note));
+        DocumentKey.DIRECTIVES,
+        DirectivesDocument.EMPTY,
+        before -> {
+          DirectivesDocument after = before.without(resource, note);
+          found.compareAndSet(false, !after.equals(before));
+          return after;
+        });
+    return found.get();
   }
 
   private static void requireUnused(ClusterView view, String resource) {

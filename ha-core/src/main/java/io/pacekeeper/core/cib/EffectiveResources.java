@@ -119,14 +119,11 @@ public record EffectiveResources(
       }
     }
     for (Map.Entry<String, SortedMap<String, String>> override : config.overrides().entrySet()) {
+      // Those of a resource that is not declared wait for a release that brings it back.
       ResourceDefinition definition = definitions.get(override.getKey());
       if (definition != null) {
         definitions.put(
             override.getKey(), Overrides.apply(definition, override.getValue(), warnings));
-      } else if (!override.getKey().equals(ConfigDocument.ADMINISTRATOR)) {
-        warnings.add(
-            "config has overrides for resource %s, which no application declares"
-                .formatted(override.getKey()));
       }
     }
     Instant nextEnd = directives.nextEnd(now);

@@ -3,9 +3,11 @@ package io.pacekeeper.core.document;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.fencing.FencingDefinition;
+import io.pacekeeper.api.fencing.FencingTopology;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -86,10 +88,26 @@ public record ConfigDocument(
       this(version, resources, FencingDefinition.NONE);
     }
 
-    private Application without(String resource) {
+    /** Returns whether nothing is declared. */
+    public boolean isEmpty() {
+      return resources.isEmpty() && fencing.isEmpty() && properties.isEmpty();
+    }
+
+    /** Returns the same without these resources. */
+    public Application without(Set<String> ids) {
       SortedMap<String, ResourceDefinition> others = new TreeMap<>(resources);
-      others.remove(resource);
+      others.keySet().removeIf(ids::contains);
       return new Application(version, others, fencing, properties);
+    }
+
+    /** Returns the fencing topologies by what they are for, in words. */
+    public SortedMap<String, FencingTopology> topologies() {
+      SortedMap<String, FencingTopology> topologies = new TreeMap<>();
+      for (FencingTopology topology : fencing.topologies()) {
+        boolean one = topology.match() == FencingTopology.Match.NODE;
+        topologies.put(one ? topology.target() : "nodes like " + topology.target(), topology);
+      }
+      return topologies;
     }
   }
 
@@ -279,7 +297,7 @@ public record ConfigDocument(
   /** Returns the same without a resource, and without what administrators have set for it. */
   public ConfigDocument without(String resource) {
     SortedMap<String, Application> declared = new TreeMap<>(applications);
-    declared.replaceAll((name, application) -> application.without(resource));
+    declared.replaceAll((name, application) -> application.without(Set.of(resource)));
     SortedMap<String, SortedMap<String, String>> others = new TreeMap<>(overrides);
     others.remove(resource);
     return new ConfigDocument(

@@ -17,4 +17,5 @@ public sealed interface Document
         HostDocument,
         RequestsDocument,
         AnswersDocument,
-        PlanDocument {}
+        PlanDocument,
+        DeclaredDocument {}

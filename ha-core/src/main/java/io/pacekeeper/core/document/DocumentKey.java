@@ -1,5 +1,7 @@
 package io.pacekeeper.core.document;
 
+import com.google.common.collect.ImmutableList;
+
 /**
  * The name of a document: its kind and, if there is one for each node, the node.
  *
@@ -41,7 +43,13 @@ public record DocumentKey(Kind kind, String node) implements Comparable<Document
     /** The answers of a node. */
     ANSWERS,
     /** What the DC orders if a node is lost. */
-    PLAN;
+    PLAN,
+    /** What a node has declared last. */
+    DECLARED;
+
+    /** What is deleted when a node is removed or forgotten. Its lease and its terms stay. */
+    public static final ImmutableList<Kind> TRACES =
+        ImmutableList.of(NODE, ORDERS, REPORT, FENCING, REQUESTS, ANSWERS, PLAN, DECLARED);
 
     /** Returns whether there is one such document in the cluster, not one for each node. */
     public boolean isSingle() {
@@ -117,6 +125,10 @@ public record DocumentKey(Kind kind, String node) implements Comparable<Document
     return new DocumentKey(Kind.PLAN, node);
   }
 
+  public static DocumentKey declared(String node) {
+    return new DocumentKey(Kind.DECLARED, node);
+  }
+
   @Override
   public int compareTo(DocumentKey other) {
     return kind == other.kind ? node.compareTo(other.node) : kind.compareTo(other.kind);
@@ -141,6 +153,7 @@ public record DocumentKey(Kind kind, String node) implements Comparable<Document
       case REQUESTS -> "requests/" + node;
       case ANSWERS -> "answers/" + node;
       case PLAN -> "plans/" + node;
+      case DECLARED -> "declared/" + node;
     };
   }
 

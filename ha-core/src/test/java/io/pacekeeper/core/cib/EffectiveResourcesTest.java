@@ -112,8 +112,7 @@ class EffectiveResourcesTest {
                 + " interleave, ordered, promoted-max, promoted-node-max, multiple-active, allow-migrate,"
                 + " a limit such as"
                 + " op.start.timeout, or what it takes, such as utilization.memory",
-            "resource ledger: is-managed=maybe in config is ignored: it must be true or false",
-            "config has overrides for resource nobody, which no application declares");
+            "resource ledger: is-managed=maybe in config is ignored: it must be true or false");
   }
 
   private static ResourceDefinition database() {

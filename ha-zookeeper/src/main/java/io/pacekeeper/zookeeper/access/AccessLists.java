@@ -99,7 +99,7 @@ public final class AccessLists {
     return switch (kind) {
       case NODE, DIRECTIVES, REQUESTS -> Role.OPERATOR;
       case CONFIG, FENCING, ACCESS, LEASE, TERM -> Role.ADMIN;
-      case ELECTED, MEMBER, ORDERS, REPORT, HISTORY, HOST, ANSWERS, PLAN -> Role.NODE;
+      case ELECTED, MEMBER, ORDERS, REPORT, HISTORY, HOST, ANSWERS, PLAN, DECLARED -> Role.NODE;
     };
   }
 

@@ -15,6 +15,7 @@ import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
+import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.FencingDocument.Means;
 import io.pacekeeper.core.document.FencingOptions;
 import io.pacekeeper.core.document.NoQuorumPolicy;
@@ -75,6 +76,14 @@ final class ConfigFormat {
         fields.array("constraints", AdministrationFormats::location),
         AdministrationFormats.readChanges(fields),
         fields.objects("tickets", (name, ticket) -> ticket.word("status", TicketStatus.class)));
+  }
+
+  static void write(JsonWriter out, DeclaredDocument declared) {
+    application(out.text("application", declared.application()), declared.declarations());
+  }
+
+  static DeclaredDocument declared(JsonReader fields) {
+    return new DeclaredDocument(fields.text("application"), application(fields));
   }
 
   private static @Nullable SortedMap<String, Integer> nodes(@Nullable JsonReader fields) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.core.document.AccessDocument;
 import io.pacekeeper.core.document.AnswersDocument;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey.Kind;
@@ -55,7 +56,8 @@ public final class DocumentFormat {
           Map.entry(HostDocument.class, Kind.HOST),
           Map.entry(RequestsDocument.class, Kind.REQUESTS),
           Map.entry(AnswersDocument.class, Kind.ANSWERS),
-          Map.entry(PlanDocument.class, Kind.PLAN));
+          Map.entry(PlanDocument.class, Kind.PLAN),
+          Map.entry(DeclaredDocument.class, Kind.DECLARED));
 
   private DocumentFormat() {}
 
@@ -82,6 +84,8 @@ public final class DocumentFormat {
       FencingFormats.write(out, fencing);
     } else if (document instanceof PlanDocument plan) {
       PlanFormat.write(out, plan);
+    } else if (document instanceof DeclaredDocument declared) {
+      ConfigFormat.write(out, declared);
     } else {
       writeAdministration(out, document);
     }
@@ -133,6 +137,7 @@ public final class DocumentFormat {
       case REQUESTS -> AdministrationFormats.requests(fields);
       case ANSWERS -> AdministrationFormats.answers(fields);
       case PLAN -> PlanFormat.read(fields);
+      case DECLARED -> ConfigFormat.declared(fields);
     };
   }
 

@@ -229,7 +229,12 @@ public final class DocumentReader {
       LastReadings.Reading last = lastReadings.newest(key);
       StoredForm form = last == null ? null : last.form();
       UnknownFields extras = last == null ? UnknownFields.NONE : last.extras();
-      if (form == null || !form.holds(own, children)) {
+      StoredForm same =
+          key.kind() == DocumentKey.Kind.DECLARED ? lastReadings.declarations(own, children) : null;
+      if (same != null) {
+        form = same;
+        extras = UnknownFields.NONE;
+      } else if (form == null || !form.holds(own, children)) {
         try {
           ObjectNode json = joined();
           String codeList = key.kind() == DocumentKey.Kind.MEMBER ? CodeList.takeName(json) : null;

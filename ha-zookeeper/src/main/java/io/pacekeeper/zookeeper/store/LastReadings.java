@@ -1,11 +1,14 @@
 package io.pacekeeper.zookeeper.store;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.zookeeper.json.UnknownFields;
+import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,6 +20,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LastReadings {
   private final Map<DocumentKey, Reading> readings = new ConcurrentHashMap<>();
+
+  /** The declarations that nodes have stored, by their own znode. Most are the same. */
+  private final Cache<ByteBuffer, StoredForm> declarations =
+      CacheBuilder.newBuilder().weakValues().build();
+
   private volatile int featureSet = FeatureSet.OLDEST;
 
   /**
@@ -44,8 +52,16 @@ public final class LastReadings {
     StoredForm form = reading.form();
     if (form != null && form.document() instanceof ConfigDocument config) {
       featureSet = config.featureSet();
+    } else if (form != null && key.kind() == DocumentKey.Kind.DECLARED) {
+      declarations.put(ByteBuffer.wrap(form.own()), form);
     }
     readings.merge(key, reading, (old, now) -> now.modified() < old.modified() ? old : now);
+  }
+
+  /** Returns the declarations of any node that are stored as these bytes, or null. */
+  @Nullable StoredForm declarations(byte[] own, Map<String, byte[]> children) {
+    StoredForm form = declarations.getIfPresent(ByteBuffer.wrap(own));
+    return form != null && form.holds(own, children) ? form : null;
   }
 
   /** Returns the reading of a version, or null if it is not the newest known. */

@@ -59,6 +59,7 @@ public final class DesignatedController {
   private final RestlessResources restless;
   private final SilentLeaseWarnings silentLeases;
   private final FeatureSetUpgrade featureSets;
+  private final DeclarationUpdate declarations;
   private final DcWriter writer;
   private final SuccessionPlanner succession;
   private final UsedPlans usedPlans;
@@ -99,6 +100,7 @@ public final class DesignatedController {
     this.silentLeases = new SilentLeaseWarnings(self, observations, history);
     this.announcer = new MembershipAnnouncer(self, this::announced);
     this.featureSets = new FeatureSetUpgrade(self);
+    this.declarations = new DeclarationUpdate(self);
     this.writer = new DcWriter(self, term, history, this::changed);
     this.succession = new SuccessionPlanner(self, term, scheduler);
     this.usedPlans = new UsedPlans(self, history, succession);
@@ -236,6 +238,10 @@ public final class DesignatedController {
     if (steps.isEmpty()) {
       steps.addAll(fenced.withdrawals());
       steps.addAll(ExpiryCleanup.steps(self.documents, now.wall()));
+    }
+    if (steps.isEmpty()) {
+      steps.addAll(declarations.steps(nodes, now));
+      dueAtNanos = WakeTimes.earlier(dueAtNanos, declarations.wakeAtNanos());
     }
     if (!steps.isEmpty()) {
       number++;

@@ -5,6 +5,7 @@ import com.google.common.collect.Interners;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -47,6 +48,7 @@ public final class MemoryCluster {
   private final Observer observer;
   private final Map<DocumentKey, Stored> store = new TreeMap<>();
   private final Interner<SortedSet<String>> codeLists = Interners.newStrongInterner();
+  private final Interner<DeclaredDocument> releases = Interners.newStrongInterner();
   private final List<Actor> actors = new ArrayList<>();
   private long nanos;
   private long last;
@@ -223,11 +225,11 @@ public final class MemoryCluster {
   }
 
   private Stored put(DocumentKey key, Document written, long session) {
-    // Members with the same code share one set, as they do when they are read from ZooKeeper.
+    // Nodes with the same code share it, as they do when they are read from ZooKeeper.
     Document document =
         written instanceof MemberDocument member
             ? member.withAgents(codeLists.intern(member.agents()))
-            : written;
+            : written instanceof DeclaredDocument declared ? releases.intern(declared) : written;
     Stored before = store.get(key);
     Stored after =
         new Stored(

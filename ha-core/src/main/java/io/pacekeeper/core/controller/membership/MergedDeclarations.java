@@ -1,16 +1,20 @@
 package io.pacekeeper.core.controller.membership;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingTopology;
+import io.pacekeeper.core.cib.Agreement;
 import io.pacekeeper.core.cib.DeclaredProperties;
-import io.pacekeeper.core.controller.ApplicationVersion;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
-import java.util.Collection;
+import io.pacekeeper.core.document.DeclaredDocument;
+import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -24,67 +28,84 @@ import org.jspecify.annotations.Nullable;
  * @param notice what the node is to be told, or null
  */
 record MergedDeclarations(@Nullable ConfigDocument config, @Nullable String notice) {
+  private static final int MOST_NAMES = 10;
 
   /**
    * Merges declarations into the configuration. A higher version of an application replaces its
    * declarations; the same version only adds new ones; a lower version changes nothing.
    */
-  static MergedDeclarations of(
-      ConfigDocument config,
-      ApplicationVersion declaring,
-      Collection<ResourceDefinition> declared,
-      FencingDefinition fencing,
-      ChangeNote note) {
-    String application = declaring.name();
-    long version = declaring.version();
-    SortedMap<String, String> properties = declaring.properties();
-    SortedMap<String, ResourceDefinition> ours = new TreeMap<>();
-    declared.forEach(definition -> ours.put(definition.id(), definition));
-    Application existing = config.applications().get(application);
-    if (existing == null || version > existing.version()) {
-      return ours.isEmpty() && fencing.isEmpty() && properties.isEmpty() && existing == null
-          ? new MergedDeclarations(null, null)
-          : new MergedDeclarations(
-              with(config, application, new Application(version, ours, fencing, properties), note),
-              null);
-    }
-    if (version < existing.version()) {
+  static MergedDeclarations of(ConfigDocument config, DeclaredDocument declared, ChangeNote note) {
+    String name = declared.application();
+    Application ours = declared.declarations();
+    Application existing = config.applications().get(name);
+    if (existing == null || ours.version() > existing.version()) {
       return new MergedDeclarations(
-          null,
-          "this node declares version "
-              + version
-              + " of application "
-              + application
-              + ", the cluster runs version "
-              + existing.version()
-              + ": upgrade this node; until then it runs only the resources that it has code for");
+          existing == null && ours.isEmpty() ? null : with(config, name, ours, note), null);
+    }
+    if (ours.version() < existing.version()) {
+      return new MergedDeclarations(null, behind(config, declared, existing));
     }
     TreeSet<String> different = new TreeSet<>();
     SortedMap<String, ResourceDefinition> resources =
-        merged(existing.resources(), ours, "", different);
+        merged(existing.resources(), ours.resources(), "", different);
     SortedMap<String, FencingDeviceDefinition> devices =
-        merged(existing.fencing().devices(), fencing.devices(), "fencing device ", different);
+        merged(
+            existing.fencing().devices(), ours.fencing().devices(), "fencing device ", different);
     SortedMap<String, FencingTopology> topologies =
-        merged(byTarget(existing.fencing()), byTarget(fencing), "fencing topology of ", different);
+        merged(existing.topologies(), ours.topologies(), "fencing topology of ", different);
     Application merged =
         new Application(
-            version,
+            ours.version(),
             resources,
             new FencingDefinition(devices, List.copyOf(topologies.values())),
-            merged(existing.properties(), properties, "cluster property ", different));
-    String notice =
-        different.isEmpty()
-            ? null
-            : "this node declares "
-                + String.join(", ", different)
-                + " differently from version "
-                + version
-                + " of application "
-                + application
-                + " in the cluster: the cluster's declaration is used; raise the version to replace"
-                + " it";
+            merged(existing.properties(), ours.properties(), "cluster property ", different));
     return new MergedDeclarations(
-        grows(existing, merged) ? with(config, application, merged, note) : null, notice);
+        grows(existing, merged) ? with(config, name, merged, note) : null,
+        different.isEmpty() ? null : differs(config, declared, existing, different));
+  }
+
+  private static String behind(
+      ConfigDocument config, DeclaredDocument declared, Application inForce) {
+    Set<String> missing =
+        Sets.difference(declared.declarations().resources().keySet(), inForce.resources().keySet());
+    return "this node declares version %s of application %s, the cluster runs version %s%s: upgrade this node, or %s"
+        .formatted(
+            declared.declarations().version(),
+            declared.application(),
+            inForce.version(),
+            missing.isEmpty() ? "" : ", which does not have " + list(missing),
+            config.featureSet() < FeatureSet.UNATTENDED
+                ? "give its release a higher version"
+                : "roll back the others and delete those that are down for good");
+  }
+
+  private static String differs(
+      ConfigDocument config,
+      DeclaredDocument declared,
+      Application inForce,
+      Set<String> different) {
+    Set<String> renumbered = new TreeSet<>();
+    for (String id : different) {
+      ResourceDefinition before = inForce.resources().get(id);
+      ResourceDefinition after = declared.declarations().resources().get(id);
+      if (before != null && after != null && Agreement.renumbers(before, after)) {
+        renumbered.add(id);
+      }
+    }
+    String remedy =
+        config.featureSet() < FeatureSet.UNATTENDED
+            ? "; raise the version to replace it"
+            : renumbered.isEmpty()
+                ? " until all nodes declare the same, also those that are down"
+                : "; only a higher version changes the numbered instances of " + list(renumbered);
+    return "this node declares %s differently from version %s of application %s in the cluster: the cluster's declaration is used%s"
+        .formatted(list(different), inForce.version(), declared.application(), remedy);
+  }
+
+  /** The notice is in the member document, which has to stay small. */
+  private static String list(Set<String> names) {
+    return String.join(", ", Iterables.limit(names, MOST_NAMES))
+        + (names.size() > MOST_NAMES ? " and " + (names.size() - MOST_NAMES) + " more" : "");
   }
 
   /** Adds new declarations, and notes those that differ from existing ones. */
@@ -102,15 +123,6 @@ record MergedDeclarations(@Nullable ConfigDocument config, @Nullable String noti
           }
         });
     return merged;
-  }
-
-  private static SortedMap<String, FencingTopology> byTarget(FencingDefinition fencing) {
-    SortedMap<String, FencingTopology> topologies = new TreeMap<>();
-    for (FencingTopology topology : fencing.topologies()) {
-      boolean one = topology.match() == FencingTopology.Match.NODE;
-      topologies.put(one ? topology.target() : "nodes like " + topology.target(), topology);
-    }
-    return topologies;
   }
 
   private static boolean grows(Application existing, Application merged) {

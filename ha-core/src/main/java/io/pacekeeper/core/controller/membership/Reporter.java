@@ -10,9 +10,6 @@ import io.pacekeeper.core.controller.state.CurrentPlan;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.WakeTimes;
-import io.pacekeeper.core.document.ChangeNote;
-import io.pacekeeper.core.document.ConfigDocument;
-import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.MemberDocument.Published;
 import io.pacekeeper.core.document.ReportDocument;
@@ -50,10 +47,10 @@ public final class Reporter {
   private final Services services;
   private final ForbiddenOperations forbidden;
   private final Joining joining;
+  private final Declarer declarer;
   private final DeclarationBurst burst = new DeclarationBurst();
   private boolean reporting;
   private boolean showing;
-  private boolean declaring;
   private boolean dirty;
   private boolean urgent;
   private boolean held;
@@ -72,17 +69,12 @@ public final class Reporter {
   private long shownIn;
 
   /** A version of a document, and the version of the declarations that it was compared with. */
-  private record Compared(long modified, long declarations) {}
+  record Compared(long modified, long declarations) {}
 
   /** The member document that lists the declared resources. */
   private @Nullable Compared named;
 
-  /** The configuration that contains the declarations. */
-  private @Nullable Compared declared;
-
-  private @Nullable Compared refused;
   private @Nullable ReportDocument written;
-  private @Nullable String lastNotice;
   private @Nullable String lastRefusal;
 
   public Reporter(
@@ -91,6 +83,7 @@ public final class Reporter {
     this.services = services;
     this.forbidden = forbidden;
     this.joining = joining;
+    this.declarer = new Declarer(self);
   }
 
   public void advance(Moment now) {
@@ -101,7 +94,9 @@ public final class Reporter {
     }
     report(now);
     show(now);
-    declare(now);
+    if (!burst.goesOn()) {
+      declarer.advance(now);
+    }
   }
 
   private void noticeChanges(Moment now) {
@@ -294,67 +289,6 @@ public final class Reporter {
     return compared.equals(named);
   }
 
-  private void declare(Moment now) {
-    if (declaring || burst.goesOn() || self.phase() != NodeContext.Phase.JOINED) {
-      return;
-    }
-    Stored stored = self.documents.get(DocumentKey.CONFIG);
-    ConfigDocument config = stored == null ? null : stored.as(ConfigDocument.class);
-    boolean vanished = stored == null && self.documents.get(DocumentKey.TERM) != null;
-    if (vanished && !(self.isDc() && self.isFresh() && self.config() == null)) {
-      return; // The cluster had a configuration once: it is for the DC to restore it.
-    }
-    if (stored != null && config == null) {
-      return; // It cannot be read, so it is not changed.
-    }
-    Compared compared = new Compared(stored == null ? -1 : stored.modified(), self.declarations());
-    if (compared.equals(declared) || compared.equals(refused)) {
-      return;
-    }
-    MergedDeclarations declarations =
-        MergedDeclarations.of(
-            config == null ? empty() : config,
-            self.options.settings().application(),
-            self.declared.values(),
-            self.options.fencing(),
-            new ChangeNote(self.node(), "join of " + self.node(), now.wall()));
-    String notice = declarations.notice();
-    self.setNotice(notice);
-    if (notice != null && !notice.equals(lastNotice)) {
-      lastNotice = notice;
-      self.out.publish(new ClusterEvent.Warned(self.node(), notice, Warning.Kind.CONFIGURATION));
-    }
-    ConfigDocument next = declarations.config();
-    if (next == null) {
-      if (stored != null) {
-        declared = compared;
-        return;
-      }
-      next = empty();
-    }
-    if (vanished) {
-      warn("the configuration was missing: it is created again from the declarations of this node");
-    }
-    declaring = true;
-    self.out.commit(
-        List.of(Transaction.write(DocumentKey.CONFIG, stored, next)),
-        answer -> {
-          declaring = false;
-          if (answer.result() == Outbox.Answer.Result.REFUSED) {
-            refused = compared; // The same would be refused again.
-            warn("its declarations are refused: " + answer.detail());
-          } else if (!answer.isCommitted() && self.isConnected()) {
-            self.waitForRead();
-          }
-        });
-  }
-
-  /** Returns the configuration of a new cluster. */
-  private ConfigDocument empty() {
-    return ConfigDocument.EMPTY.withFeatureSet(
-        self.options.settings().joining().newestFeatureSet());
-  }
-
   private void warn(String warning) {
     self.out.publish(new ClusterEvent.Warned(self.node(), warning, Warning.Kind.STORE));
   }
@@ -376,7 +310,7 @@ public final class Reporter {
 
   /** Returns whether all writes have been answered. */
   boolean isIdle() {
-    return !reporting && !showing && !declaring;
+    return !reporting && !showing && declarer.isIdle();
   }
 
   /** Forgets what was written, for a new incarnation. */

@@ -70,7 +70,8 @@ class DeviceFencingTest {
                 .toList(),
             List.of());
     TreeMap<String, ConfigDocument.Application> all = new TreeMap<>(config.applications());
-    all.put("devices", new ConfigDocument.Application(1, new TreeMap<>(), fencing));
+    all.put(
+        ConfigDocument.ADMINISTRATOR, new ConfigDocument.Application(1, new TreeMap<>(), fencing));
     cluster.write(
         DocumentKey.CONFIG,
         new ConfigDocument(options(), all, config.overrides(), config.change()));

@@ -77,7 +77,7 @@ class FencingOptionTest {
     List<FencingDeviceDefinition> definitions =
         List.of(devices).stream().map(id -> FencingDeviceDefinition.builder(id).build()).toList();
     all.put(
-        "devices",
+        ConfigDocument.ADMINISTRATOR,
         new ConfigDocument.Application(
             1, new TreeMap<>(), FencingDefinition.of(definitions, List.of())));
     cluster.write(

@@ -85,7 +85,8 @@ class ShortCutOffTest {
     FencingDefinition fencing =
         FencingDefinition.of(List.of(FencingDeviceDefinition.builder("ipmi").build()), List.of());
     TreeMap<String, ConfigDocument.Application> all = new TreeMap<>(config.applications());
-    all.put("devices", new ConfigDocument.Application(1, new TreeMap<>(), fencing));
+    all.put(
+        ConfigDocument.ADMINISTRATOR, new ConfigDocument.Application(1, new TreeMap<>(), fencing));
     cluster.write(
         DocumentKey.CONFIG,
         new ConfigDocument(config.options(), all, config.overrides(), config.change()));

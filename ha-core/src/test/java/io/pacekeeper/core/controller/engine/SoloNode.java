@@ -9,6 +9,8 @@ import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.core.controller.TimingOptions;
+import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
@@ -44,6 +46,13 @@ final class SoloNode {
   private int lives;
 
   SoloNode(ResourceDefinition... resources) {
+    // It has been in the cluster before, with the same code.
+    SortedMap<String, ResourceDefinition> byId = new TreeMap<>();
+    List.of(resources).forEach(one -> byId.put(one.id(), one));
+    DocumentKey key = DocumentKey.declared("n1");
+    store.put(
+        key,
+        new Stored(key, 0, 1, 0, 1, new DeclaredDocument("shop", new Application(1, byId)), null));
     controller =
         new Controller(
             new ControllerOptions(

@@ -6,6 +6,7 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.controller.ApplicationVersion;
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
@@ -73,6 +74,7 @@ final class TinyCluster {
   final List<TinyStore.Write> writes = documents.writes;
   final SortedMap<String, Node> nodes = new TreeMap<>();
   private final SortedMap<String, Long> tokens = new TreeMap<>();
+  private final SortedMap<String, Integer> lives = new TreeMap<>();
   long nanos = 1_000_000_000L;
 
   /** Decides on whichever node is the DC. */
@@ -80,6 +82,9 @@ final class TinyCluster {
 
   /** What the wall clocks show at the monotonic time 0. */
   Instant start = START;
+
+  /** The application of the nodes that are added from now on. */
+  ApplicationVersion application = new ApplicationVersion("shop", 1);
 
   private long lastSession;
 
@@ -318,7 +323,6 @@ final class TinyCluster {
         alike.add(resource.id());
       }
     }
-    int[] lives = {0};
     Node node =
         new Node(
             new ControllerOptions(
@@ -326,12 +330,12 @@ final class TinyCluster {
                 name + ".example",
                 nodes.size() + 1,
                 "test",
-                () -> name + "-" + nodes.size() + "-" + ++lives[0],
+                () -> name + "-" + nodes.size() + "-" + lives.merge(name, 1, Integer::sum),
                 List.of(resources),
                 FencingDefinition.NONE,
                 NodeOptions.DEFAULTS
                     .withLease(lease)
-                    .withApplication("shop", 1)
+                    .withApplication(application.name(), application.version())
                     .withOperationThreads(8)
                     .withJoining(joining)
                     .withTiming(

@@ -8,11 +8,11 @@ import io.pacekeeper.api.Score;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingTopology;
-import io.pacekeeper.core.controller.ApplicationVersion;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.DeclaredDocument;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
@@ -59,11 +59,7 @@ class MergedDeclarationsTest {
   private static MergedDeclarations declare(
       ConfigDocument config, long version, ResourceDefinition... resources) {
     return MergedDeclarations.of(
-        config,
-        new ApplicationVersion("shop", version),
-        List.of(resources),
-        FencingDefinition.NONE,
-        NOTE);
+        config, new DeclaredDocument("shop", application(version, resources)), NOTE);
   }
 
   @Test
@@ -121,7 +117,8 @@ class MergedDeclarationsTest {
     assertThat(declared.notice())
         .isEqualTo(
             "this node declares a differently from version 1 of application shop in the cluster:"
-                + " the cluster's declaration is used; raise the version to replace it");
+                + " the cluster's declaration is used until all nodes declare the same, also those"
+                + " that are down");
   }
 
   @Test
@@ -161,8 +158,9 @@ class MergedDeclarationsTest {
     assertThat(declared.config()).isNull();
     assertThat(declared.notice())
         .isEqualTo(
-            "this node declares version 2 of application shop, the cluster runs version 3: upgrade"
-                + " this node; until then it runs only the resources that it has code for");
+            "this node declares version 2 of application shop, the cluster runs version 3, which"
+                + " does not have b: upgrade this node, or roll back the others and delete those"
+                + " that are down for good");
   }
 
   @Test
@@ -199,7 +197,7 @@ class MergedDeclarationsTest {
 
   private static MergedDeclarations fence(ConfigDocument config, FencingDefinition fencing) {
     return MergedDeclarations.of(
-        config, new ApplicationVersion("shop", 1), List.of(), fencing, NOTE);
+        config, new DeclaredDocument("shop", new Application(1, new TreeMap<>(), fencing)), NOTE);
   }
 
   private static FencingDefinition fencing(

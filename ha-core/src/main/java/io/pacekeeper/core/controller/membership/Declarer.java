@@ -1,0 +1,170 @@
+package io.pacekeeper.core.controller.membership;
+
+import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.core.controller.ApplicationVersion;
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.membership.Reporter.Compared;
+import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.DeclaredDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.protocol.FeatureSet;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Stores what this node declares, and {@linkplain MergedDeclarations merges} it into config. */
+final class Declarer {
+  private final NodeContext self;
+  private boolean underWay;
+
+  /** The configuration that contains the declarations, or cannot take them. */
+  private @Nullable Compared merged;
+
+  /** The node's own document that holds the declarations. */
+  private @Nullable Compared stored;
+
+  /** The version of the declarations that the store has refused; -1 for none. */
+  private long refused = -1;
+
+  private @Nullable String lastNotice;
+
+  Declarer(NodeContext self) {
+    this.self = self;
+  }
+
+  void advance(Moment now) {
+    if (underWay || self.phase() != NodeContext.Phase.JOINED) {
+      return;
+    }
+    Stored read = self.documents.get(DocumentKey.CONFIG);
+    ConfigDocument config = read == null ? null : read.as(ConfigDocument.class);
+    // First, because the DC would undo a change of config that no node's document backs.
+    if (config != null && config.featureSet() >= FeatureSet.UNATTENDED) {
+      store();
+    }
+    // An unreadable configuration is not changed.
+    if (!underWay && (read == null || config != null)) {
+      merge(read, config, now);
+    }
+  }
+
+  private void store() {
+    DocumentKey key = DocumentKey.declared(self.node());
+    Stored read = self.documents.get(key);
+    Compared compared = compared(read);
+    if (compared.equals(stored)) {
+      return;
+    }
+    if (refused == compared.declarations()) {
+      // The former declarations must not count as this node's.
+      if (read != null) {
+        write(new Transaction.Delete(key, read.version()), answer -> {}, () -> stored = compared);
+      }
+      return;
+    }
+    DeclaredDocument ours = declared();
+    if (read != null && ours.equals(read.document())) {
+      stored = compared;
+      return;
+    }
+    write(
+        Transaction.write(key, read, ours),
+        answer -> stored = new Compared(answer.written(key).modified(), compared.declarations()),
+        () -> refused = compared.declarations());
+  }
+
+  private void merge(@Nullable Stored read, @Nullable ConfigDocument config, Moment now) {
+    boolean vanished = read == null && self.documents.has(DocumentKey.TERM);
+    if (vanished && !(self.isDc() && self.isFresh() && self.config() == null)) {
+      return; // The cluster had a configuration once: it is for the DC to restore it.
+    }
+    Compared compared = compared(read);
+    if (compared.equals(merged)) {
+      return;
+    }
+    MergedDeclarations declarations =
+        MergedDeclarations.of(
+            config == null ? empty() : config,
+            declared(),
+            new ChangeNote(self.node(), "join of " + self.node(), now.wall()));
+    String notice = declarations.notice();
+    self.setNotice(notice);
+    if (notice != null && !notice.equals(lastNotice)) {
+      lastNotice = notice;
+      self.out.publish(new ClusterEvent.Warned(self.node(), notice, Warning.Kind.CONFIGURATION));
+    }
+    ConfigDocument next = declarations.config();
+    if (next == null && read != null) {
+      merged = compared;
+      return;
+    }
+    if (vanished) {
+      warn("the configuration was missing: it is created again from the declarations of this node");
+    }
+    write(
+        Transaction.write(DocumentKey.CONFIG, read, next == null ? empty() : next),
+        answer -> {},
+        () -> merged = compared);
+  }
+
+  /**
+   * Sends one step.
+   *
+   * @param onRefusal has to keep the same from being sent again
+   */
+  private void write(Transaction.Step step, Consumer<Outbox.Answer> onCommit, Runnable onRefusal) {
+    underWay = true;
+    self.out.commit(
+        List.of(step),
+        answer -> {
+          underWay = false;
+          if (answer.isCommitted()) {
+            if (step instanceof Transaction.Delete) {
+              self.documents.remove(step.key());
+            }
+            onCommit.accept(answer);
+          } else if (answer.result() == Outbox.Answer.Result.REFUSED) {
+            onRefusal.run();
+            warn("its declarations are refused: " + answer.detail());
+          } else if (self.isConnected()) {
+            self.waitForRead();
+          }
+        });
+  }
+
+  private Compared compared(@Nullable Stored read) {
+    return new Compared(read == null ? -1 : read.modified(), self.declarations());
+  }
+
+  private DeclaredDocument declared() {
+    ApplicationVersion application = self.options.settings().application();
+    return new DeclaredDocument(
+        application.name(),
+        new Application(
+            application.version(),
+            self.declared,
+            self.options.fencing(),
+            application.properties()));
+  }
+
+  /** Returns the configuration of a new cluster. */
+  private ConfigDocument empty() {
+    return ConfigDocument.EMPTY.withFeatureSet(
+        self.options.settings().joining().newestFeatureSet());
+  }
+
+  private void warn(String warning) {
+    self.out.publish(new ClusterEvent.Warned(self.node(), warning, Warning.Kind.STORE));
+  }
+
+  boolean isIdle() {
+    return !underWay;
+  }
+}

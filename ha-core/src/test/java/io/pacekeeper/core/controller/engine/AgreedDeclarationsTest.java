@@ -1,0 +1,221 @@
+package io.pacekeeper.core.controller.engine;
+
+import static io.pacekeeper.core.controller.engine.Deployments.release;
+import static io.pacekeeper.core.controller.engine.Deployments.service;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ImmutableSortedMap;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.JoinOptions;
+import io.pacekeeper.core.controller.LeaseOptions;
+import io.pacekeeper.core.controller.engine.Deployments.Release;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.protocol.FeatureSet;
+import java.time.Duration;
+import java.util.SortedMap;
+import org.junit.jupiter.api.Test;
+
+/** When all nodes that the cluster knows declare the same, that is what it runs. */
+class AgreedDeclarationsTest {
+  private static final ResourceDefinition LEDGER = service("ledger");
+  private static final ResourceDefinition NEW_LEDGER = service("ledger", it -> it.priority(5));
+  private static final ResourceDefinition LEGACY = service("legacy");
+  private static final ResourceDefinition SEARCH = service("search");
+
+  private final Deployments shop = new Deployments();
+
+  private static ResourceDefinition shards(int count) {
+    return service(
+        "shard", it -> it.cloned(clone -> clone.max(count).nodeMax(count).globallyUnique(true)));
+  }
+
+  private String notice(String node) {
+    return shop.cluster.read(DocumentKey.member(node), MemberDocument.class).notice();
+  }
+
+  @Test
+  void aChangeWithoutAVersionTakesEffectWithTheLastNode() {
+    shop.start(release(LEDGER, LEGACY), "n1", "n2");
+
+    shop.roll(release(NEW_LEDGER, SEARCH), "n1");
+    assertThat(shop.inForce()).containsExactly(LEDGER, LEGACY, SEARCH);
+    assertThat(shop.active()).containsExactly("ledger", "legacy", "search");
+    assertThat(notice("n1")).contains("ledger", "until all nodes declare the same");
+
+    shop.roll(release(NEW_LEDGER, SEARCH), "n2");
+    assertThat(shop.inForce()).containsExactly(NEW_LEDGER, SEARCH);
+    assertThat(shop.active()).containsExactly("ledger", "search");
+    assertThat(notice("n1")).isNull();
+  }
+
+  @Test
+  void aHigherVersionWinsAtOnceAndARollbackWithTheLastNode() {
+    Release first = release(LEDGER, LEGACY);
+    Release second = new Release("shop", 2, NEW_LEDGER, SEARCH);
+    shop.start(first, "n1", "n2");
+
+    shop.roll(second, "n1");
+    assertThat(shop.inForce()).containsExactly(NEW_LEDGER, SEARCH);
+    assertThat(notice("n2")).contains("which does not have legacy");
+    shop.roll(second, "n2");
+
+    shop.roll(first, "n1");
+    assertThat(shop.inForce()).containsExactly(NEW_LEDGER, SEARCH);
+    shop.roll(first, "n2");
+    assertThat(shop.inForce()).containsExactly(LEDGER, LEGACY);
+    assertThat(shop.active()).containsExactly("ledger", "legacy");
+
+    shop.roll(second, "n1");
+    assertThat(shop.inForce()).containsExactly(NEW_LEDGER, SEARCH);
+  }
+
+  @Test
+  void aNodeThatIsDownCountsWithWhatItDeclaredLast() {
+    shop.start(release(LEDGER, LEGACY), "n1", "n2");
+    shop.crash("n2");
+    shop.pass(10);
+
+    shop.roll(release(NEW_LEDGER), "n1");
+    shop.pass(40);
+    assertThat(shop.inForce()).containsExactly(LEDGER, LEGACY);
+
+    shop.start(release(NEW_LEDGER), "n2");
+    assertThat(shop.inForce()).containsExactly(NEW_LEDGER);
+  }
+
+  @Test
+  void nothingChangesWhileTheDeclarationsOfANodeAreUnknown() {
+    shop.start(release(LEDGER, LEGACY), "n1", "n2");
+    shop.crash("n2");
+    shop.cluster.corrupt(DocumentKey.declared("n2"));
+
+    shop.roll(release(NEW_LEDGER), "n1");
+    shop.pass(40);
+    assertThat(shop.inForce()).containsExactly(LEDGER, LEGACY);
+  }
+
+  @Test
+  void aNodeRepairsItsDeclarations() {
+    shop.start(release(LEDGER), "n1", "n2");
+    var before = shop.cluster.store.get(DocumentKey.declared("n2")).document();
+
+    shop.cluster.corrupt(DocumentKey.declared("n2"));
+    shop.pass(1);
+    assertThat(shop.cluster.store.get(DocumentKey.declared("n2")).document()).isEqualTo(before);
+  }
+
+  @Test
+  void nodesOfOneReleaseMayDeclareDifferentServices() {
+    shop.start(release(LEDGER), "n1");
+    shop.start(release(SEARCH), "n2");
+
+    shop.roll(release(NEW_LEDGER), "n1");
+    assertThat(shop.inForce()).containsExactly(NEW_LEDGER, SEARCH);
+    assertThat(shop.active()).containsExactly("ledger", "search");
+  }
+
+  @Test
+  void aRenamedApplicationKeepsItsServicesRunning() {
+    shop.start(new Release("default", 1, LEDGER), "n1", "n2");
+    shop.roll(new Release("shop", 2, NEW_LEDGER), "n1", "n2");
+
+    assertThat(shop.config().applications()).containsOnlyKeys("shop");
+    assertThat(shop.inForce()).containsExactly(NEW_LEDGER);
+    assertThat(shop.active()).containsExactly("ledger");
+  }
+
+  @Test
+  void whatAnAdministratorHasSetSurvivesTheRemovalAndReturnOfAService() {
+    SortedMap<String, SortedMap<String, String>> disabled =
+        ImmutableSortedMap.of("legacy", ImmutableSortedMap.of("target-role", "Stopped"));
+    shop.start(release(LEDGER, LEGACY), "n1");
+    shop.configure(config -> config.withOverrides(disabled));
+
+    shop.roll(release(LEDGER), "n1");
+    assertThat(shop.inForce()).containsExactly(LEDGER);
+    shop.roll(release(LEDGER, LEGACY), "n1");
+    assertThat(shop.active()).containsExactly("ledger");
+  }
+
+  @Test
+  void onlyAHigherVersionRenumbersAClone() {
+    shop.start(release(shards(2)), "n1");
+
+    shop.roll(release(shards(4)), "n1");
+    assertThat(shop.inForce()).containsExactly(shards(2));
+    assertThat(notice("n1"))
+        .endsWith("only a higher version changes the numbered instances of shard");
+
+    shop.roll(new Release("shop", 2, shards(4)), "n1");
+    assertThat(shop.active()).hasSize(4);
+  }
+
+  @Test
+  void aRemovedServiceIsDroppedOnlyOnceItHasStopped() {
+    shop.start(release(LEDGER, LEGACY), "n1");
+    TinyCluster.Node node = shop.cluster.node("n1");
+    node.holdsOperations = true;
+
+    node.tell(new Input.ResourceRemoved("legacy"));
+    shop.pass(3);
+    assertThat(shop.inForce()).containsExactly(LEDGER, LEGACY);
+
+    node.finish(node.held.remove(0));
+    shop.pass(1);
+    assertThat(shop.inForce()).containsExactly(LEDGER);
+  }
+
+  @Test
+  void aDependentWaitsForAServiceThatARestartedNodeAddsLate() {
+    ResourceDefinition mailer = service("mailer", it -> it.after("ledger"));
+    shop.start(release(LEDGER, mailer), "n1");
+
+    shop.roll(release(mailer), "n1");
+    shop.pass(10);
+    assertThat(shop.active()).isEmpty();
+    shop.cluster.node("n1").tell(new Input.ResourceAdded(LEDGER));
+    shop.pass(1);
+    assertThat(shop.active()).containsExactly("ledger", "mailer");
+
+    shop.roll(release(mailer), "n1");
+    shop.pass(30);
+    assertThat(shop.inForce()).containsExactly(mailer);
+  }
+
+  @Test
+  void aNodeForgetsTheFailuresOfARemovedService() {
+    shop.start(release(LEDGER), "n1");
+    TinyCluster.Node node = shop.cluster.node("n1");
+    node.service = run -> run.operation() == Operation.START ? "it cannot start" : null;
+    node.tell(new Input.ResourceAdded(service("broken", it -> it.migrationThreshold(1))));
+    shop.pass(2);
+    assertThat(reported()).containsKey("broken");
+
+    node.tell(new Input.ResourceRemoved("broken"));
+    shop.pass(2);
+    assertThat(reported()).containsOnlyKeys("ledger");
+  }
+
+  private SortedMap<String, ?> reported() {
+    return shop.cluster.read(DocumentKey.report("n1"), ReportDocument.class).resources();
+  }
+
+  @Test
+  void theRuleWaitsForTheFeatureSet() {
+    JoinOptions older = new JoinOptions(false, 1, FeatureSet.UNATTENDED - 1);
+    shop.cluster.add("old", LeaseOptions.ofLength(Duration.ofSeconds(8)), older).connect();
+    shop.pass(1);
+    shop.start(release(LEDGER), "n1");
+
+    shop.roll(release(NEW_LEDGER), "n1");
+    assertThat(shop.inForce()).containsExactly(LEDGER);
+    assertThat(shop.cluster.store).doesNotContainKey(DocumentKey.declared("n1"));
+
+    shop.roll(release(), "old");
+    assertThat(shop.inForce()).containsExactly(NEW_LEDGER);
+  }
+}
