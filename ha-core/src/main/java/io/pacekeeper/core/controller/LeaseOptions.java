@@ -34,6 +34,9 @@ public record LeaseOptions(
    */
   private static final Duration HALT = Duration.ofMillis(600);
 
+  /** How often a lease is renewed within its length. */
+  public static final int RENEWALS = 8;
+
   public LeaseOptions {
     if (length.compareTo(SHORTEST) < 0) {
       throw new IllegalArgumentException(
@@ -75,7 +78,7 @@ public record LeaseOptions(
     Duration quarter = length.dividedBy(4);
     Duration kill = shorter(quarter, shorter(longer(tenth, HALT), LONGEST_KILL_BUDGET));
     Duration margin = tenth.plus(longer(Duration.ZERO, HALT.minus(kill)));
-    return new LeaseOptions(length, margin, length.dividedBy(8), quarter, kill);
+    return new LeaseOptions(length, margin, length.dividedBy(RENEWALS), quarter, kill);
   }
 
   private static Duration shorter(Duration one, Duration other) {

@@ -3,6 +3,7 @@ package io.pacekeeper.core.document;
 import io.pacekeeper.api.Durations;
 import java.time.Duration;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The lease of a node: the right of one incarnation to be active. Every write compares its version.
@@ -13,9 +14,15 @@ import java.util.Objects;
  *     committed
  * @param margin how much longer an observer waits, because clocks run at different rates
  * @param host what is known, once the lease is over, of the resources that outlive the JVM
+ * @param replacedBy the node that has taken the place of this one, if it was forgotten for that
  */
 public record LeaseDocument(
-    State state, String incarnation, Duration length, Duration margin, Host host)
+    State state,
+    String incarnation,
+    Duration length,
+    Duration margin,
+    Host host,
+    @Nullable String replacedBy)
     implements Document {
   /** The holder of a lease that replaces a missing one. */
   private static final String NOBODY = "unknown";
@@ -47,13 +54,22 @@ public record LeaseDocument(
     STOPPING,
     /** The companion has stopped all that the JVM knew of. */
     STOPPED,
-    /** A fencing device or an administrator has confirmed that nothing runs on the host. */
+    /**
+     * Nothing runs on the host. A fencing device or an administrator has confirmed that, or the DC
+     * has found it before it forgot the node.
+     */
     OFF
   }
 
   /** Creates a lease that says nothing of the host. */
   public LeaseDocument(State state, String incarnation, Duration length, Duration margin) {
     this(state, incarnation, length, margin, Host.UNKNOWN);
+  }
+
+  /** Creates the lease of a node that no other has replaced. */
+  public LeaseDocument(
+      State state, String incarnation, Duration length, Duration margin, Host host) {
+    this(state, incarnation, length, margin, host, null);
   }
 
   public LeaseDocument {
@@ -94,6 +110,20 @@ public record LeaseDocument(
   /** Returns the lease of an incarnation whose process is gone, with what is known of its host. */
   public LeaseDocument dead(Host known) {
     return new LeaseDocument(
-        state.isOver() ? state : State.DEAD, incarnation, length, margin, known);
+        state.isOver() ? state : State.DEAD, incarnation, length, margin, known, replacedBy);
+  }
+
+  /**
+   * Returns the lease of a node whose other documents are deleted. It says that the host is clean,
+   * because a reader that sees only some of those documents could not tell.
+   */
+  public LeaseDocument forgotten(@Nullable String replacement) {
+    return new LeaseDocument(
+        state,
+        incarnation,
+        length,
+        margin,
+        Host.OFF,
+        replacement == null ? replacedBy : replacement);
   }
 }

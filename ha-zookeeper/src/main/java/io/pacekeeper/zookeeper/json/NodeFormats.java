@@ -127,7 +127,8 @@ final class NodeFormats {
         .text("incarnation", lease.incarnation())
         .text("length", lease.length())
         .text("margin", lease.margin())
-        .word("host", lease.host(), LeaseDocument.Host.UNKNOWN);
+        .word("host", lease.host(), LeaseDocument.Host.UNKNOWN)
+        .text("replacedBy", lease.replacedBy());
   }
 
   static LeaseDocument lease(JsonReader fields) {
@@ -136,7 +137,8 @@ final class NodeFormats {
         fields.text("incarnation"),
         fields.duration("length"),
         fields.duration("margin"),
-        fields.word("host", LeaseDocument.Host.class, LeaseDocument.Host.UNKNOWN));
+        fields.word("host", LeaseDocument.Host.class, LeaseDocument.Host.UNKNOWN),
+        fields.textOrNull("replacedBy"));
   }
 
   static void write(JsonWriter out, TermDocument term) {

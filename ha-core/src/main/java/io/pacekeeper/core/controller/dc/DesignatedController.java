@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller.dc;
 
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.cib.Cib;
@@ -10,6 +11,7 @@ import io.pacekeeper.core.cib.IneffectiveSettings;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.roster.NodeForgetting;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ChangeNote;
@@ -60,6 +62,7 @@ public final class DesignatedController {
   private final SilentLeaseWarnings silentLeases;
   private final FeatureSetUpgrade featureSets;
   private final DeclarationUpdate declarations;
+  private final NodeForgetting forgetting;
   private final DcWriter writer;
   private final SuccessionPlanner succession;
   private final UsedPlans usedPlans;
@@ -101,6 +104,7 @@ public final class DesignatedController {
     this.announcer = new MembershipAnnouncer(self, this::announced);
     this.featureSets = new FeatureSetUpgrade(self);
     this.declarations = new DeclarationUpdate(self);
+    this.forgetting = new NodeForgetting(self);
     this.writer = new DcWriter(self, term, history, this::changed);
     this.succession = new SuccessionPlanner(self, term, scheduler);
     this.usedPlans = new UsedPlans(self, history, succession);
@@ -255,7 +259,32 @@ public final class DesignatedController {
             events.forEach(announcer::published);
             events.forEach(self.out::publish);
           });
-    } else if (succession.restsOnReplacedDocument()) {
+    } else if (!forgetNodes(nodes, now)) {
+      rest(nodes, next, now);
+    }
+  }
+
+  /** Returns whether a transaction was sent. */
+  private boolean forgetNodes(SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
+    NodeForgetting.Forgotten forgotten =
+        forgetting.advance(Maps.transformValues(nodes, NodeTracker.Entry::facts), now);
+    dueAtNanos = WakeTimes.earlier(dueAtNanos, forgetting.wakeAtNanos());
+    if (forgotten.steps().isEmpty()) {
+      return false;
+    }
+    writer.commit(
+        forgotten.steps(),
+        () -> {
+          forgotten.steps().stream()
+              .filter(Transaction.Delete.class::isInstance)
+              .forEach(step -> self.documents.remove(step.key()));
+          forgotten.notes().forEach(history::node);
+        });
+    return true;
+  }
+
+  private void rest(SortedMap<String, NodeTracker.Entry> nodes, OrderNumber next, Moment now) {
+    if (succession.restsOnReplacedDocument()) {
       writer.voidPlans();
     } else if (resting) {
       succession.rests(nodes, next, now);

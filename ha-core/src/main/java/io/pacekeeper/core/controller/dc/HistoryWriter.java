@@ -101,6 +101,11 @@ final class HistoryWriter {
     add(notes(event));
   }
 
+  /** Adds that a node was forgotten. */
+  void node(String node, String text) {
+    add(List.of(new Note(self.wall(), Kind.NODE, node, null, 0, text)));
+  }
+
   /** Adds a warning about the lease of a node, or its end. */
   void lease(String node, String text) {
     add(List.of(new Note(self.wall(), Kind.LEASE, node, null, 0, text)));

@@ -92,6 +92,8 @@ final class NodeTracker {
     for (String node : self.documents.nodes(self.config())) {
       result.put(node, entry(node, resources, now));
     }
+    orders.keySet().retainAll(result.keySet());
+    settings.keySet().retainAll(result.keySet());
     return result;
   }
 

@@ -1,0 +1,228 @@
+package io.pacekeeper.core.controller.roster;
+
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
+import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.WakeTimes;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.FencingDocument;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.document.TransitionOptions;
+import io.pacekeeper.core.protocol.FeatureSet;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the DC of an open cluster forget nodes that are gone for good, so that names which never
+ * return do not keep it degraded. A node that has left is forgotten after a while. One that has
+ * crashed, or that alone has the code of a resource, is forgotten once it was {@linkplain
+ * Replacements replaced}.
+ */
+public final class NodeForgetting {
+  /** How long a node that has left is expected back. */
+  private static final long PATIENCE = Duration.ofSeconds(30).toNanos();
+
+  /** How long a node stays listed if a new one has come. Its end is announced meanwhile. */
+  private static final long SHORT_PATIENCE = Duration.ofSeconds(5).toNanos();
+
+  private static final int MOST_AT_ONCE = 100;
+
+  /**
+   * A transaction that forgets nodes.
+   *
+   * @param notes what the history is to say of each
+   */
+  public record Forgotten(List<Transaction.Step> steps, SortedMap<String, String> notes) {
+    public static final Forgotten NOBODY = new Forgotten(List.of(), new TreeMap<>());
+  }
+
+  /** When this DC first saw that a lease was over, and the transaction that had ended it. */
+  private record Noticed(long modified, Moment at) {}
+
+  private final NodeContext self;
+  private final Map<String, Noticed> noticed = new HashMap<>();
+  private long wakeAtNanos = Long.MAX_VALUE;
+
+  public NodeForgetting(NodeContext self) {
+    this.self = self;
+  }
+
+  /** Returns who is to be forgotten now, given the nodes that the cluster lists. */
+  public Forgotten advance(SortedMap<String, NodeFacts> nodes, Moment now) {
+    wakeAtNanos = Long.MAX_VALUE;
+    List<KnownNode> absent = absent(nodes, now);
+    ConfigDocument config = self.documents.get(DocumentKey.CONFIG, ConfigDocument.class);
+    if (config == null
+        || config.featureSet() < FeatureSet.UNATTENDED
+        || config.nodes() != null
+        || isAdministratorAtWork()
+        || absent.stream().filter(node -> hasWaited(node, SHORT_PATIENCE, now)).count() == 0) {
+      return Forgotten.NOBODY;
+    }
+    Set<String> named = NamedNodes.of(self.documents, config, self.directives(), now.wall());
+    absent.removeIf(node -> named.contains(node.name()));
+    List<KnownNode> known =
+        nodes.keySet().stream()
+            .map(name -> KnownNode.of(self.documents, name))
+            .filter(Objects::nonNull)
+            .toList();
+    Set<String> missed = missed(absent, known);
+    Map<String, String> replacements =
+        new Replacements(self.documents, known, node -> node.end(noticed(node).wall()))
+            .of(absent.stream().filter(node -> missed.contains(node.name())).toList());
+    Forgotten forgotten = new Forgotten(new ArrayList<>(), new TreeMap<>());
+    for (KnownNode node : absent) {
+      String replacement = replacements.get(node.name());
+      boolean followed =
+          replacement != null || known.stream().anyMatch(other -> other.cameAfterTheEndOf(node));
+      if ((replacement != null || !missed.contains(node.name()))
+          && hasWaited(node, followed ? SHORT_PATIENCE : PATIENCE, now)
+          && forgotten.notes().size() < MOST_AT_ONCE) {
+        forget(node, replacement, forgotten);
+      }
+    }
+    if (!forgotten.steps().isEmpty()) {
+      // An administrator may be naming one of them just now.
+      for (DocumentKey key : List.of(DocumentKey.CONFIG, DocumentKey.DIRECTIVES)) {
+        Stored stored = self.documents.get(key);
+        if (stored != null) {
+          forgotten.steps().add(new Transaction.Check(key, stored.version()));
+        }
+      }
+    }
+    return forgotten;
+  }
+
+  private boolean isAdministratorAtWork() {
+    Stored directives = self.documents.get(DocumentKey.DIRECTIVES);
+    return self.effective().options().maintenanceMode()
+        || (directives != null && directives.document() == null);
+  }
+
+  /** Returns the nodes of which nothing is left but documents, in the order in which they ended. */
+  private List<KnownNode> absent(SortedMap<String, NodeFacts> nodes, Moment now) {
+    Set<String> names = new TreeSet<>(nodes.keySet());
+    // A late write may have brought back a document of a node that is forgotten.
+    for (Kind kind : List.of(Kind.DECLARED, Kind.FENCING)) {
+      self.documents.all(kind).forEach(stored -> names.add(stored.key().node()));
+    }
+    List<KnownNode> absent = new ArrayList<>();
+    for (String name : names) {
+      KnownNode node = KnownNode.of(self.documents, name);
+      if (node != null && node.lease().state().isOver() && isSettled(name, nodes.get(name), now)) {
+        long modified = node.stored().modified();
+        noticed.merge(
+            name, new Noticed(modified, now), (old, it) -> old.modified() == modified ? old : it);
+        absent.add(node);
+      }
+    }
+    noticed.keySet().retainAll(new HashSet<>(Lists.transform(absent, KnownNode::name)));
+    absent.sort(Comparator.comparingLong(node -> node.stored().modified()));
+    return absent;
+  }
+
+  /** Returns whether nothing may run on a node's host, and nobody waits for anything there. */
+  private boolean isSettled(String name, @Nullable NodeFacts facts, Moment now) {
+    Stored stored = self.documents.get(DocumentKey.fencing(name));
+    FencingDocument fencing = stored == null ? null : stored.as(FencingDocument.class);
+    return (facts == null
+            || (facts.membership() == Membership.OFFLINE
+                && facts.resources().values().stream().noneMatch(one -> isLocked(one, now))))
+        && (fencing == null || fencing.request() == null)
+        && !self.documents.has(DocumentKey.member(name))
+        && !self.documents.has(DocumentKey.host(name));
+  }
+
+  private boolean isLocked(ResourceState state, Moment now) {
+    TransitionOptions options = self.effective().options().transition();
+    Instant since = state.lockedSince();
+    Duration limit = options.shutdownLockLimit();
+    return since != null
+        && options.shutdownLock()
+        && (limit.isZero() || now.wall().isBefore(since.plus(limit)));
+  }
+
+  /** Returns the nodes that have crashed, or were the last to have the code of a resource. */
+  private Set<String> missed(List<KnownNode> absent, List<KnownNode> known) {
+    Set<String> names = new HashSet<>(Lists.transform(absent, KnownNode::name));
+    Set<String> declared = new HashSet<>(self.effective().definitions().keySet());
+    Set<String> agents =
+        new HashSet<>(
+            Maps.filterValues(self.effective().definitions(), one -> one.agent() != null).keySet());
+    ConfigDocument config = Objects.requireNonNull(self.config());
+    declared.removeAll(config.administered().resources().keySet());
+    // These two sets shrink to what no node has that stays, or that has ended later.
+    for (KnownNode node : known) {
+      if (!names.contains(node.name())) {
+        declared.removeIf(node.resources()::contains);
+        agents.removeIf(node.agents()::contains);
+      }
+    }
+    Set<String> missed = new HashSet<>();
+    for (KnownNode node : Lists.reverse(absent)) {
+      boolean mayHaveAny =
+          node.declared() == null && self.documents.has(DocumentKey.report(node.name()));
+      boolean alone =
+          mayHaveAny ? !declared.isEmpty() : declared.removeIf(node.resources()::contains);
+      if (agents.removeIf(node.agents()::contains) || alone || node.hasCrashed()) {
+        missed.add(node.name());
+      }
+    }
+    return missed;
+  }
+
+  private Moment noticed(KnownNode node) {
+    return Objects.requireNonNull(noticed.get(node.name())).at();
+  }
+
+  private boolean hasWaited(KnownNode node, long patience, Moment now) {
+    long until = noticed(node).nanos() + patience;
+    if (now.nanos() - until < 0) {
+      wakeAtNanos = WakeTimes.earlier(wakeAtNanos, until);
+    }
+    return now.nanos() - until >= 0;
+  }
+
+  private void forget(KnownNode node, @Nullable String replacement, Forgotten forgotten) {
+    String name = node.name();
+    // This fails if the node has joined again.
+    forgotten
+        .steps()
+        .add(
+            new Transaction.Set(
+                node.stored().key(), node.stored().version(), node.lease().forgotten(replacement)));
+    for (Kind kind : Kind.TRACES) {
+      Stored trace = self.documents.get(new DocumentKey(kind, name));
+      if (trace != null) {
+        forgotten.steps().add(new Transaction.Delete(trace.key(), trace.version()));
+      }
+    }
+    if (self.documents.has(DocumentKey.report(name))) {
+      String why = replacement == null ? "it has left" : replacement + " has replaced it";
+      forgotten.notes().put(name, name + " is forgotten, because " + why);
+    }
+  }
+
+  public long wakeAtNanos() {
+    return wakeAtNanos;
+  }
+}
