@@ -35,12 +35,20 @@ class ManifestsTest {
 
   private static final Map<String, String> VERSIONS =
       Map.of(
-          "PodDisruptionBudget", "policy/v1",
-          "Role", "rbac.authorization.k8s.io/v1",
-          "RoleBinding", "rbac.authorization.k8s.io/v1",
-          "Service", "v1",
-          "ServiceAccount", "v1",
-          "StatefulSet", "apps/v1");
+          "Deployment",
+          "apps/v1",
+          "PodDisruptionBudget",
+          "policy/v1",
+          "Role",
+          "rbac.authorization.k8s.io/v1",
+          "RoleBinding",
+          "rbac.authorization.k8s.io/v1",
+          "Service",
+          "v1",
+          "ServiceAccount",
+          "v1",
+          "StatefulSet",
+          "apps/v1");
 
   /** Refuses unknown fields, missing ones, and wrong types. */
   private static void check(String manifests) throws ReflectiveOperationException {
@@ -56,7 +64,7 @@ class ManifestsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"shop.yaml", "zookeeper.yaml"})
+  @ValueSource(strings = {"shop.yaml", "shop-deployment.yaml", "zookeeper.yaml"})
   void everyFieldIsOneOfKubernetes(String name) throws Exception {
     check(Files.readString(Path.of("kubernetes", name)));
   }
@@ -80,13 +88,15 @@ class ManifestsTest {
     assertThatThrownBy(() -> check(wrong)).hasMessageContaining("\"three\"");
   }
 
-  @Test
-  void kubernetesWaitsLongerThanANodeMayNeedToLeave() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"shop.yaml", "shop-deployment.yaml"})
+  void kubernetesWaitsLongerThanANodeMayNeedToLeave(String name) throws Exception {
+    Path file = Path.of("kubernetes", name);
     int close =
         number("stop timeout and 5 s: (\\d+) s by default", Path.of("../docs/configuration.md"));
-    int preStop = number("preStop:\\s+sleep:\\s+seconds: (\\d+)", SHOP);
+    int preStop = number("preStop:\\s+sleep:\\s+seconds: (\\d+)", file);
 
-    assertThat(number("terminationGracePeriodSeconds: (\\d+)", SHOP))
+    assertThat(number("terminationGracePeriodSeconds: (\\d+)", file))
         .isGreaterThan(close + preStop);
   }
 

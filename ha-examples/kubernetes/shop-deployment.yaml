@@ -1,0 +1,70 @@
+# The application of shop.yaml as a Deployment, where each pod has a new name. docs/kubernetes.md explains it.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: shop
+spec:
+  replicas: 3
+  strategy:
+    rollingUpdate:
+      # A new pod joins before an old one leaves.
+      maxSurge: 1
+      maxUnavailable: 0
+  # Time to join the cluster, before an update goes on with the next pod.
+  minReadySeconds: 10
+  selector:
+    matchLabels:
+      app: shop
+  template:
+    metadata:
+      labels:
+        app: shop
+    spec:
+      # preStop, and the longest time that close() may take: docs/configuration.md, "A node".
+      terminationGracePeriodSeconds: 150
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: shop
+      containers:
+        - name: shop
+          image: shop:1
+          env:
+            - name: PACEKEEPER_SERVERS
+              value: zookeeper:2181
+          ports:
+            - containerPort: 8080
+          # Also pods on standby are ready.
+          readinessProbe:
+            httpGet:
+              path: /actuator/health/readiness
+              port: 8080
+          lifecycle:
+            # Requests go elsewhere before the application ends.
+            preStop:
+              sleep:
+                seconds: 5
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop
+spec:
+  selector:
+    app: shop
+  ports:
+    - port: 8080
+---
+# kubectl drain takes one pod at a time.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: shop
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: shop
