@@ -70,6 +70,8 @@
     <metrics.version>4.2.40</metrics.version>
     <!-- 1.18.1 is listed, but its registry for Prometheus cannot be resolved. -->
     <micrometer.version>1.18.0</micrometer.version>
+    <!-- The version that Micrometer's registry for Prometheus uses. -->
+    <prometheus.version>1.10.0</prometheus.version>
     <picocli.version>4.7.7</picocli.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <postgresql.version>42.7.14</postgresql.version>

@@ -38,6 +38,7 @@ class PkScriptTest {
           "integrations/ha-agents",
           "integrations/ha-pacemaker",
           "integrations/ha-web",
+          "integrations/ha-micrometer",
           "ha-cli");
 
   @TempDir Path folder;

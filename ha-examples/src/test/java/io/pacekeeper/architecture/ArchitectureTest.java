@@ -180,10 +180,10 @@ class ArchitectureTest {
   }
 
   @Test
-  void micrometerIsKnownToItsModuleAndToTheOneForSpringAlone() {
+  void micrometerIsKnownToItsModuleToTheOneForSpringAndToPkAlone() {
     noClasses()
         .that()
-        .resideOutsideOfPackages(MICROMETER, SPRING)
+        .resideOutsideOfPackages(MICROMETER, SPRING, CLI)
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.micrometer..")

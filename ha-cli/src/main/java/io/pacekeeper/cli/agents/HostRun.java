@@ -10,6 +10,7 @@ import io.pacekeeper.cli.shared.Logging;
 import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.runtime.external.AgentSettings;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -29,6 +30,8 @@ import picocli.CommandLine.Spec;
       "It runs the resources and fencing devices that administrators make, as this user."
     })
 public final class HostRun implements Callable<Integer> {
+  private static final int METRICS_PORT = 7631;
+
   @Spec private CommandSpec spec;
 
   @Option(
@@ -70,6 +73,21 @@ public final class HostRun implements Callable<Integer> {
           "Runs without a password. Only for trials, or where ZooKeeper uses TLS or SASL.")
   private boolean noCredentials;
 
+  @Option(
+      names = "--metrics-port",
+      paramLabel = "PORT",
+      description = "Serves meters for Prometheus at /metrics on this port; 0 takes a free one.")
+  private @Nullable Integer metricsPort;
+
+  @Option(
+      names = "--metrics-listen",
+      paramLabel = "ADDRESS",
+      description =
+          "Serves meters on this address instead of 127.0.0.1, by default on port "
+              + METRICS_PORT
+              + ". They need no password.")
+  private @Nullable String metricsAddress;
+
   @Override
   public Integer call() {
     ConnectionSettings connection = ((RootCommand) spec.root().userObject()).settings();
@@ -79,13 +97,43 @@ public final class HostRun implements Callable<Integer> {
               + " use --credentials-file, or --no-credentials for a trial");
     }
     Logging.toConsole();
-    try (HaNode running = CommandInput.checked(() -> builder(connection).start())) {
+    InetSocketAddress address = metricsAddress();
+    try (HaNode running = CommandInput.checked(() -> builder(connection).build());
+        MetricsServer meters = address == null ? null : MetricsServer.start(running, address)) {
+      if (meters != null) {
+        spec.commandLine().getOut().println("The meters are at " + meters.url());
+      }
+      CommandInput.checked(
+          () -> {
+            running.start();
+            return running;
+          });
       running.whenClosed().toCompletableFuture().join();
     } catch (CompletionException e) {
       throw new HaException(
           String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()), e);
     }
     return ExitStatus.DONE;
+  }
+
+  /** Returns where to serve meters, or null if nobody asked for them. */
+  private @Nullable InetSocketAddress metricsAddress() {
+    if (metricsPort == null && metricsAddress == null) {
+      return null;
+    }
+    int port = Objects.requireNonNullElse(metricsPort, METRICS_PORT);
+    if (port < 0 || port > 0xFFFF) {
+      throw new HaException("invalid --metrics-port " + port + ": use 0 to 65535");
+    }
+    InetSocketAddress address =
+        new InetSocketAddress(Objects.requireNonNullElse(metricsAddress, "127.0.0.1"), port);
+    if (address.isUnresolved()) {
+      throw new HaException(
+          "unknown host "
+              + metricsAddress
+              + " for --metrics-listen: use an address of this machine");
+    }
+    return address;
   }
 
   private ZooKeeperNode.Builder builder(ConnectionSettings connection) {
