@@ -4,6 +4,8 @@ import io.pacekeeper.api.status.Warning;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An event in a cluster, as one node sees it. A {@link ClusterListener} receives it.
@@ -318,6 +320,17 @@ public sealed interface ClusterEvent {
     /** Creates a warning of no particular kind. */
     public Warned(String node, String warning) {
       this(node, warning, Warning.Kind.OTHER);
+    }
+
+    /** Compares node and text, so that a warning that a test creates needs no kind. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Warned that && node.equals(that.node) && warning.equals(that.warning);
+    }
+
+    @Override
+    public int hashCode() {
+      return Objects.hash(node, warning);
     }
 
     @Override
