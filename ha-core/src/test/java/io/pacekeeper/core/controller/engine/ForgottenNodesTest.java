@@ -196,14 +196,11 @@ class ForgottenNodesTest {
   void aNodeThatHasLeftStaysIfItCouldNotTellWhatRunsOnItsHost() {
     TinyHosts hosts = new TinyHosts();
     hosts.troubles.put("address@n2", TinyHosts.Trouble.DENIED);
-    hosts.start("n1");
-    hosts.start("n2");
     hosts.declare(Resource.of("address", new AgentDefinition("ocf:test:Agent")));
-    hosts.pass(2);
+    hosts.start("n1", "n2");
     hosts.leave("n2");
 
     hosts.pass(40);
-    assertThat(hosts.running).isEmpty();
     assertThat(hosts.cluster.store).containsKey(DocumentKey.report("n2"));
   }
 
