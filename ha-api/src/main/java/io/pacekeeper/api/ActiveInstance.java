@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * An active resource that has published something, such as its address. {@link HaNode#locate} finds
+ * An active resource and what it has published, such as its address. {@link HaNode#locate} finds
  * it.
  *
  * @param resource the id of the resource

@@ -128,17 +128,17 @@ public interface HaNode extends AutoCloseable {
    * String address = node.locate("ledger").orElseThrow().published().get("address");
    * }</pre>
    *
-   * <p>Answers immediately, from memory, on every node of the cluster. The answer can be a moment
-   * old, so ask again when a connection fails. Returns nothing if the resource is not active, or
-   * has published nothing.
+   * <p>Answers from memory, on every node of the cluster. Only the first call waits for the store,
+   * at most as long as the read timeout of the node. The answer can be a moment old, so ask again
+   * when a connection fails. Returns nothing if the resource is not active.
    */
   default Optional<ActiveInstance> locate(String resource) {
     return locateAll(resource).stream().findFirst();
   }
 
   /**
-   * Returns all active instances of a resource that have published something: the promoted ones
-   * first, then those with larger fencing tokens. See {@link #locate}.
+   * Returns all active instances of a resource: the promoted ones first, then those with larger
+   * fencing tokens. See {@link #locate}.
    */
   default List<ActiveInstance> locateAll(String resource) {
     throw new UnsupportedOperationException("this node cannot locate a resource");

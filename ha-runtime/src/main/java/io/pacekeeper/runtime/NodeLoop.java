@@ -1,6 +1,5 @@
 package io.pacekeeper.runtime;
 
-import io.pacekeeper.api.ActiveInstance;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.core.controller.Effect;
@@ -43,7 +42,7 @@ public final class NodeLoop {
       HealthGauges gauges,
       Consumer<? super ClusterEvent> events,
       BiConsumer<? super SchedulerRun, Duration> runs,
-      Consumer<? super List<ActiveInstance>> located,
+      Consumer<? super Effect.Located> located,
       Consumer<? super NodeKnowledge> known,
       Consumer<? super String> finished) {}
 
@@ -176,7 +175,7 @@ public final class NodeLoop {
     } else if (effect instanceof Effect.Publish publish) {
       handlers.events().accept(publish.event());
     } else if (effect instanceof Effect.Located located) {
-      handlers.located().accept(located.instances());
+      handlers.located().accept(located);
     } else if (effect instanceof Effect.Known known) {
       handlers.known().accept(known.knowledge());
     } else if (effect instanceof Effect.Scheduled scheduled) {

@@ -62,6 +62,7 @@ final class NodeRun {
   private final DecisionThread decisions;
   private final NodeThread thread;
   private final NodeLoop loop;
+  private final ServiceLocator locator = new ServiceLocator();
   private final ClusterReader reader;
 
   /** The thread that ends this run. */
@@ -87,7 +88,6 @@ final class NodeRun {
    *
    * @param events receives each event, on the loop's thread
    * @param runs receives each decision of the scheduler, on the loop's thread
-   * @param located receives which services have published something, on the loop's thread
    * @param view receives what the node knows whenever that changes, on the loop's thread
    * @param active is told what is active
    * @param observers see what the node does
@@ -97,7 +97,6 @@ final class NodeRun {
   record Callbacks(
       Consumer<? super ClusterEvent> events,
       Consumer<? super SchedulerRun> runs,
-      Consumer<? super List<ActiveInstance>> located,
       Consumer<? super LocalView> view,
       ActiveResources active,
       Observers observers,
@@ -158,7 +157,7 @@ final class NodeRun {
                 new JvmHealthGauges(),
                 this::heard,
                 this::decided,
-                callbacks.located(),
+                locator::update,
                 this::knows,
                 this::finished),
             settings.clock(),
@@ -203,6 +202,11 @@ final class NodeRun {
   void remove(String resource) {
     runner.remove(resource);
     loop.post(new Input.ResourceRemoved(resource));
+  }
+
+  List<ActiveInstance> locate(String resource) {
+    return locator.locate(
+        resource, () -> loop.post(new Input.LocationsWanted()), settings.readTimeout());
   }
 
   void setAttribute(String name, @Nullable String value) {

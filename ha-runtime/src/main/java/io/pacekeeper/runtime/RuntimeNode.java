@@ -55,9 +55,6 @@ final class RuntimeNode implements HaNode {
   private final ProgramWarning programs;
   private final RecentClusterStatus recent;
 
-  /** The active services of the cluster that have published something. */
-  private volatile List<ActiveInstance> located = List.of();
-
   /** The resources of this node, for those who must not wait for the lock. */
   private final Queue<Resource> added = new ConcurrentLinkedQueue<>();
 
@@ -79,7 +76,7 @@ final class RuntimeNode implements HaNode {
   /** The attributes that the application has set while the node runs. */
   private final Map<String, String> attributes = new LinkedHashMap<>();
 
-  private @Nullable NodeRun run;
+  private volatile @Nullable NodeRun run;
   private @Nullable Thread hook;
   private @Nullable HaException failure;
 
@@ -214,7 +211,8 @@ final class RuntimeNode implements HaNode {
 
   @Override
   public List<ActiveInstance> locateAll(String resource) {
-    return located.stream().filter(instance -> instance.resource().equals(resource)).toList();
+    NodeRun current = run;
+    return current == null ? List.of() : current.locate(resource);
   }
 
   @Override
@@ -335,7 +333,6 @@ final class RuntimeNode implements HaNode {
                 new NodeRun.Callbacks(
                     events,
                     this::scheduled,
-                    found -> located = found,
                     known -> view = known,
                     active,
                     observers,
@@ -365,7 +362,6 @@ final class RuntimeNode implements HaNode {
     try {
       run = null;
       failure = cause;
-      located = List.of();
       view = null;
     } finally {
       lock.unlock();

@@ -116,6 +116,22 @@ class LeadershipTest {
   }
 
   @Test
+  void theFirstCallFindsALeaderThatHasPublishedNothingOnEveryNode() throws Exception {
+    HaNode first =
+        join(node("node1").resource(Resource.whileOpen("leader", activation -> () -> {}).build()));
+    assertThat(first.awaitActive("leader", PATIENCE)).isTrue();
+    // The fourth node is no candidate, so it has read no other report yet.
+    List.of("node2", "node3", "node4").forEach(name -> join(node(name)));
+
+    for (HaNode node : nodes) {
+      assertThat(node.locate("leader").map(ActiveInstance::node)).contains("node1");
+    }
+
+    first.remove("leader");
+    await().atMost(PATIENCE).until(() -> nodes.get(3).locate("leader").isEmpty());
+  }
+
+  @Test
   void nodesWorkInTurnAndNothingFails() {
     for (String name : List.of("node1", "node2", "node3")) {
       join(node(name).restartDelay(Duration.ZERO).resource(report(name)));

@@ -3,14 +3,17 @@ package io.pacekeeper.core.controller;
 import io.pacekeeper.api.ActiveInstance;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.fencing.FencingCall;
 import io.pacekeeper.core.scheduler.SchedulerRun;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +33,18 @@ public sealed interface Effect {
    * @param everything whether it wants all documents, because it is the DC or a candidate;
    *     otherwise the configuration, the directives, the access rules, the term, all member
    *     documents, and all documents of its own
+   * @param reports whether it also wants the reports of all nodes, to locate services
    */
-  record Interest(String node, boolean everything) {
+  record Interest(String node, boolean everything, boolean reports) {
+    public Interest {
+      reports |= everything;
+    }
+
+    /** Creates the interest of a node that locates no services. */
+    public Interest(String node, boolean everything) {
+      this(node, everything, false);
+    }
+
     /** Returns whether a document is of interest. */
     public boolean includes(DocumentKey key) {
       return includes(key.kind()) || key.node().equals(node);
@@ -42,6 +55,7 @@ public sealed interface Effect {
       return everything
           || switch (kind) {
             case CONFIG, TERM, MEMBER, ACCESS, DIRECTIVES -> true;
+            case REPORT -> reports;
             default -> false;
           };
     }
@@ -202,12 +216,26 @@ public sealed interface Effect {
   record Publish(ClusterEvent event) implements Effect {}
 
   /**
-   * Tell the application which active services of the cluster have published something: promoted
-   * ones first, then those with larger fencing tokens.
+   * Tell the application where the services of the cluster are active.
+   *
+   * @param instances those that have published something: promoted ones first, then those with
+   *     larger fencing tokens
+   * @param reports the reports of the members, by node, which have all others; null until they are
+   *     {@linkplain Input.LocationsWanted wanted} and have been read
+   * @param definitions the resources of the cluster, by id
    */
-  record Located(List<ActiveInstance> instances) implements Effect {
+  record Located(
+      List<ActiveInstance> instances,
+      @Nullable Map<String, ReportDocument> reports,
+      Map<String, ResourceDefinition> definitions)
+      implements Effect {
     public Located {
       instances = List.copyOf(instances);
+    }
+
+    /** Creates one that has only what was published. */
+    public Located(List<ActiveInstance> instances) {
+      this(instances, null, Map.of());
     }
   }
 

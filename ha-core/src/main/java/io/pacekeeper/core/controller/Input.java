@@ -178,6 +178,9 @@ public sealed interface Input {
    */
   record AttributeSet(String name, @Nullable String value) implements Input {}
 
+  /** The application wants to locate services that have published nothing, from now on. */
+  record LocationsWanted() implements Input {}
+
   /** A decision that the controller could not wait for is ready now. */
   record DecisionReady() implements Input {}
 

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param notifying the clones whose instances have not yet been told what the newest orders say
  * @param probes what the node has found out about resources with external agents
  * @param confirmed which changes of administrators the node obeys; null if its version cannot say
+ * @param publishing the resources that have published something. They are located by the member
+ *     document alone, so that they are never found without their values
  */
 public record ReportDocument(
     String incarnation,
@@ -33,7 +35,8 @@ public record ReportDocument(
     SortedMap<String, Handover> handovers,
     SortedSet<String> notifying,
     Probes probes,
-    @Nullable Confirmed confirmed)
+    @Nullable Confirmed confirmed,
+    SortedSet<String> publishing)
     implements Document {
 
   /**
@@ -137,6 +140,31 @@ public record ReportDocument(
     released = ImmutableSortedMap.copyOfSorted(released);
     handovers = ImmutableSortedMap.copyOfSorted(handovers);
     notifying = ImmutableSortedSet.copyOfSorted(notifying);
+    publishing = ImmutableSortedSet.copyOfSorted(publishing);
+  }
+
+  /** Creates the report of a node whose services have published nothing. */
+  public ReportDocument(
+      String incarnation,
+      OrderNumber consumed,
+      boolean leaving,
+      SortedMap<String, ResourceState> resources,
+      SortedMap<String, Long> released,
+      SortedMap<String, Handover> handovers,
+      SortedSet<String> notifying,
+      Probes probes,
+      @Nullable Confirmed confirmed) {
+    this(
+        incarnation,
+        consumed,
+        leaving,
+        resources,
+        released,
+        handovers,
+        notifying,
+        probes,
+        confirmed,
+        ImmutableSortedSet.of());
   }
 
   /** Creates a report that confirms nothing yet. */
@@ -243,6 +271,7 @@ public record ReportDocument(
         handovers,
         notifying,
         others,
-        confirmed);
+        confirmed,
+        publishing);
   }
 }

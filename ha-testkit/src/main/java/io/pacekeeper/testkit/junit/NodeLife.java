@@ -1,6 +1,5 @@
 package io.pacekeeper.testkit.junit;
 
-import io.pacekeeper.api.ActiveInstance;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.controller.ControllerOptions;
@@ -44,14 +43,14 @@ final class NodeLife {
    * @param active is told what is active
    * @param observers see each operation
    * @param events receives each event
-   * @param located receives which services have published something
+   * @param located receives where services are active
    * @param known receives what the node knows
    */
   record Application(
       ActiveResources active,
       Observers observers,
       Consumer<? super ClusterEvent> events,
-      Consumer<? super List<ActiveInstance>> located,
+      Consumer<? super Effect.Located> located,
       Consumer<? super LocalView> known) {}
 
   /** What the nodes of a test share, and what they tell it. */

@@ -12,7 +12,9 @@ import io.pacekeeper.api.LocalStatus;
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceListener;
+import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.membership.ServiceDirectory;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.runtime.LocalView;
 import io.pacekeeper.runtime.NodeSetup;
@@ -62,7 +64,7 @@ final class TestNode implements HaNode {
   /** Whether there is anybody to tell, which costs a change of threads. */
   private volatile boolean listened;
 
-  private volatile List<ActiveInstance> located = List.of();
+  private volatile Effect.Located located = new Effect.Located(List.of());
   private volatile @Nullable LocalView view;
   private volatile @Nullable NodeLife life;
 
@@ -130,6 +132,8 @@ final class TestNode implements HaNode {
                         known -> view = known));
             life = next;
             attributes.forEach((name, value) -> next.post(new Input.AttributeSet(name, value)));
+            // The first call of locate cannot wait for the reports on virtual time.
+            next.post(new Input.LocationsWanted());
             next.start();
           }
           return true;
@@ -227,7 +231,7 @@ final class TestNode implements HaNode {
 
   @Override
   public List<ActiveInstance> locateAll(String resource) {
-    return located.stream().filter(instance -> instance.resource().equals(resource)).toList();
+    return ServiceDirectory.find(located, resource);
   }
 
   @Override

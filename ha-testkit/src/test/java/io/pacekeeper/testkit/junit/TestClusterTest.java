@@ -51,6 +51,19 @@ class TestClusterTest {
   }
 
   @Test
+  void everyNodeLocatesAServiceThatHasPublishedNothing() {
+    try (TestCluster four = TestCluster.inMemory(4)) {
+      four.start(
+          node -> node.resource(Resource.whileOpen("leader", activation -> () -> {}).build()));
+      String leader = four.awaitActive("leader");
+      four.advance(Duration.ofSeconds(1));
+      for (String node : four.nodes()) {
+        assertThat(four.node(node).locate("leader").orElseThrow().node()).isEqualTo(leader);
+      }
+    }
+  }
+
+  @Test
   void anotherNodeTakesOverFromOneThatWasKilled(TestCluster cluster) {
     String first = cluster.awaitActive("ledger");
     cluster.crash(first);

@@ -135,7 +135,7 @@ public final class OperationFormats {
         .flag("leaving", report.leaving(), false)
         .objects("resources", report.resources(), OperationFormats::state);
     released(out, report.released());
-    out.textArray("notifying", report.notifying());
+    out.textArray("notifying", report.notifying()).textArray("publishing", report.publishing());
     if (!report.probes().equals(Probes.NONE)) {
       out.object("probes", probes(report.probes(), report.incarnation()));
     }
@@ -168,7 +168,8 @@ public final class OperationFormats {
             "handovers", (name, one) -> new Handover(one.number("token"), one.text("state"))),
         new TreeSet<>(fields.textArray("notifying")),
         probes(fields.objectOrNull("probes"), fields.text("incarnation")),
-        confirmed(fields.objectOrNull("confirmed"), fields.text("incarnation")));
+        confirmed(fields.objectOrNull("confirmed"), fields.text("incarnation")),
+        new TreeSet<>(fields.textArray("publishing")));
   }
 
   /** After a rollback, an older version keeps this field of a former incarnation in its report. */

@@ -87,7 +87,10 @@ class FullPolicyFormatTest {
                 new TreeMap<>(),
                 new TreeMap<>(),
                 new TreeMap<>(Map.of("cart", new ReportDocument.Handover(5, "Kg=="))),
-                new TreeSet<>(Set.of("store")))
+                new TreeSet<>(Set.of("store")),
+                ReportDocument.Probes.NONE,
+                ReportDocument.Confirmed.NOTHING,
+                new TreeSet<>(Set.of("cart")))
             .with(
                 new ReportDocument.Probes(
                     "host1",

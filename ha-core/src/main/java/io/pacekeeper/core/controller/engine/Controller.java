@@ -237,6 +237,8 @@ public final class Controller {
       self.setUnguarded(changed.unguarded());
     } else if (input instanceof Input.Measured measured) {
       healthMonitor.measured(measured, now);
+    } else if (input instanceof Input.LocationsWanted) {
+      directory.wanted();
     } else if (input instanceof Input.AttributeSet set) {
       self.attributes.set(set.name(), set.value());
     } else if (input instanceof Input.DeviceChanged device) {
@@ -287,6 +289,7 @@ public final class Controller {
         .forEach((key, news) -> news(key, news, now));
     keeper.read();
     self.finishRead(interest, readAfterCommit);
+    directory.readAll(interest);
     resyncAtNanos = now.nanos() + self.options.settings().timing().resyncInterval().toNanos();
     if (duties != null) {
       duties.changed();
@@ -341,6 +344,7 @@ public final class Controller {
     LeaseDocument lease = documents.get(DocumentKey.lease(key.node()), LeaseDocument.class);
     return !key.kind().isEphemeral()
         && key.kind() != Kind.PLAN
+        && (key.kind() != Kind.REPORT || self.observes() || key.equals(self.reportKey))
         && self.takesPart()
         && (key.kind() == Kind.LEASE || lease == null || !lease.state().isOver());
   }

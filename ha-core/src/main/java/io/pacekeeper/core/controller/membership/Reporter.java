@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,7 +145,8 @@ public final class Reporter {
             services.handovers(),
             services.notifying(),
             services.external().probes(),
-            forbidden.confirmed());
+            forbidden.confirmed(),
+            new TreeSet<>(published.keySet()));
     dirty = false;
     if (stored != null && report.equals(stored.document())) {
       written = report;

@@ -1,19 +1,33 @@
 package io.pacekeeper.core.controller.membership;
 
+import com.google.common.collect.ImmutableMap;
 import io.pacekeeper.api.ActiveInstance;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.resources.PublishedValues;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
-/** Tells the application which active services of the cluster have published something. */
+/**
+ * Tells the application where the services of the cluster are active.
+ *
+ * <p>Those that have published something are in the member documents, which every node reads. All
+ * others are only in the reports. A node reads those once its application has asked, so locating
+ * writes nothing and costs nothing where nobody uses it.
+ */
 public final class ServiceDirectory {
   private static final Comparator<ActiveInstance> ORDER =
       Comparator.comparing((ActiveInstance one) -> one.role() != Role.PROMOTED)
@@ -24,6 +38,10 @@ public final class ServiceDirectory {
 
   private final NodeContext self;
   private boolean changed;
+
+  /** Whether the last read included the reports of all nodes. */
+  private boolean hasReports;
+
   private List<ActiveInstance> told = List.of();
 
   public ServiceDirectory(NodeContext self) {
@@ -32,7 +50,24 @@ public final class ServiceDirectory {
 
   /** A document was read that may have changed. */
   public void read(DocumentKey key) {
-    changed |= key.kind() == Kind.MEMBER;
+    changed |=
+        key.kind() == Kind.MEMBER
+            || (key.kind() == Kind.REPORT && self.documents.wantsAllReports());
+  }
+
+  /** All documents of an interest were read. */
+  public void readAll(Effect.Interest interest) {
+    changed |= hasReports != interest.reports();
+    hasReports = interest.reports();
+  }
+
+  /** The application wants to locate services that have published nothing. */
+  public void wanted() {
+    if (!self.interest().reports()) {
+      self.requestRead();
+    }
+    self.documents.wantAllReports();
+    changed = true;
   }
 
   public void advance() {
@@ -51,10 +86,70 @@ public final class ServiceDirectory {
       }
     }
     found.sort(ORDER);
-    if (!found.equals(told)) {
+    boolean complete = hasReports && self.documents.wantsAllReports();
+    if (complete || !found.equals(told)) {
       told = found;
-      self.out.add(new Effect.Located(found));
+      self.out.add(
+          complete
+              ? new Effect.Located(found, reports(), self.effective().definitions())
+              : new Effect.Located(found));
     }
+  }
+
+  /** Returns the reports of the members. A report outlives its incarnation. */
+  private Map<String, ReportDocument> reports() {
+    ImmutableMap.Builder<String, ReportDocument> reports = ImmutableMap.builder();
+    for (Stored stored : self.documents.all(Kind.MEMBER)) {
+      String node = stored.key().node();
+      MemberDocument member = stored.as(MemberDocument.class);
+      ReportDocument report = self.documents.get(DocumentKey.report(node), ReportDocument.class);
+      if (member != null && report != null && report.incarnation().equals(member.incarnation())) {
+        reports.put(node, report);
+      }
+    }
+    return reports.build();
+  }
+
+  /**
+   * Returns the active instances of a resource: promoted ones first, then those with larger fencing
+   * tokens. It runs on the caller's thread, so the controller does no work for each resource.
+   */
+  public static List<ActiveInstance> find(Effect.Located located, String resource) {
+    List<ActiveInstance> found = new ArrayList<>();
+    located.instances().stream().filter(one -> one.resource().equals(resource)).forEach(found::add);
+    Map<String, ReportDocument> reports = located.reports();
+    if (reports == null) {
+      return List.copyOf(found);
+    }
+
+    Set<List<?>> published = new HashSet<>();
+    found.forEach(one -> published.add(List.of(one.node(), one.instance())));
+    ResourceDefinition definition = located.definitions().get(resource);
+    reports.forEach(
+        (node, report) ->
+            // The names of its instances are the id, or the id, a colon and a number.
+            report
+                .resources()
+                .subMap(resource, resource + ';')
+                .forEach(
+                    (name, state) -> {
+                      if (InstanceName.resource(name).equals(resource)
+                          && (state.phase() == Phase.STARTED || state.outdated())
+                          && !report.publishing().contains(name)
+                          && !published.contains(List.of(node, InstanceName.instance(name)))) {
+                        found.add(
+                            instance(
+                                name,
+                                node,
+                                PublishedValues.nothing(
+                                    state,
+                                    definition == null
+                                        ? ResourceDefinition.ofDefaults(resource)
+                                        : definition)));
+                      }
+                    }));
+    found.sort(ORDER);
+    return List.copyOf(found);
   }
 
   private static ActiveInstance instance(

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * What the services on this node have published, for as long as the permission lasts under which
  * they did. It is shown only while a service is active.
  */
-final class PublishedValues {
+public final class PublishedValues {
   /** The values by resource or instance, and by the token of its start or promotion. */
   private final SortedMap<String, SortedMap<Long, SortedMap<String, String>>> all = new TreeMap<>();
 
@@ -61,6 +61,17 @@ final class PublishedValues {
     if (promoted) {
       shown.putAll(values.getOrDefault(state.promotion().token(), new TreeMap<>()));
     }
+    return published(state, definition, shown);
+  }
+
+  /** Returns the role and token of an active service that has published nothing. */
+  public static Published nothing(ResourceState state, ResourceDefinition definition) {
+    return published(state, definition, new TreeMap<>());
+  }
+
+  private static Published published(
+      ResourceState state, ResourceDefinition definition, SortedMap<String, String> shown) {
+    boolean promoted = state.promotion().stage() == Stage.PROMOTED;
     Role role =
         promoted ? Role.PROMOTED : definition.isPromotable() ? Role.UNPROMOTED : Role.STARTED;
     long token = promoted ? state.promotion().token() : state.token();

@@ -35,6 +35,16 @@ public final class DocumentCache implements Documents {
 
   private final NavigableMap<DocumentKey, Entry> entries = new TreeMap<>();
   private long clock;
+  private boolean allReports;
+
+  /** Returns whether the reports of all nodes are wanted, also while this node is no candidate. */
+  public boolean wantsAllReports() {
+    return allReports;
+  }
+
+  public void wantAllReports() {
+    allReports = true;
+  }
 
   /** Takes in a document as it was read, and returns what is new. */
   public News put(Stored stored) {

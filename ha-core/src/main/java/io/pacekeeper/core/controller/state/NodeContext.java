@@ -348,7 +348,7 @@ public final class NodeContext {
   }
 
   public Effect.Interest interest() {
-    return new Effect.Interest(options.node(), observes);
+    return new Effect.Interest(options.node(), observes, documents.wantsAllReports());
   }
 
   public boolean takesPart() {

@@ -49,7 +49,7 @@ class PublishedValuesTest {
   }
 
   private List<ActiveInstance> located(String node) {
-    return cluster.node(node).located;
+    return cluster.node(node).directory.instances();
   }
 
   private void standby(String node, boolean standby) {

@@ -1,6 +1,5 @@
 package io.pacekeeper.core.controller.engine;
 
-import io.pacekeeper.api.ActiveInstance;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
@@ -100,7 +99,7 @@ final class TinyCluster {
     final List<FencingCall> fences = new ArrayList<>();
     Effect.@Nullable Interest interest;
     Effect.@Nullable Guard guard;
-    List<ActiveInstance> located = List.of();
+    Effect.Located directory = new Effect.Located(List.of());
     Effect.@Nullable Known known;
     @Nullable String finished;
     @Nullable String halted;
@@ -255,7 +254,7 @@ final class TinyCluster {
       } else if (effect instanceof Effect.Publish publish) {
         events.add(publish.event());
       } else if (effect instanceof Effect.Located found) {
-        located = found.instances();
+        directory = found;
       } else if (effect instanceof Effect.Known news) {
         known = news;
       } else if (effect instanceof Effect.Halt halt) {
