@@ -10,6 +10,8 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DeclaredDocument;
+import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
@@ -80,6 +82,19 @@ class LargeDocumentsTest {
 
     writer.committed(new Transaction.Set(DocumentKey.CONFIG, 1, config(ids(1))));
     assertThat(children()).isEmpty();
+  }
+
+  @Test
+  void theDeclarationsOfOneReleaseAreKeptOnce() {
+    Document declared =
+        new DeclaredDocument("shop", config(ids(5000)).applications().values().iterator().next());
+    writer.committed(new Create(DocumentKey.CONFIG, config(ids(1))));
+    writer.committed(new Create(DocumentKey.declared("node1"), declared));
+    writer.committed(new Create(DocumentKey.declared("node2"), declared));
+
+    assertThat(read(DocumentKey.declared("node1")).document())
+        .isEqualTo(declared)
+        .isSameAs(read(DocumentKey.declared("node2")).document());
   }
 
   @Test
