@@ -42,9 +42,10 @@ public final class NodeForgetting {
   private static final long PATIENCE = Duration.ofSeconds(30).toNanos();
 
   /** How long a node stays listed if a new one has come. Its end is announced meanwhile. */
-  private static final long SHORT_PATIENCE = Duration.ofSeconds(5).toNanos();
+  private static final long SHORT_PATIENCE = Duration.ofSeconds(1).toNanos();
 
-  private static final int MOST_AT_ONCE = 100;
+  /** After so many steps, further nodes are left to the next transaction. */
+  private static final int MOST_STEPS = 500;
 
   /**
    * A transaction that forgets nodes.
@@ -86,17 +87,16 @@ public final class NodeForgetting {
             .filter(Objects::nonNull)
             .toList();
     Set<String> missed = missed(absent, known);
+    Replacements newcomers =
+        new Replacements(self.documents, known, node -> node.end(noticed(node).wall()));
     Map<String, String> replacements =
-        new Replacements(self.documents, known, node -> node.end(noticed(node).wall()))
-            .of(absent.stream().filter(node -> missed.contains(node.name())).toList());
+        newcomers.of(absent.stream().filter(node -> missed.contains(node.name())).toList());
     Forgotten forgotten = new Forgotten(new ArrayList<>(), new TreeMap<>());
     for (KnownNode node : absent) {
       String replacement = replacements.get(node.name());
-      boolean followed =
-          replacement != null || known.stream().anyMatch(other -> other.cameAfterTheEndOf(node));
       if ((replacement != null || !missed.contains(node.name()))
-          && hasWaited(node, followed ? SHORT_PATIENCE : PATIENCE, now)
-          && forgotten.notes().size() < MOST_AT_ONCE) {
+          && forgotten.steps().size() < MOST_STEPS
+          && hasWaited(node, newcomers.cameFor(node) ? SHORT_PATIENCE : PATIENCE, now)) {
         forget(node, replacement, forgotten);
       }
     }

@@ -66,7 +66,7 @@ final class Replacements {
       for (KnownNode node : absent) {
         if (!found.containsKey(node.name())) {
           unused.stream()
-              .filter(other -> other.isYoungerThan(node) && cameInTime(other, node))
+              .filter(other -> cameInTime(other, node))
               .filter(other -> withItsCode ? hasCodeOf(other, node) : isInRoleOf(other, node))
               .findFirst()
               .ifPresent(
@@ -80,12 +80,17 @@ final class Replacements {
     return found;
   }
 
+  /** Returns whether any new name has come in time to replace a node, used or not. */
+  boolean cameFor(KnownNode absent) {
+    return known.stream().anyMatch(other -> cameInTime(other, absent));
+  }
+
   private boolean cameInTime(KnownNode other, KnownNode absent) {
     if (other.cameAfterTheEndOf(absent)) {
       return true;
     }
     Instant arrival = other.arrival();
-    if (arrival == null) {
+    if (arrival == null || !other.isYoungerThan(absent)) {
       return false;
     }
     Duration overlap = Duration.between(arrival, ends.apply(absent));

@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Rule;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.controller.engine.Deployments.Release;
@@ -62,6 +63,19 @@ class ForgottenNodesTest {
     shop.pass(35);
     assertThat(shop.known()).containsExactly("new1", "new2", "new3");
     assertThat(shop.inForce()).isEqualTo(NEW.resources());
+  }
+
+  @Test
+  void tenReplacementsOfTheOnlyNodeLeaveOneNode() {
+    shop.start(OLD, "pod0");
+    for (int i = 1; i <= 10; i++) {
+      shop.cluster.join("pod" + i, OLD.resources().toArray(ResourceDefinition[]::new));
+      shop.leave("pod" + (i - 1));
+    }
+
+    shop.pass(1);
+    assertThat(shop.known()).containsExactly("pod10");
+    assertThat(shop.active()).containsExactly("ledger", "legacy");
   }
 
   @Test
