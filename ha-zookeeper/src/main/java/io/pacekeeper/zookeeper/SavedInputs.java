@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * How a run of the scheduler is kept: as JSON, with the documents that it decided from as they are
@@ -70,6 +71,7 @@ public final class SavedInputs {
             .object("config", document(withoutFencing(input.config())))
             .object("directives", document(input.directives()))
             .objects("nodes", input.nodes(), SavedInputs::facts)
+            .textArray("restless", input.restless())
             .object("decided", decided(run.decided()));
     return DocumentFormat.bytes(out.node());
   }
@@ -189,7 +191,8 @@ public final class SavedInputs {
                 Kind.DIRECTIVES,
                 DirectivesDocument.class),
             fields.objects("nodes", SavedInputs::facts),
-            fields.instant("at"));
+            fields.instant("at"),
+            new TreeSet<>(fields.textArray("restless")));
     SchedulerRun run =
         new SchedulerRun(
             fields.text("node"),

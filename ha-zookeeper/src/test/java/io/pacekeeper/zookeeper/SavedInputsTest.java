@@ -12,6 +12,9 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
+import io.pacekeeper.core.cib.SchedulerInput;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.SchedulerRun;
 import io.pacekeeper.runtime.SavedInput;
@@ -24,8 +27,11 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +68,23 @@ class SavedInputsTest {
       assertThat(Scheduler.schedule(read.run().input().cib(), read.run().input().now()))
           .isEqualTo(run.decided());
     }
+  }
+
+  @Test
+  void theResourcesThatHaveReachedTheLimitOfMovesAreSaved() {
+    SchedulerInput input =
+        new SchedulerInput(
+            ConfigDocument.EMPTY,
+            DirectivesDocument.EMPTY,
+            new TreeMap<>(),
+            Instant.EPOCH,
+            Set.of("ledger"));
+    SchedulerRun run =
+        new SchedulerRun("node1", input, Scheduler.schedule(input.cib(), input.now()), null);
+
+    SavedInput read = read(SavedInputs.write(new SavedInput("shop", "1.0", run)));
+
+    assertThat(read.run().input().cib().restless()).containsExactly("ledger");
   }
 
   @Test

@@ -1,11 +1,13 @@
 package io.pacekeeper.core.cib;
 
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.ResourceLocation;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -18,18 +20,31 @@ import org.jspecify.annotations.Nullable;
  * @param nodes what is known of each node, by name
  * @param circles the resources that cannot start in any order, see {@link StartOrder#circles}
  * @param tickets the tickets that were granted at some time, by name
+ * @param restless the resources whose running instances the DC keeps where they are
  */
 public record Cib(
     ClusterOptions options,
     SortedMap<String, ResourceDefinition> resources,
     SortedMap<String, NodeState> nodes,
     SortedMap<String, String> circles,
-    SortedMap<String, TicketStatus> tickets) {
+    SortedMap<String, TicketStatus> tickets,
+    Set<String> restless) {
   public Cib {
+    restless = ImmutableSortedSet.copyOf(restless);
     resources = ImmutableSortedMap.copyOfSorted(resources);
     nodes = ImmutableSortedMap.copyOfSorted(nodes);
     circles = ImmutableSortedMap.copyOfSorted(circles);
     tickets = ImmutableSortedMap.copyOfSorted(tickets);
+  }
+
+  /** Creates one in which nothing is restless. */
+  public Cib(
+      ClusterOptions options,
+      SortedMap<String, ResourceDefinition> resources,
+      SortedMap<String, NodeState> nodes,
+      SortedMap<String, String> circles,
+      SortedMap<String, TicketStatus> tickets) {
+    this(options, resources, nodes, circles, tickets, Set.of());
   }
 
   /** Creates one without tickets. */
@@ -69,24 +84,29 @@ public record Cib(
 
   /** Returns a copy with other options. */
   public Cib withOptions(ClusterOptions others) {
-    return new Cib(others, resources, nodes, circles, tickets);
+    return new Cib(others, resources, nodes, circles, tickets, restless);
   }
 
   /** Returns a copy with other definitions, which have the same order constraints. */
   public Cib withResources(SortedMap<String, ResourceDefinition> others) {
-    return new Cib(options, others, nodes, circles, tickets);
+    return new Cib(options, others, nodes, circles, tickets, restless);
   }
 
   /** Returns a copy with other nodes. */
   public Cib withNodes(SortedMap<String, NodeState> others) {
-    return new Cib(options, resources, others, circles, tickets);
+    return new Cib(options, resources, others, circles, tickets, restless);
   }
 
   /** Returns a copy with another status of a ticket. */
   public Cib withTicket(String name, TicketStatus status) {
     SortedMap<String, TicketStatus> all = new TreeMap<>(tickets);
     all.put(name, status);
-    return new Cib(options, resources, nodes, circles, all);
+    return new Cib(options, resources, nodes, circles, all, restless);
+  }
+
+  /** Returns a copy with other restless resources. */
+  public Cib withRestless(Set<String> others) {
+    return new Cib(options, resources, nodes, circles, tickets, others);
   }
 
   /** Returns whether the cluster may start and stop a resource. */

@@ -154,7 +154,10 @@ final class Decision {
       @Nullable Map<String, LocationConstraint> origins,
       Instant now) {
     PolicyInput input = EngineInput.of(roster, history, independent, origins);
-    return Unpacking.unpack(input, KnownNodes.of(roster, nodes, history, independent), time(now));
+    Unpacked unpacked =
+        Unpacking.unpack(input, KnownNodes.of(roster, nodes, history, independent), time(now));
+    new EnginePins(roster, history).applyTo(unpacked.working());
+    return unpacked;
   }
 
   private static Decision of(

@@ -1,10 +1,20 @@
 package io.pacekeeper.core.scheduler;
 
+import com.google.common.collect.Sets;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.scheduler.Decision.Step;
+import io.pacekeeper.core.scheduler.Pins.Placement;
+import io.pacekeeper.core.scheduler.ResourceStatus.Place;
+import io.pacekeeper.core.scheduler.RoundTrip.Circle;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A decision, and everything that it was made from.
@@ -14,53 +24,128 @@ import java.util.Set;
 record Deliberation(
     Roster roster, History history, NodeStatus nodes, Decision decision, Set<Step> steps) {
 
+  /** How often pins are added. The limit of moves ends what is left after that. */
+  private static final int MOST_ROUNDS = 8;
+
   /**
-   * Decides about a cluster. If carrying the decision out would only lead back to where the cluster
-   * is now, what would move stays where it is.
+   * Decides about a cluster. If carrying decisions out would lead round in a circle, the instances
+   * that run on that circle are pinned, and the engine decides again about all others.
    *
    * @param listScores whether the scores are wanted
    */
   static Deliberation of(Cib cib, Instant now, boolean listScores) {
-    return of(cib, now, Set.of(), listScores);
-  }
-
-  /**
-   * Decides about a cluster in which the DC leaves some resources alone.
-   *
-   * @param restless those resources
-   */
-  static Deliberation of(Cib cib, Instant now, Set<String> restless, boolean listScores) {
-    Retries retries = Retries.decide(cib, each -> of(Roster.of(each), now, restless, listScores));
+    Retries retries =
+        Retries.decide(cib, each -> of(Roster.of(each), now, Pins.of(cib.restless()), listScores));
     Deliberation decided = retries.decided();
     Roster roster = decided.roster();
-    Set<String> staying = new HashSet<>(RoundTrip.of(retries.cib(), decided, now));
-    boolean more = !staying.isEmpty();
-    staying.addAll(restless);
-    while (more) {
-      decided = of(roster, now, staying, listScores);
-      // Others can take this as a reason to move, which they would not do otherwise.
-      more = staying.addAll(decided.moving());
+    Deliberation unfixed = decided;
+    for (int i = 0; i < MOST_ROUNDS; i++) {
+      Pins pins = decided.withMorePins(retries.cib(), now, unfixed);
+      if (pins.equals(decided.history.pins())) {
+        break;
+      }
+      decided = of(roster, now, pins, listScores);
+      unfixed = pins.fixed().isEmpty() ? decided : unfixed;
     }
-    return decided;
+    // An order counts more than a pin, as when a database fails under its application.
+    return decided.endsOutOfOrder(unfixed).isEmpty() ? decided : unfixed;
   }
 
-  /**
-   * Decides about a cluster.
-   *
-   * @param staying the resources that are left where they are
-   */
-  static Deliberation of(Roster roster, Instant now, Set<String> staying, boolean listScores) {
-    History history = History.of(roster, now, staying);
+  /** Decides about a cluster with these pins and no others. */
+  static Deliberation of(Roster roster, Instant now, Pins pins, boolean listScores) {
+    History history = History.of(roster, now, pins);
     NodeStatus nodes = NodeStatus.of(roster, history);
     Decision decision = Decision.of(roster, nodes, history, now, listScores);
     Set<Step> steps = new Withholding(roster, history).begun(decision);
     return new Deliberation(roster, history, nodes, decision, steps);
   }
 
-  /** Returns the resources that anything is to be done with now. */
-  Set<String> moving() {
-    Set<String> moving = new HashSet<>();
-    steps.forEach(step -> moving.add(roster.resources.get(step.resource()).id()));
-    return moving;
+  /**
+   * Returns the same pins if they are enough. Instances are fixed only after stickiness failed.
+   *
+   * @param unfixed the decision before any instance was fixed
+   */
+  private Pins withMorePins(Cib cib, Instant now, Deliberation unfixed) {
+    Pins pins = history.pins();
+    if (!pins.isEmpty()) {
+      Set<Placement> ending = ended(this::isVoluntary);
+      Set<Placement> anyway = unfixed.ended(Deliberation::ends);
+      // Others can take a fixed instance as a reason to move, which they would not do otherwise.
+      ending.removeIf(one -> anyway.contains(one) && !pins.restless().contains(one.resource()));
+      if (!pins.restless().isEmpty()) {
+        // Nothing has failed or changed, so what a restless resource needs can stay, too.
+        endsOutOfOrder(unfixed).stream()
+            .filter(this::isVoluntary)
+            .forEach(step -> ending.add(Placement.endedBy(step, roster)));
+      }
+      if (!pins.fixed().containsAll(ending)) {
+        return pins.withFixed(ending);
+      }
+    }
+    Circle circle = RoundTrip.of(cib, this, now);
+    if (circle == null) {
+      return pins;
+    }
+    if (!pins.sticky().containsAll(circle.best())) {
+      return pins.withSticky(circle.best());
+    }
+    Set<Placement> lost = Sets.intersection(circle.ended(), circle.best());
+    // An instance that is fixed cannot be promoted, so the others are tried first.
+    Set<Placement> harmless = Sets.filter(lost, one -> one.promoted() || !isPromotable(one));
+    return Stream.of(harmless, lost, circle.ended())
+        .filter(more -> !pins.fixed().containsAll(more))
+        .findFirst()
+        .map(pins::withFixed)
+        .orElse(pins);
+  }
+
+  private boolean isPromotable(Placement placement) {
+    int r = roster.resource(placement.resource());
+    return r >= 0 && roster.resources.get(r).isPromotable();
+  }
+
+  private Set<Placement> ended(Predicate<Step> by) {
+    return steps.stream()
+        .filter(by)
+        .map(step -> Placement.endedBy(step, roster))
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /** Returns whether a step stops or demotes something healthy on a node where it could stay. */
+  boolean isVoluntary(Step step) {
+    Place place = history.of(step.resource()).place(step.name(), step.node());
+    return ends(step)
+        && place != null
+        && Pins.runsWell(place)
+        && nodes.isAvailable(step.node())
+        && roster.hasCode(step.resource(), step.node());
+  }
+
+  private static boolean ends(Step step) {
+    return step.operation() == Operation.STOP || step.operation() == Operation.DEMOTE;
+  }
+
+  /** Returns the stops and demotions that should follow one which a fixed instance has skipped. */
+  private List<Step> endsOutOfOrder(Deliberation unfixed) {
+    if (history.pins().fixed().isEmpty()) {
+      return List.of();
+    }
+    Set<Placement> ending = ended(Deliberation::ends);
+    Set<Step> skipped = new HashSet<>();
+    List<Step> early = new ArrayList<>();
+    for (Step step : StepOrder.of(unfixed)) {
+      if (ends(step) && !ending.contains(Placement.endedBy(step, roster))) {
+        skipped.add(step);
+      } else if (ends(step)
+          && step.after().stream().anyMatch(first -> needs(first, step, skipped))) {
+        early.add(step);
+      }
+    }
+    return early;
+  }
+
+  /** The instances of one clone may end in an order, but they do not need each other. */
+  private static boolean needs(Step first, Step then, Set<Step> skipped) {
+    return skipped.contains(first) && first.resource() != then.resource();
   }
 }

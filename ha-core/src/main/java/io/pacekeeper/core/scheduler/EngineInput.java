@@ -52,6 +52,9 @@ final class EngineInput {
   /** The same for the bans of promotions without a ticket. */
   static final String NO_TICKET = "no-ticket";
 
+  /** The same for the bans that keep a resource away from a pinned one. */
+  static final String PINNED = "pinned";
+
   private static final String FEATURE_SET = "3.19.7";
   private static final ClusterHeader HEADER =
       new ClusterHeader(true, null, FEATURE_SET, null, false);
@@ -63,6 +66,7 @@ final class EngineInput {
 
   private final Roster roster;
   private final History history;
+  private final EnginePins pins;
   private final List<ConstraintDefinition> constraints = new ArrayList<>();
   private final IndependentResources independent;
   private final Map<BitSet, List<String>> nodeNames = new HashMap<>();
@@ -75,6 +79,7 @@ final class EngineInput {
       @Nullable Map<String, LocationConstraint> origins) {
     this.roster = roster;
     this.history = history;
+    this.pins = new EnginePins(roster, history);
     this.origins = origins;
     this.independent = independent;
   }
@@ -118,7 +123,7 @@ final class EngineInput {
               "member",
               null,
               List.of(),
-              utilization(name + "-utilization", roster.nodes.get(n).capacity())));
+              utilization(name + "-utilization", pins.capacity(n))));
     }
     return nodes;
   }
@@ -309,6 +314,9 @@ final class EngineInput {
       for (OrderConstraint order : orders) {
         addOrder(r, order);
       }
+    }
+    for (EnginePins.Ban ban : pins.bans()) {
+      addLocation(PINNED, ban.resource(), ban.nodes(), -Score.INFINITY, ban.role());
     }
   }
 

@@ -48,12 +48,26 @@ final class Explainer {
     this.reasons = reasons;
     this.resource = resource;
     this.cases = cases;
-    this.hold = history.of(resource).hold();
+    Hold held = history.of(resource).hold();
+    this.hold = held == null ? pinned() : held;
     this.target = hold != null ? hold.node() : decision.node(resource);
   }
 
   static Explanation explain(ActionReasons reasons, int resource, NodeCases cases) {
     return new Explainer(reasons, resource, cases).explain();
+  }
+
+  /** Returns why nothing is done with a resource that is pinned; null for any other. */
+  private @Nullable Hold pinned() {
+    ResourceStatus status = history.of(resource);
+    String id = roster.resources.get(resource).id();
+    return status.active().stream().anyMatch(place -> history.pins().keepsNode(place, roster))
+            && decision.steps().stream().noneMatch(step -> step.resource() == resource)
+        ? new Hold(
+            status.currentNode(),
+            "would move or restart again and again",
+            "give " + id + " a higher stickiness, or change its constraints")
+        : null;
   }
 
   private Explanation explain() {

@@ -27,7 +27,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -45,13 +44,16 @@ final class History {
 
   private final BlockedResources blocked;
   private final SupposedPlaces supposed;
+  private final Pins pins;
 
   private History(
       ResourceStatus[] statuses,
       @Nullable String[] standbyBy,
       @Nullable Instant nextExpiry,
       BlockedResources blocked,
-      SupposedPlaces supposed) {
+      SupposedPlaces supposed,
+      Pins pins) {
+    this.pins = pins;
     this.blocked = blocked;
     this.supposed = supposed;
     this.statuses = statuses;
@@ -60,16 +62,16 @@ final class History {
   }
 
   static History of(Roster roster, Instant now) {
-    return of(roster, now, Set.of());
+    return of(roster, now, Pins.NONE);
   }
 
-  /**
-   * Reads what the nodes say.
-   *
-   * @param staying the resources that are left where they are, as they would move without end
-   */
-  static History of(Roster roster, Instant now, Set<String> staying) {
-    return new Reader(roster, now, staying).read();
+  /** Reads what the nodes say. */
+  static History of(Roster roster, Instant now, Pins pins) {
+    return new Reader(roster, now).read(pins);
+  }
+
+  Pins pins() {
+    return pins;
   }
 
   ResourceStatus of(int resource) {
@@ -109,7 +111,6 @@ final class History {
   private static final class Reader {
     private final Roster roster;
     private final Instant now;
-    private final Set<String> staying;
     private final @Nullable Notes[] notes;
     private final @Nullable String[] standbyBy;
     private final Map<Integer, Hold> failedProbes = new TreeMap<>();
@@ -117,15 +118,14 @@ final class History {
     private final Map<Integer, Integer> orderedOn = new HashMap<>();
     private @Nullable Instant nextExpiry;
 
-    Reader(Roster roster, Instant now, Set<String> staying) {
+    Reader(Roster roster, Instant now) {
       this.roster = roster;
       this.now = now;
-      this.staying = staying;
       this.notes = new Notes[roster.resources.size()];
       this.standbyBy = new String[roster.nodes.size()];
     }
 
-    History read() {
+    History read(Pins pins) {
       for (int n = 0; n < roster.nodes.size(); n++) {
         NodeState node = roster.nodes.get(n);
         for (Map.Entry<String, ResourceState> entry : node.resources().entrySet()) {
@@ -149,7 +149,8 @@ final class History {
           standbyBy,
           nextExpiry,
           blocked,
-          new SupposedPlaces(roster, statuses, unprobedOn, orderedOn));
+          new SupposedPlaces(roster, statuses, unprobedOn, orderedOn),
+          pins);
     }
 
     private Notes note(int r) {
@@ -387,12 +388,7 @@ final class History {
       if (!definition.managed()) {
         return new Hold(at, "is not managed", "set is-managed of " + definition.id() + " to true");
       }
-      return staying.contains(definition.id())
-          ? new Hold(
-              at,
-              "would move or restart again and again",
-              "give " + definition.id() + " a higher stickiness, or change its constraints")
-          : null;
+      return null;
     }
   }
 

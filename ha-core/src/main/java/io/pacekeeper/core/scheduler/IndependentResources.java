@@ -102,6 +102,7 @@ final class IndependentResources {
     return hold == null
         && known.active().size() == 1
         && !place.isPromoted()
+        && !history.pins().keepsNode(place, roster)
         && (place.phase() == Phase.STARTED || place.phase() == Phase.STARTING)
         && stays(r, place.node());
   }

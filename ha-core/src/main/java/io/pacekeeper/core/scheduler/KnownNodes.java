@@ -26,6 +26,7 @@ final class KnownNodes {
 
   private final Roster roster;
   private final NodeStatus status;
+  private final Pins pins;
   private final List<Facts> facts = new ArrayList<>();
 
   /** The known state of a node. */
@@ -36,7 +37,8 @@ final class KnownNodes {
     final Map<String, Long> locks = new HashMap<>(0);
   }
 
-  private KnownNodes(Roster roster, NodeStatus status) {
+  private KnownNodes(Roster roster, NodeStatus status, Pins pins) {
+    this.pins = pins;
     this.roster = roster;
     this.status = status;
     roster.nodes.forEach(node -> facts.add(new Facts()));
@@ -44,7 +46,7 @@ final class KnownNodes {
 
   static List<KnownNode> of(
       Roster roster, NodeStatus status, History history, IndependentResources independent) {
-    KnownNodes nodes = new KnownNodes(roster, status);
+    KnownNodes nodes = new KnownNodes(roster, status, history.pins());
     for (int r = 0; r < roster.resources.size(); r++) {
       if (!independent.contains(r)) {
         nodes.add(r, history.of(r), history.supposed().node(r));
@@ -96,6 +98,9 @@ final class KnownNodes {
       if (score != null && score < 0 && roster.groupOf(r) != null) {
         // The scores of a group are added up, and the others must not outweigh a refusal.
         score = -Score.INFINITY;
+      }
+      if ((score == null || score >= 0) && pins.keepsPromotion(place, roster)) {
+        score = Score.INFINITY;
       }
       node.promotionScores.put(name, score == null ? DEFAULT_PROMOTION_SCORE : score);
     }

@@ -55,6 +55,10 @@ final class LivePhrases implements Phrases {
     if (id.startsWith(EngineInput.UNPROMOTED)) {
       return new Cause("target-role of a member is Unpromoted", "set target-role to Started");
     }
+    if (id.startsWith(EngineInput.PINNED)) {
+      return new Cause(
+          "a resource that has to avoid it is left there", "change the colocation of the two");
+    }
     LocationConstraint location = origins.get(id);
     if (location == null) {
       boolean orphan = roster.isOrphan(number(resource));

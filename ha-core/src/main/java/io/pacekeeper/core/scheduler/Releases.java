@@ -128,7 +128,7 @@ final class Releases {
   /** Returns how much would run of each resource. A promoted instance counts twice. */
   private static Map<String, Integer> running(Cib cib, Instant now) {
     Roster roster = Roster.of(cib);
-    Decision decision = Deliberation.of(roster, now, Set.of(), false).decision();
+    Decision decision = Deliberation.of(roster, now, Pins.NONE, false).decision();
     Map<String, Integer> running = new HashMap<>();
     for (int r = 0; r < roster.resources.size(); r++) {
       int count = 0;

@@ -1,7 +1,9 @@
 package io.pacekeeper.core.scheduler;
 
 import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
+import com.google.common.collect.Sets;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
@@ -11,23 +13,27 @@ import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.document.TransitionOptions;
 import io.pacekeeper.core.scheduler.Decision.Step;
-import io.pacekeeper.core.scheduler.ResourceStatus.Place;
+import io.pacekeeper.core.scheduler.Pins.Placement;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds changes that would lead the cluster back to where it is. Constraints can contradict each
+ * Finds decisions that would lead the cluster round in a circle. Constraints can contradict each
  * other, so that a resource prefers each node while it is on another one, and would move for ever.
  */
 final class RoundTrip {
@@ -42,73 +48,86 @@ final class RoundTrip {
 
   private static final List<Operation> IN_ORDER =
       List.of(Operation.DEMOTE, Operation.STOP, Operation.START, Operation.PROMOTE);
-  private static final String PROMOTED = Phase.STARTED + " " + Stage.PROMOTED;
+
+  /**
+   * The states that a cluster would go through again and again.
+   *
+   * @param ended what is to be stopped or demoted on the way
+   * @param best where the resources of those instances should stay
+   */
+  record Circle(Set<Placement> ended, Set<Placement> best) {}
 
   private RoundTrip() {}
 
-  /**
-   * Returns the resources that would move or restart only to come back to where they are; none if
-   * the cluster comes to rest, or if more runs on the way than now.
-   */
-  static Set<String> of(Cib cib, Deliberation decided, Instant now) {
+  /** Returns the circle that a decision leads to, or null if none is found. */
+  static @Nullable Circle of(Cib cib, Deliberation decided, Instant now) {
     if (!canLeadBack(decided)) {
-      return new HashSet<>();
+      return null;
     }
     // The DC decides again after each report, so a decision can be carried out in part.
     List<Function<Deliberation, Set<Step>>> parts =
         List.of(Deliberation::steps, RoundTrip::next, RoundTrip::ordered);
     return parts.stream()
         .limit(decided.steps().size() > MOST_FOLLOWED ? 1 : parts.size())
-        .map(part -> wayBack(cib, decided, now, part))
-        .filter(moving -> !moving.isEmpty())
+        .map(part -> walk(cib, decided, now, part))
+        .filter(Objects::nonNull)
         .findFirst()
-        .orElseGet(HashSet::new);
+        .orElse(null);
   }
 
   /**
-   * Carries decisions out until the cluster is where it was.
+   * Carries decisions out until the cluster rests, or is where it was before.
    *
    * @param part what is carried out before the next decision
    */
-  private static Set<String> wayBack(
+  private static @Nullable Circle walk(
       Cib cib, Deliberation decided, Instant now, Function<Deliberation, Set<Step>> part) {
-    Set<String> moving = new HashSet<>();
-    Set<SortedMap<String, String>> seen = new HashSet<>();
-    SortedMap<String, String> start = places(after(cib, Set.of(), decided.roster()));
-    SortedMap<String, String> places = start;
-    Set<String> first = Set.of();
-    boolean better = false;
-    boolean elsewhere = false;
+    // The present state is not among them: what is under way or has failed does not come again.
+    List<Map<Placement, Phase>> states = new ArrayList<>();
+    List<Placement> ended = new ArrayList<>();
+    List<Integer> endedBefore = new ArrayList<>();
     Cib then = cib;
     Deliberation next = decided;
     for (int i = 0; i < LONGEST; i++) {
       Set<Step> steps = part.apply(next);
-      if (i == 0) {
-        first = names(steps);
-      } else if (!steps.isEmpty() && places.equals(start) && names(steps).equals(first)) {
-        // Everything is where it was, and the same is to restart again.
-        return better ? Set.of() : moving;
+      if (steps.isEmpty()) {
+        return null;
       }
-      moving.addAll(next.moving());
+      // Also what is never reached: its move is the reason for the stops that come before it.
+      for (Step step : next.steps()) {
+        if (next.isVoluntary(step)) {
+          ended.add(Placement.endedBy(step, next.roster()));
+        }
+      }
       then = after(then, steps, next.roster());
-      places = places(then);
-      better |= worth(places) > worth(start);
-      if (elsewhere && places.equals(start)) {
-        return better ? Set.of() : moving;
+      Map<Placement, Phase> state = placements(then);
+      int first = states.indexOf(state);
+      if (first >= 0) {
+        return circle(
+            placements(cib).keySet(),
+            states.subList(first, states.size()),
+            ended.subList(endedBefore.get(first), ended.size()));
       }
-      elsewhere |= !places.equals(start);
-      if (steps.isEmpty() || !seen.add(places)) {
-        return Set.of();
-      }
-      next = Deliberation.of(Roster.of(then), now, Set.of(), false);
+      states.add(state);
+      endedBefore.add(ended.size());
+      next = Deliberation.of(Roster.of(then), now, decided.history().pins(), false);
     }
-    return Set.of();
+    return null;
   }
 
-  private static Set<String> names(Set<Step> steps) {
-    return steps.stream()
-        .map(step -> step.operation() + " " + step.name() + " " + step.node())
-        .collect(Collectors.toSet());
+  /** The best state is the one in which most runs, and of those the nearest to the present one. */
+  private static Circle circle(
+      Set<Placement> present, List<Map<Placement, Phase>> states, List<Placement> ended) {
+    Set<Placement> best =
+        new HashSet<>(
+            Collections.max(
+                Lists.transform(states, Map::keySet),
+                Comparator.<Set<Placement>>comparingInt(Set::size)
+                    .thenComparingInt(state -> Sets.intersection(state, present).size())));
+    // All their instances stay: otherwise the engine moves another one instead of a pinned one.
+    Set<String> moving = ended.stream().map(Placement::resource).collect(Collectors.toSet());
+    best.removeIf(placement -> !moving.contains(placement.resource()));
+    return new Circle(new HashSet<>(ended), best);
   }
 
   /** Returns the steps that wait for no other one. */
@@ -154,15 +173,7 @@ final class RoundTrip {
   private static boolean canLeadBack(Deliberation decided) {
     Roster roster = decided.roster();
     return roster.nodes.stream().noneMatch(node -> node.membership() == Membership.UNCLEAN)
-        && decided.steps().stream().anyMatch(step -> isVoluntary(decided, step));
-  }
-
-  private static boolean isVoluntary(Deliberation decided, Step step) {
-    Place place = decided.history().of(step.resource()).place(step.name(), step.node());
-    return (step.operation() == Operation.STOP || step.operation() == Operation.DEMOTE)
-        && place != null
-        && (place.phase() == Phase.STARTED || place.isStarting())
-        && decided.nodes().isAvailable(step.node());
+        && decided.steps().stream().anyMatch(decided::isVoluntary);
   }
 
   /** Returns the cluster after these steps and everything that is under way. */
@@ -202,24 +213,20 @@ final class RoundTrip {
     return node.withResources(states);
   }
 
-  /** Returns what is active where, and in which role. */
-  private static SortedMap<String, String> places(Cib cib) {
-    SortedMap<String, String> places = new TreeMap<>();
+  /** Returns what is active where, and what is promoted. */
+  private static Map<Placement, Phase> placements(Cib cib) {
+    Map<Placement, Phase> placements = new HashMap<>();
     for (NodeState node : cib.nodes().values()) {
       node.resources()
           .forEach(
               (name, state) -> {
                 if (state.phase().isPossiblyActive()) {
-                  places.put(
-                      name + " on " + node.name(), state.phase() + " " + state.promotion().stage());
+                  boolean promoted = state.promotion().stage() == Stage.PROMOTED;
+                  placements.put(new Placement(name, node.name(), false), state.phase());
+                  placements.put(new Placement(name, node.name(), promoted), state.phase());
                 }
               });
     }
-    return places;
-  }
-
-  /** Returns how much runs: a promoted instance is worth two. */
-  private static long worth(SortedMap<String, String> places) {
-    return places.size() + places.values().stream().filter(PROMOTED::equals).count();
+    return placements;
   }
 }

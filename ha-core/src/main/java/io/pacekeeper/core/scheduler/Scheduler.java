@@ -39,7 +39,7 @@ import java.util.TreeMap;
  *   <li>A Java service that no node could start is tried again when its nodes say so.
  *   <li>What the application of a node has released goes to another node, if one can run it.
  *   <li>A live cluster comes to rest: what would move or restart only to come back to where it is
- *       stays there.
+ *       stays there. What is stopped still starts.
  * </ul>
  */
 public final class Scheduler {
@@ -49,6 +49,16 @@ public final class Scheduler {
   public static Transition schedule(Cib cib, Instant now) {
     List<ResourceLocation> releases = Releases.of(cib, now);
     Deliberation decided = Deliberation.of(cib.with(releases), now, false);
+    return TransitionBuilder.of(decided, reasons(decided, now, releases));
+  }
+
+  /** Returns what would be done without the guard against endless moves, to check that guard. */
+  public static Transition scheduleUnguarded(Cib cib, Instant now) {
+    List<ResourceLocation> releases = Releases.of(cib, now);
+    Deliberation decided =
+        Retries.decide(
+                cib.with(releases), each -> Deliberation.of(Roster.of(each), now, Pins.NONE, false))
+            .decided();
     return TransitionBuilder.of(decided, reasons(decided, now, releases));
   }
 
@@ -115,7 +125,7 @@ public final class Scheduler {
     List<ResourceLocation> named = new ArrayList<>(directives);
     List<ResourceLocation> releases = Releases.of(cib, now);
     named.addAll(releases);
-    Deliberation decided = Deliberation.of(cib.with(releases), now, restless, false);
+    Deliberation decided = Deliberation.of(cib.with(releases).withRestless(restless), now, false);
     Roster roster = decided.roster();
     int number = roster.known(resource);
     if (number < 0) {

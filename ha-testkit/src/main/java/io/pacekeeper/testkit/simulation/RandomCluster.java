@@ -35,6 +35,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -61,6 +62,7 @@ public final class RandomCluster {
   private ConfigDocument config;
   private SortedMap<String, NodeState> nodes = new TreeMap<>();
   private Cib cib;
+  private Set<String> restless = Set.of();
 
   private RandomCluster(long seed, boolean contradictory) {
     random = new SeededRandom(seed);
@@ -96,6 +98,14 @@ public final class RandomCluster {
   public static RandomCluster withAllFeatures(long seed) {
     RandomCluster cluster = sound(seed);
     cluster.addFeatures();
+    return cluster;
+  }
+
+  /** Draws a cluster in which every resource has reached the limit of moves. */
+  static RandomCluster restless(long seed) {
+    RandomCluster cluster = sound(seed);
+    cluster.restless = cluster.cib.resources().keySet();
+    cluster.cib = cluster.assembled();
     return cluster;
   }
 
@@ -193,7 +203,8 @@ public final class RandomCluster {
         effective.definitions(),
         nodes,
         effective.circles(),
-        effective.tickets());
+        effective.tickets(),
+        restless);
   }
 
   /** Returns the cluster as it is now. */

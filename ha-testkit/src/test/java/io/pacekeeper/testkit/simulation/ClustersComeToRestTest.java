@@ -3,11 +3,16 @@ package io.pacekeeper.testkit.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.Transition;
+import io.pacekeeper.core.scheduler.Transition.ResourceAction;
 import io.pacekeeper.core.whatif.ClusterSimulation;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -15,9 +20,9 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Whatever happens to a cluster, carrying out a decision and deciding again soon ends with nothing
- * to do. The quick run tries 300 random clusters, the thorough one 100,000, each of them between
- * several changes. {@code -Dscheduler.clusters=N} tries as many as it says, and {@code
- * -Dscheduler.seed=N} one alone.
+ * to do, and no guard against endless moves keeps anything stopped. The quick run tries 300 random
+ * clusters, the thorough one 100,000, each of them between several changes. {@code
+ * -Dscheduler.clusters=N} tries as many as it says, and {@code -Dscheduler.seed=N} one alone.
  */
 class ClustersComeToRestTest {
   private static final int CLUSTERS =
@@ -48,6 +53,11 @@ class ClustersComeToRestTest {
     assertRest(CLUSTERS / 4, RandomCluster::withAllFeatures);
   }
 
+  @Test
+  void soDoesOneInWhichEverythingHasReachedTheLimitOfMoves() {
+    assertRest(Math.min(CLUSTERS / 10, 1_000), RandomCluster::restless);
+  }
+
   private static void assertRest(long clusters, LongFunction<RandomCluster> draw) {
     Long only = Long.getLong("scheduler.seed");
     LongStream seeds =
@@ -63,19 +73,36 @@ class ClustersComeToRestTest {
         .isEmpty();
   }
 
-  /** Returns a description of the cluster if it does not come to rest. */
+  /** Returns a description of the cluster if it does not come to rest, or rests with too little. */
   private static Optional<String> live(long seed, RandomCluster cluster) {
-    for (int change = 0; change < CHANGES; change++) {
+    for (int change = 0; change <= CHANGES; change++) {
       Cib before = cluster.cib();
       if (!comesToRest(cluster)) {
-        return Optional.of(describe(seed, before));
+        return Optional.of(describe(seed, "does not come to rest", before));
+      }
+      Set<String> keptDown = keptDown(cluster.cib());
+      if (!keptDown.isEmpty()) {
+        return Optional.of(describe(seed, "runs too little of " + keptDown, cluster.cib()));
       }
       cluster.happen();
       cluster.carryOutSome(cluster.decide());
       cluster.happen();
     }
-    Cib before = cluster.cib();
-    return comesToRest(cluster) ? Optional.empty() : Optional.of(describe(seed, before));
+    return Optional.empty();
+  }
+
+  /**
+   * Returns what the engine alone would run more of, in a cluster at rest. That does not count if
+   * another resource has to make way: the guard may leave that one where it runs.
+   */
+  private static Set<String> keptDown(Cib cib) {
+    Map<String, Integer> gains = new TreeMap<>();
+    for (Transition.Action action : Scheduler.scheduleUnguarded(cib, RandomCluster.NOW).actions()) {
+      if (action instanceof ResourceAction it) {
+        gains.merge(InstanceName.resource(it.resource()), it.activates() ? 1 : -1, Integer::sum);
+      }
+    }
+    return gains.values().stream().allMatch(gain -> gain > 0) ? gains.keySet() : Set.of();
   }
 
   private static boolean comesToRest(RandomCluster cluster) {
@@ -92,10 +119,10 @@ class ClustersComeToRestTest {
     return false;
   }
 
-  private static String describe(long seed, Cib cib) {
+  private static String describe(long seed, String fault, Cib cib) {
     String resources =
         cib.resources().values().stream().map(Object::toString).collect(Collectors.joining("\n"));
     String text = ClusterSimulation.of(cib, List.of(), RandomCluster.NOW).summary();
-    return "seed %s does not come to rest:%n%s%n%s".formatted(seed, resources, text);
+    return "seed %s %s:%n%s%n%s".formatted(seed, fault, resources, text);
   }
 }

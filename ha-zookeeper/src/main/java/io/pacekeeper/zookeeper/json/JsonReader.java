@@ -247,7 +247,7 @@ public final class JsonReader {
   }
 
   /** Reads the texts of an array; no such field means none. */
-  List<String> textArray(String name) {
+  public List<String> textArray(String name) {
     List<String> result = new ArrayList<>();
     for (JsonNode value : elements(name)) {
       if (!value.isTextual()) {

@@ -128,7 +128,7 @@ public final class JsonWriter {
   }
 
   /** Puts an array of texts unless it is empty. */
-  JsonWriter textArray(String name, Collection<String> elements) {
+  public JsonWriter textArray(String name, Collection<String> elements) {
     if (!elements.isEmpty()) {
       var array = node.putArray(name);
       elements.forEach(array::add);

@@ -11,7 +11,6 @@ import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.cib.SchedulerInput;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.NodeContext;
-import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.Failure;
@@ -31,11 +30,9 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -45,13 +42,12 @@ import org.jspecify.annotations.Nullable;
  * place again and again although nothing failed and nobody changed anything. The scheduler alone
  * comes to rest. But what it decides from can follow from what it decided, such as the promotion
  * scores that a service sets whenever it is promoted.
+ *
+ * <p>Only instances that run well are kept. Stopped ones start, and failed ones are recovered.
  */
 final class RestlessResources {
   /** How far back stops and demotions count. */
   private static final long PERIOD = Duration.ofHours(1).toNanos();
-
-  /** What is said of a restless resource for as long as the DC decides. */
-  private static final String OWNER = "DC";
 
   private final NodeContext self;
   private final HistoryWriter history;
@@ -129,10 +125,7 @@ final class RestlessResources {
     int limit = effective.options().transition().moveLimit();
     SortedSet<String> staying = new TreeSet<>();
     while (limit > 0 && staying.addAll(restless(transition, facts, limit, now))) {
-      for (String resource : staying) {
-        directives = leavingAlone(directives, resource, now.wall());
-      }
-      input = new SchedulerInput(config, directives, facts, now.wall());
+      input = new SchedulerInput(config, directives, facts, now.wall(), staying);
       transition = scheduler.apply(input.cib(), now.wall());
     }
     if (left.addAll(staying)) {
@@ -189,19 +182,6 @@ final class RestlessResources {
       times.removeFirst();
     }
     return times.size();
-  }
-
-  /** Returns what operators want, and that nothing is done with a resource in this decision. */
-  private static DirectivesDocument leavingAlone(
-      DirectivesDocument directives, String resource, Instant now) {
-    SortedMap<String, List<Claim>> claims = new TreeMap<>(directives.resourceMaintenance());
-    claims.put(resource, List.of(new Claim(OWNER, "it is restless", now, null)));
-    return new DirectivesDocument(
-        directives.maintenance(),
-        claims,
-        directives.stopped(),
-        directives.locations(),
-        directives.changes());
   }
 
   /** These orders have been written. */

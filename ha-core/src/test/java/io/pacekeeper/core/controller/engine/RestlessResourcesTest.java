@@ -9,7 +9,6 @@ import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -72,20 +71,15 @@ class RestlessResourcesTest {
   private void prefer(BiPredicate<NodeState, Instant> preferred) {
     cluster.scheduler =
         (cib, now) -> {
-          Resource.Builder a = Resource.of("a", () -> null).maintenance(maintained(cib));
+          Resource.Builder a = Resource.of("a", () -> null);
           cib.nodes().values().stream()
               .filter(node -> preferred.test(node, now))
               .forEach(node -> a.prefers(node.name(), 100));
           SortedMap<String, ResourceDefinition> resources = new TreeMap<>(cib.resources());
           resources.put("a", a.build().definition());
-          return Scheduler.schedule(new Cib(cib.options(), resources, cib.nodes()), now);
+          return Scheduler.schedule(cib.withResources(resources), now);
         };
     standby("n1", true);
-  }
-
-  private static boolean maintained(Cib cib) {
-    ResourceDefinition a = cib.resources().get("a");
-    return a != null && a.maintenance();
   }
 
   private static boolean isFree(NodeState node) {

@@ -1,0 +1,115 @@
+package io.pacekeeper.core.scheduler;
+
+import io.pacekeeper.api.ColocationConstraint;
+import io.pacekeeper.api.Role;
+import io.pacekeeper.api.Score;
+import io.pacekeeper.core.policy.working.ResourceFlag;
+import io.pacekeeper.core.policy.working.WorkingNode;
+import io.pacekeeper.core.policy.working.WorkingPrimitive;
+import io.pacekeeper.core.policy.working.WorkingResource;
+import io.pacekeeper.core.policy.working.WorkingSet;
+import io.pacekeeper.core.scheduler.ResourceStatus.Place;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Tells the policy engine of the {@link Pins}. Its input cannot name one instance of a clone, so
+ * they are set in its working set.
+ *
+ * <p>The engine may give the room of an unmanaged instance to another resource, as if that instance
+ * were to stop. So a fixed instance gets its capacity first, and bans what it must not meet.
+ */
+final class EnginePins {
+  /** The nodes on which a resource must not get a role. */
+  record Ban(int resource, BitSet nodes, Role role) {}
+
+  private final Roster roster;
+  private final History history;
+  private final Pins pins;
+
+  EnginePins(Roster roster, History history) {
+    this.roster = roster;
+    this.history = history;
+    this.pins = history.pins();
+  }
+
+  /** Makes the pinned instances sticky, and the fixed ones unmanaged. */
+  void applyTo(WorkingSet working) {
+    if (!pins.isEmpty()) {
+      working.resources().forEach(this::apply);
+    }
+  }
+
+  private void apply(WorkingResource resource) {
+    resource.children().forEach(this::apply);
+    if (!(resource instanceof WorkingPrimitive primitive) || primitive.runningOn().size() != 1) {
+      return;
+    }
+    WorkingNode node = primitive.runningOn().get(0);
+    int r = roster.ofEngine(primitive.definition().id());
+    Place place =
+        history.of(r).place(roster.reportName(r, primitive.id()), roster.node(node.name()));
+    if (place != null && pins.fixes(place, roster)) {
+      primitive.clear(ResourceFlag.MANAGED);
+      primitive.addScore(node, Score.INFINITY);
+      primitive.setUtilization(Map.of());
+    } else if (place != null && pins.keepsNode(place, roster)) {
+      primitive.addScore(node, Score.INFINITY);
+    }
+  }
+
+  /** Returns the capacity of a node without what its fixed instances take. */
+  SortedMap<String, Integer> capacity(int node) {
+    if (pins.fixed().isEmpty()) {
+      return roster.nodes.get(node).capacity();
+    }
+    SortedMap<String, Integer> left = new TreeMap<>(roster.nodes.get(node).capacity());
+    for (int r = 0; r < roster.resources.size(); r++) {
+      Map<String, Integer> needs = roster.resources.get(r).needs().utilization();
+      for (Place place : history.of(r).active()) {
+        if (place.node() == node && pins.fixes(place, roster)) {
+          needs.forEach(
+              (name, need) -> left.computeIfPresent(name, (same, has) -> Math.max(0, has - need)));
+        }
+      }
+    }
+    return left;
+  }
+
+  /** Returns the bans that keep a resource from joining a fixed instance that has to avoid it. */
+  List<Ban> bans() {
+    List<Ban> bans = new ArrayList<>();
+    for (int r = 0; !pins.fixed().isEmpty() && r < roster.resources.size(); r++) {
+      for (ColocationConstraint apart : roster.resources.get(r).constraints().colocations()) {
+        if (apart.score() > -Score.INFINITY) {
+          continue;
+        }
+        for (int other : roster.members(apart.with())) {
+          BitSet nodes = fixedOn(r, apart.role());
+          history.of(other).active().stream()
+              .filter(place -> apart.withRole() != Role.PROMOTED || place.isPromoted())
+              .forEach(place -> nodes.clear(place.node()));
+          bans.add(
+              new Ban(
+                  other, nodes, apart.withRole() == Role.PROMOTED ? Role.PROMOTED : Role.STARTED));
+        }
+      }
+    }
+    return bans;
+  }
+
+  private BitSet fixedOn(int r, Role role) {
+    BitSet nodes = new BitSet();
+    for (Place place : history.of(r).active()) {
+      boolean hasRole = role == Role.STARTED || place.isPromoted() == (role == Role.PROMOTED);
+      if (hasRole && pins.fixes(place, roster)) {
+        nodes.set(place.node());
+      }
+    }
+    return nodes;
+  }
+}

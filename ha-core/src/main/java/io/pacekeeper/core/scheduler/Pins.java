@@ -1,0 +1,87 @@
+package io.pacekeeper.core.scheduler;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.scheduler.Decision.Step;
+import io.pacekeeper.core.scheduler.ResourceStatus.Place;
+import java.util.Set;
+
+/**
+ * The instances that stay where they are, because they would move without end. A pin holds only an
+ * instance that runs well. It has no effect on one that is stopped or has failed.
+ *
+ * @param restless the resources of which every instance is sticky
+ * @param sticky what prefers its node, or its promotion, to everything else; mandatory constraints
+ *     still end it
+ * @param fixed what the engine must not touch, because stickiness was not enough
+ */
+record Pins(Set<String> restless, Set<Placement> sticky, Set<Placement> fixed) {
+  static final Pins NONE = of(Set.of());
+
+  /** An instance on a node, or its promotion there. */
+  record Placement(String name, String node, boolean promoted) {
+    /** Returns what a stop or a demotion ends. */
+    static Placement endedBy(Step step, Roster roster) {
+      return new Placement(
+          step.name(), roster.nodeName(step.node()), step.operation() == Operation.DEMOTE);
+    }
+
+    String resource() {
+      return InstanceName.resource(name);
+    }
+  }
+
+  static Pins of(Set<String> restless) {
+    return new Pins(restless, Set.of(), Set.of());
+  }
+
+  Pins withSticky(Set<Placement> more) {
+    return new Pins(restless, ImmutableSet.copyOf(Sets.union(sticky, more)), fixed);
+  }
+
+  Pins withFixed(Set<Placement> more) {
+    return new Pins(restless, sticky, ImmutableSet.copyOf(Sets.union(fixed, more)));
+  }
+
+  boolean isEmpty() {
+    return restless.isEmpty() && sticky.isEmpty() && fixed.isEmpty();
+  }
+
+  /** Returns whether an instance stays on its node. */
+  boolean keepsNode(Place place, Roster roster) {
+    return keeps(place, roster, false) || fixes(place, roster);
+  }
+
+  /** Returns whether an instance stays promoted. */
+  boolean keepsPromotion(Place place, Roster roster) {
+    return place.isPromoted() && keeps(place, roster, true);
+  }
+
+  /** Returns whether nothing at all is done with an instance. */
+  boolean fixes(Place place, Roster roster) {
+    return !fixed.isEmpty()
+        && runsWell(place)
+        && (fixed.contains(placement(place, roster, false))
+            || fixed.contains(placement(place, roster, place.isPromoted())));
+  }
+
+  private boolean keeps(Place place, Roster roster, boolean promoted) {
+    if (isEmpty() || !runsWell(place)) {
+      return false;
+    }
+    Placement placement = placement(place, roster, promoted);
+    return restless.contains(placement.resource()) || sticky.contains(placement);
+  }
+
+  /** Returns whether an instance is started or on its way to that. */
+  static boolean runsWell(Place place) {
+    return place.phase() == Phase.STARTED || place.isStarting();
+  }
+
+  private static Placement placement(Place place, Roster roster, boolean promoted) {
+    return new Placement(place.name(), roster.nodeName(place.node()), promoted);
+  }
+}
