@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The protocol by which a companion reports one death. It sends the evidence with the succession
@@ -45,6 +46,9 @@ public final class DeathReport<T> {
   private boolean withPlan;
   private boolean endsLease;
 
+  /** The time of the first attempt, which is the nearest to the death. */
+  private @Nullable Instant seenAt;
+
   /**
    * Creates a report.
    *
@@ -63,6 +67,7 @@ public final class DeathReport<T> {
 
   /** Returns the first step of a report that may use a plan. */
   public Step<T> begin(PreparedDeath<T> prepared, Instant now) {
+    seenAt = now;
     List<T> operations;
     try {
       operations = prepared.operations(certificate, now);
@@ -81,7 +86,8 @@ public final class DeathReport<T> {
 
   /** The documents have been read. Those that are not in the map do not exist. */
   public Step<T> read(Map<DocumentKey, Stored> documents, Instant now) {
-    Transaction evidence = certificate.write(documents, now);
+    seenAt = seenAt == null ? now : seenAt;
+    Transaction evidence = certificate.write(documents, seenAt);
     if (evidence == null) {
       return new Done<>(
           "of incarnation " + certificate.incarnation() + " there is nothing left to confirm");

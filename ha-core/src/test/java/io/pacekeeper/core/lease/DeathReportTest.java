@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.LeaseDocument.State;
 import io.pacekeeper.core.document.OrderNumber;
@@ -102,6 +103,19 @@ class DeathReportTest {
     assertThat(report.read(Map.of(LEASE, lease(State.HELD)), NOW))
         .isEqualTo(new DeathReport.Send<>(List.of("leases/n1", "fencing/n1")));
     assertThat(report.committed(0).toString()).contains("lease has ended").doesNotContain("plan");
+  }
+
+  @Test
+  void evidenceThatIsWrittenLateHasTheTimeOfTheFirstAttempt() {
+    DeathReport<Transaction.Step> late =
+        new DeathReport<>(certificate, Transaction::steps, 0, GIVE_UP);
+    late.read(Map.of(), NOW);
+    late.failed("no answer", false, 0);
+
+    var send = (DeathReport.Send<Transaction.Step>) late.read(Map.of(), NOW.plusSeconds(2));
+
+    var evidence = (FencingDocument) ((Transaction.Create) send.operations().get(0)).document();
+    assertThat(evidence.confirmations().get(0).at()).isEqualTo(NOW);
   }
 
   @Test
