@@ -1,9 +1,12 @@
 package io.pacekeeper.core.document;
 
+import io.pacekeeper.core.runs.DepartedNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,8 +14,10 @@ import org.jspecify.annotations.Nullable;
  * with its other documents.
  *
  * @param entries what happened
+ * @param departed what ran on the nodes that have gone, as far back as the entries reach
  */
-public record HistoryDocument(List<Entry> entries) implements Document {
+public record HistoryDocument(List<Entry> entries, List<DepartedNode> departed)
+    implements Document {
   /** Nothing happened. */
   public static final HistoryDocument EMPTY = new HistoryDocument(List.of());
 
@@ -77,6 +82,12 @@ public record HistoryDocument(List<Entry> entries) implements Document {
 
   public HistoryDocument {
     entries = List.copyOf(entries);
+    departed = List.copyOf(departed);
+  }
+
+  /** Creates a history from which no node has departed. */
+  public HistoryDocument(List<Entry> entries) {
+    this(entries, List.of());
   }
 
   /** Returns the text of a {@link Kind#LEASE} entry for a node that renews its lease again. */
@@ -89,6 +100,18 @@ public record HistoryDocument(List<Entry> entries) implements Document {
     return entry.node() != null && entry.text().equals(renewsAgain(entry.node()));
   }
 
+  /** Returns for each node the time of the last entry that says that it came or went. */
+  public Map<String, Instant> lastSeen() {
+    Map<String, Instant> times = new HashMap<>();
+    for (Entry entry : entries) {
+      String node = entry.node();
+      if (node != null && (entry.kind() == Kind.NODE || entry.kind() == Kind.FENCING)) {
+        times.put(node, entry.at());
+      }
+    }
+    return times;
+  }
+
   /** Returns the number that the next entry gets. */
   public long next() {
     return entries.isEmpty() ? 1 : entries.get(entries.size() - 1).number() + 1;
@@ -98,6 +121,6 @@ public record HistoryDocument(List<Entry> entries) implements Document {
   public HistoryDocument with(Collection<Entry> more, int limit) {
     List<Entry> all = new ArrayList<>(entries);
     all.addAll(more);
-    return new HistoryDocument(all.subList(Math.max(0, all.size() - limit), all.size()));
+    return new HistoryDocument(all.subList(Math.max(0, all.size() - limit), all.size()), departed);
   }
 }

@@ -3,6 +3,7 @@ package io.pacekeeper.core.document;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.runs.RunLog;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param confirmed which changes of administrators the node obeys; null if its version cannot say
  * @param publishing the resources that have published something. They are located by the member
  *     document alone, so that they are never found without their values
+ * @param log what has run on the node before; null if its version cannot say
  */
 public record ReportDocument(
     String incarnation,
@@ -36,7 +38,8 @@ public record ReportDocument(
     SortedSet<String> notifying,
     Probes probes,
     @Nullable Confirmed confirmed,
-    SortedSet<String> publishing)
+    SortedSet<String> publishing,
+    @Nullable RunLog log)
     implements Document {
 
   /**
@@ -167,6 +170,32 @@ public record ReportDocument(
         ImmutableSortedSet.of());
   }
 
+  /** Creates a report without a log. */
+  public ReportDocument(
+      String incarnation,
+      OrderNumber consumed,
+      boolean leaving,
+      SortedMap<String, ResourceState> resources,
+      SortedMap<String, Long> released,
+      SortedMap<String, Handover> handovers,
+      SortedSet<String> notifying,
+      Probes probes,
+      @Nullable Confirmed confirmed,
+      SortedSet<String> publishing) {
+    this(
+        incarnation,
+        consumed,
+        leaving,
+        resources,
+        released,
+        handovers,
+        notifying,
+        probes,
+        confirmed,
+        publishing,
+        null);
+  }
+
   /** Creates a report that confirms nothing yet. */
   public ReportDocument(
       String incarnation,
@@ -272,6 +301,23 @@ public record ReportDocument(
         notifying,
         others,
         confirmed,
-        publishing);
+        publishing,
+        log);
+  }
+
+  /** Returns a copy with another log. */
+  public ReportDocument withLog(RunLog other) {
+    return new ReportDocument(
+        incarnation,
+        consumed,
+        leaving,
+        resources,
+        released,
+        handovers,
+        notifying,
+        probes,
+        confirmed,
+        publishing,
+        other);
   }
 }

@@ -3,11 +3,15 @@ package io.pacekeeper.core.status;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.HistoryDocument.Kind;
 import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.runs.DepartedNode;
+import io.pacekeeper.core.runs.RunLog;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What has happened in a cluster and who changed what, collected from its documents: the history
- * that the DCs write, the notes about changes, and the fencing history of each node.
+ * that the DCs write, the notes about changes, and the fencing history and the log of each node.
  *
  * @param events what happened, oldest first
  * @param problems which documents could not be read, a sentence each
@@ -80,10 +84,14 @@ public record ClusterHistory(List<Event> events, List<String> problems) {
         addChanges(directives.changes(), "directives", null, events);
       } else if (stored.document() instanceof NodeDocument said) {
         addChanges(said.changes(), "what is said of " + node, node, events);
+      } else if (stored.document() instanceof ReportDocument report) {
+        addLeaseStops(node, report.log(), events);
       } else if (stored.problem() != null && hasHistory(stored)) {
         problems.add(stored.key().path() + " cannot be read: " + stored.problem());
       }
     }
+    departed(new DocumentSet(documents))
+        .forEach(one -> addLeaseStops(one.node(), one.log(), events));
     List<Event> told = List.copyOf(events);
     for (Stored stored : documents) {
       if (stored.document() instanceof FencingDocument fencing) {
@@ -92,6 +100,28 @@ public record ClusterHistory(List<Event> events, List<String> problems) {
     }
     events.sort(Comparator.comparing(Event::at));
     return new ClusterHistory(events, problems);
+  }
+
+  /** Returns the logs that only the history has, because the reports are gone. */
+  static List<DepartedNode> departed(DocumentSet documents) {
+    HistoryDocument history = documents.get(DocumentKey.HISTORY, HistoryDocument.class);
+    List<DepartedNode> departed = new ArrayList<>(history == null ? List.of() : history.departed());
+    departed.removeIf(
+        one -> {
+          ReportDocument report =
+              documents.get(DocumentKey.report(one.node()), ReportDocument.class);
+          RunLog log = report == null ? null : report.log();
+          return log != null && log.begun().equals(one.log().begun());
+        });
+    return departed;
+  }
+
+  private static void addLeaseStops(String node, @Nullable RunLog log, List<Event> events) {
+    if (log != null) {
+      for (RunLog.LeaseStop stop : log.leaseStops()) {
+        events.add(new Event(stop.at(), word(Kind.LEASE), node, node, null, 0, stop.text()));
+      }
+    }
   }
 
   private static boolean hasHistory(Stored stored) {

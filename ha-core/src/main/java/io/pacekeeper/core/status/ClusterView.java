@@ -89,6 +89,10 @@ public final class ClusterView {
     return ClusterHistory.of(documents.all());
   }
 
+  DocumentSet documents() {
+    return documents;
+  }
+
   /** Returns when the documents were read. */
   public Instant now() {
     return now;

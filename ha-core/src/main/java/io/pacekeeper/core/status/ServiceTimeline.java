@@ -1,36 +1,42 @@
 package io.pacekeeper.core.status;
 
-import io.pacekeeper.api.ClusterStatus;
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.HistoryDocument;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.node.OpenRuns;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.status.ClusterHistory.Event;
+import io.pacekeeper.core.runs.DepartedNode;
+import io.pacekeeper.core.runs.RunLog;
+import io.pacekeeper.core.runs.RunLog.Run;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where each resource ran, and when it ran nowhere, as far as the history and the status tell. The
- * history names only some resources of a large transition; what it leaves open has no span.
+ * Where each resource ran, and when it ran nowhere, by the logs of the nodes. Orders do not count:
+ * they may be dropped, and nodes stop resources without one. A time has no span if some node could
+ * have run the resource then without a record of it.
  */
 public final class ServiceTimeline {
-  // The sentences of TransitionNotes. Histories of all versions have them.
-  private static final Pattern MOVE = Pattern.compile("^(\\S+) moves from (\\S+) to (\\S+) in ");
-  private static final Pattern ACTION =
-      Pattern.compile(
-          "(?:actions?:|\\);) (start|stop) ([^ ,]+(?:, [^ ,]+)*)(?: and \\d+ more)? on (\\S+) \\(");
-  private static final Pattern INCOMPLETE = Pattern.compile("\\d+ more|\\.\\.\\.$");
-  private static final Pattern LOSS = Pattern.compile("^\\S+ is (unclean|confirmed dead)");
+  /**
+   * The end of what lasts. The reader's clock would not do: it may be behind those of the nodes.
+   */
+  private static final Instant NEVER = Instant.MAX.truncatedTo(ChronoUnit.MILLIS);
 
   /**
    * A time in which a resource ran on one node, or nowhere.
@@ -40,25 +46,77 @@ public final class ServiceTimeline {
    */
   public record Span(@Nullable String node, Instant from, @Nullable Instant until) {}
 
-  private final Map<String, List<Span>> spans = new HashMap<>();
-  private final Map<String, Instant> losses = new HashMap<>();
-  private final SortedMap<Instant, Integer> restarts = new TreeMap<>();
+  private record Placed(String node, Run run) {}
+
+  private final ClusterView view;
+  private final DocumentSet documents;
+  private final ListMultimap<String, Placed> runs = ArrayListMultimap.create();
   private final Instant beginning;
 
-  /** From when on the history has named everything. */
-  private Instant complete;
+  /** From when on the runs of all nodes are known. */
+  private Instant complete = Instant.EPOCH;
 
-  /** Reads the history of a cluster. */
-  public ServiceTimeline(ClusterHistory history, ClusterStatus status) {
-    beginning =
-        history.events().stream()
-            .filter(event -> !event.kind().equals("change") && !event.kind().equals("fencing"))
-            .map(Event::at)
-            .findFirst()
-            .orElse(status.lastUpdated());
-    complete = beginning;
-    history.events().stream().filter(event -> !event.at().isBefore(beginning)).forEach(this::read);
-    status.resources().forEach(resource -> correct(resource, status.lastUpdated()));
+  /** Reads the documents of a cluster. */
+  public ServiceTimeline(ClusterView view) {
+    this.view = view;
+    documents = view.documents();
+    HistoryDocument read = documents.get(DocumentKey.HISTORY, HistoryDocument.class);
+    HistoryDocument history = read == null ? HistoryDocument.EMPTY : read;
+    beginning = history.entries().isEmpty() ? view.now() : history.entries().get(0).at();
+
+    Map<String, Instant> lastSeen = new HashMap<>(history.lastSeen());
+    for (DepartedNode departed : ClusterHistory.departed(documents)) {
+      add(departed.node(), departed.log());
+      lastSeen.remove(departed.node(), departed.at());
+    }
+    for (String node : documents.nodes()) {
+      if (read(node)) {
+        lastSeen.remove(node);
+      }
+    }
+    // These nodes have gone and left no log.
+    lastSeen.values().forEach(this::unknownUntil);
+  }
+
+  /** Reads the report of a node, and returns whether it has a log. */
+  private boolean read(String node) {
+    LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
+    ReportDocument report = documents.get(DocumentKey.report(node), ReportDocument.class);
+    boolean living =
+        lease != null
+            && lease.state() == LeaseDocument.State.HELD
+            && report != null
+            && report.incarnation().equals(lease.incarnation())
+            && documents.has(DocumentKey.member(node));
+    RunLog log = OpenRuns.close(documents, node, !living, NEVER);
+    if (log != null) {
+      add(node, log);
+      return true;
+    }
+    if (lease == null ? documents.has(DocumentKey.report(node)) : !lease.state().isOver()) {
+      unknownUntil(NEVER);
+    }
+    if (living && report != null) {
+      report.resources().forEach((id, state) -> addWithoutLog(node, id, state));
+    }
+    return false;
+  }
+
+  /** A node of an older version says only since when a resource has been running. */
+  private void addWithoutLog(String node, String id, ResourceState state) {
+    Instant since = state.since();
+    if (since != null && state.phase() == ResourceState.Phase.STARTED) {
+      runs.put(id, new Placed(node, new Run(id, since, NEVER, NEVER)));
+    }
+  }
+
+  private void add(String node, RunLog log) {
+    unknownUntil(log.completeFrom());
+    log.runs().forEach(run -> runs.put(run.resource(), new Placed(node, run)));
+  }
+
+  private void unknownUntil(Instant time) {
+    complete = time.isAfter(complete) ? time : complete;
   }
 
   /** Returns how far back the history reaches. */
@@ -66,140 +124,84 @@ public final class ServiceTimeline {
     return beginning;
   }
 
-  /** Returns the spans of a resource. Those of a clone overlap. */
+  /**
+   * Returns the spans of a resource or numbered instance, oldest first. Those of a clone overlap.
+   */
   public List<Span> of(String resource) {
-    return List.copyOf(spans.getOrDefault(resource, List.of()));
+    List<Placed> all = runs.get(resource);
+    List<Span> spans = new ArrayList<>();
+    RangeSet<Instant> possible = TreeRangeSet.create();
+    Instant first = NEVER;
+    for (Placed one : all) {
+      Run run = one.run();
+      possible.add(Range.closedOpen(run.from(), over(run, all)));
+      if (isCertain(run)) {
+        spans.add(span(one.node(), run.from(), run.until()));
+        first = run.from().isBefore(first) ? run.from() : first;
+      }
+    }
+    // A resource that has not run yet has no gap.
+    possible.add(Range.lessThan(first.isAfter(complete) ? first : complete));
+    possible.add(Range.atLeast(NEVER));
+    for (Range<Instant> gap : possible.complement().asRanges()) {
+      spans.add(span(null, gap.lowerEndpoint(), gap.upperEndpoint()));
+    }
+    spans.removeIf(span -> span.until() != null && span.until().isBefore(beginning));
+    spans.sort(Comparator.comparing(Span::from));
+    return List.copyOf(spans);
+  }
+
+  /**
+   * Returns until when a run may have lasted. What a lost node had is over when it has started
+   * elsewhere, because the cluster waits for that.
+   */
+  private Instant over(Run run, List<Placed> all) {
+    Instant over = run.over();
+    if (over.isAfter(run.until()) && run.from().isAfter(Instant.EPOCH) && runsOnce(run)) {
+      for (Placed other : all) {
+        Instant next = other.run().from();
+        if (isCertain(other.run()) && next.isAfter(run.until()) && next.isBefore(over)) {
+          over = next;
+        }
+      }
+    }
+    return over;
+  }
+
+  private boolean runsOnce(Run run) {
+    ResourceDefinition definition =
+        view.cib().resources().get(InstanceName.resource(run.resource()));
+    return definition != null && !definition.isAnonymousClone();
+  }
+
+  private static boolean isCertain(Run run) {
+    return run.until().isAfter(run.from());
+  }
+
+  private static Span span(@Nullable String node, Instant from, Instant until) {
+    return new Span(node, from, until.equals(NEVER) ? null : until);
   }
 
   /** Returns how many resources were started again or moved, by minute. */
   public SortedMap<Instant, Integer> restarts() {
-    return Collections.unmodifiableSortedMap(restarts);
-  }
-
-  private void read(Event event) {
-    String node = event.node();
-    String resource = event.resource();
-    Instant at = event.at();
-    switch (event.kind()) {
-      case "move", "transition" -> readOrders(event.text(), at);
-      case "failure" -> {
-        if (node != null && resource != null) {
-          end(list(resource), node, at);
+    SortedMap<Instant, Integer> restarts = new TreeMap<>();
+    for (String resource : runs.keySet()) {
+      List<Run> certain =
+          runs.get(resource).stream()
+              .map(Placed::run)
+              .filter(ServiceTimeline::isCertain)
+              .sorted(Comparator.comparing(Run::from))
+              .toList();
+      Instant firstEnd = NEVER;
+      for (Run run : certain) {
+        // The first start of a clone's instance is no restart, however it ends.
+        boolean again = runsOnce(run) ? firstEnd.isBefore(NEVER) : !firstEnd.isAfter(run.from());
+        if (again && !run.from().isBefore(beginning)) {
+          restarts.merge(run.from().truncatedTo(ChronoUnit.MINUTES), 1, Integer::sum);
         }
-      }
-      case "node", "fencing" -> {
-        if (node != null && LOSS.matcher(event.text()).find()) {
-          losses.put(node, at);
-          spans.values().forEach(list -> end(list, node, at));
-        }
-      }
-      default -> {
-        // Nothing else starts or stops a resource.
+        firstEnd = run.until().isBefore(firstEnd) ? run.until() : firstEnd;
       }
     }
-  }
-
-  private void readOrders(String text, Instant at) {
-    Matcher move = MOVE.matcher(text);
-    if (move.find()) {
-      Instant lost = text.endsWith("was lost") ? losses.getOrDefault(move.group(2), at) : at;
-      stop(list(move.group(1)), move.group(2), lost);
-      start(list(move.group(1)), move.group(3), at);
-      return;
-    }
-    for (Matcher action = ACTION.matcher(text); action.find(); ) {
-      for (String name : action.group(2).split(", ", -1)) {
-        if (action.group(1).equals("start")) {
-          start(list(name), action.group(3), at);
-        } else {
-          stop(list(name), action.group(3), at);
-        }
-      }
-    }
-    if (INCOMPLETE.matcher(text).find()) {
-      complete = at;
-      spans.values().forEach(list -> close(list, span -> span.from().isBefore(at), at));
-    }
-  }
-
-  private void start(List<Span> list, String node, Instant at) {
-    if (list.stream().noneMatch(span -> span.until() == null && node.equals(span.node()))) {
-      if (list.stream().anyMatch(span -> span.until() != null)) {
-        restarts.merge(at.truncatedTo(ChronoUnit.MINUTES), 1, Integer::sum);
-      }
-      close(list, span -> span.node() == null, at);
-      list.add(new Span(node, at, null));
-    }
-  }
-
-  /** What stops has run until then, even if the history does not have its start. */
-  private void stop(List<Span> list, String node, Instant at) {
-    if (complete.isBefore(at)
-        && list.stream()
-            .allMatch(span -> span.until() != null && !span.until().isAfter(complete))) {
-      list.add(new Span(node, complete, null));
-    }
-    end(list, node, at);
-  }
-
-  private static void end(List<Span> list, String node, Instant at) {
-    if (close(list, span -> node.equals(span.node()), at)
-        && list.stream().allMatch(span -> span.until() != null)) {
-      list.add(new Span(null, at, null));
-    }
-  }
-
-  private static boolean close(List<Span> list, Predicate<Span> which, Instant at) {
-    List<Span> before = List.copyOf(list);
-    list.replaceAll(
-        span ->
-            span.until() == null && which.test(span)
-                ? new Span(span.node(), span.from(), at)
-                : span);
-    return !before.equals(list);
-  }
-
-  /**
-   * The history has when a start was ordered. The status knows when it ended, and what runs now.
-   */
-  private void correct(ClusterStatus.ResourceStatus resource, Instant now) {
-    List<Span> list = list(resource.id());
-    Set<String> running = new HashSet<>();
-    for (ClusterStatus.Activity activity : resource.active()) {
-      Instant since = activity.since();
-      if (since != null
-          && activity.confirmed()
-          && activity.phase() == ClusterStatus.Phase.STARTED
-          && running.add(activity.node())) {
-        runs(list, activity.node(), since);
-      }
-    }
-    close(list, span -> span.node() != null && !running.contains(span.node()), now);
-  }
-
-  private static void runs(List<Span> list, String node, Instant since) {
-    Predicate<Span> lasts = span -> span.until() == null || span.until().isAfter(since);
-    Instant ordered =
-        list.stream()
-            .filter(lasts)
-            .filter(span -> node.equals(span.node()))
-            .map(Span::from)
-            .findFirst()
-            .orElse(since);
-    list.removeIf(
-        span ->
-            span.node() == null
-                ? span.from().isAfter(since)
-                : node.equals(span.node()) && lasts.test(span));
-    list.replaceAll(
-        span ->
-            span.node() == null && (lasts.test(span) || ordered.equals(span.until()))
-                ? new Span(null, span.from(), since)
-                : span);
-    list.add(new Span(node, since, null));
-  }
-
-  private List<Span> list(String name) {
-    return spans.computeIfAbsent(InstanceName.resource(name), any -> new ArrayList<>());
+    return restarts;
   }
 }

@@ -134,11 +134,14 @@ final class AdministrationFormats {
   }
 
   static void write(JsonWriter out, HistoryDocument history) {
-    out.array("entries", history.entries(), AdministrationFormats::entry);
+    out.array("entries", history.entries(), AdministrationFormats::entry)
+        .array("departed", history.departed(), RunLogFormat::departed);
   }
 
   static HistoryDocument history(JsonReader fields) {
-    return new HistoryDocument(fields.array("entries", AdministrationFormats::entry));
+    return new HistoryDocument(
+        fields.array("entries", AdministrationFormats::entry),
+        fields.array("departed", RunLogFormat::departed));
   }
 
   private static void entry(JsonWriter out, HistoryDocument.Entry entry) {

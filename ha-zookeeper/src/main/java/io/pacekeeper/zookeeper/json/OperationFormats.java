@@ -135,6 +135,7 @@ public final class OperationFormats {
         .flag("leaving", report.leaving(), false)
         .objects("resources", report.resources(), OperationFormats::state);
     released(out, report.released());
+    RunLogFormat.write(out, report.log(), report.incarnation());
     out.textArray("notifying", report.notifying()).textArray("publishing", report.publishing());
     if (!report.probes().equals(Probes.NONE)) {
       out.object("probes", probes(report.probes(), report.incarnation()));
@@ -169,7 +170,8 @@ public final class OperationFormats {
         new TreeSet<>(fields.textArray("notifying")),
         probes(fields.objectOrNull("probes"), fields.text("incarnation")),
         confirmed(fields.objectOrNull("confirmed"), fields.text("incarnation")),
-        new TreeSet<>(fields.textArray("publishing")));
+        new TreeSet<>(fields.textArray("publishing")),
+        RunLogFormat.read(fields));
   }
 
   /** After a rollback, an older version keeps this field of a former incarnation in its report. */

@@ -99,7 +99,7 @@ final class ClusterParts {
 
   static Map<String, String> of(String cluster, ClusterView view, ClusterStatus status) {
     ClusterHistory history = view.history();
-    ServiceTimeline timeline = new ServiceTimeline(history, status);
+    ServiceTimeline timeline = new ServiceTimeline(view);
     Map<String, String> parts = new HashMap<>();
     parts.put(
         "head",

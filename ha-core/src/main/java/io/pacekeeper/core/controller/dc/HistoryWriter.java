@@ -211,8 +211,9 @@ final class HistoryWriter {
               note.token(),
               note.text()));
     }
-    return new Addition(
-        Transaction.write(DocumentKey.HISTORY, stored, before.with(entries, limit())), notes);
+    HistoryDocument next =
+        Departures.addTo(before.with(entries, limit()), before, notes, self.documents);
+    return new Addition(Transaction.write(DocumentKey.HISTORY, stored, next), notes);
   }
 
   /** Takes in whether a transaction was committed. */

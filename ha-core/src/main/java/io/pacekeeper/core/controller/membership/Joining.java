@@ -27,6 +27,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.HeldLease;
 import io.pacekeeper.core.lease.LeaseObservation;
+import io.pacekeeper.core.runs.RunLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -301,9 +302,13 @@ public final class Joining {
         ReportDocument.locked(
             stored == null ? null : stored.as(LeaseDocument.class),
             self.documents.get(self.reportKey, ReportDocument.class));
+    services.runs().join(self, now.wall());
+    RunLog.Stamp stamp =
+        new RunLog.Stamp(now.wall(), stored == null ? 0 : stored.version() + 1, terms.renewEvery());
     ReportDocument report =
         new ReportDocument(self.incarnation(), OrderNumber.NONE, false, locked)
-            .with(services.external().probes());
+            .with(services.external().probes())
+            .withLog(services.runs().log(now.wall()).with(stamp));
     steps.add(Transaction.write(self.reportKey, self.documents.get(self.reportKey), report));
     if (ended != null) {
       DocumentKey key = DocumentKey.fencing(self.node());

@@ -113,7 +113,7 @@ public final class LeaseKeeper {
     readAfterGap(lease, now);
     if (self.takesPart() && lease.lost() && !self.isReleasing()) {
       self.enter(NodeContext.Phase.LOST);
-      stopAll("its lease was taken away");
+      stopAll("its lease was taken away", now);
     } else if (self.takesPart() && now.nanos() - self.beginUntilNanos() >= 0) {
       endSoon(now);
     } else {
@@ -152,6 +152,7 @@ public final class LeaseKeeper {
       self.out.add(new Effect.Halt(why));
     } else if (first && active) {
       self.out.publish(new ClusterEvent.LeaseEnding(self.node(), reason));
+      services.runs().leaseEnds(reason, service -> end(service, policy), now.wall());
       services.endAll(reason, service -> end(service, policy));
     } else if (active) {
       services.endAll("the lease ends", service -> end(service, policy));
@@ -182,8 +183,9 @@ public final class LeaseKeeper {
     return services.isExclusivelyArmed(self::definition);
   }
 
-  private void stopAll(String reason) {
+  private void stopAll(String reason, Moment now) {
     self.out.publish(new ClusterEvent.LeaseEnding(self.node(), reason));
+    services.runs().leaseEnds(reason, service -> Services.End.STOPPED, now.wall());
     services.stopAll(reason);
   }
 

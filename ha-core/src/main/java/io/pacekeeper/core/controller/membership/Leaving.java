@@ -18,6 +18,7 @@ import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.HeldLease;
+import io.pacekeeper.core.runs.RunLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -260,9 +261,14 @@ public final class Leaving {
             .with(services.external().probes());
     Stored report = self.documents.get(self.reportKey);
     boolean matters = !last.locked().isEmpty() || !last.probes().results().isEmpty();
-    if (matters && (report == null || !last.equals(report.document()))) {
+    ReportDocument read = report == null ? null : report.as(ReportDocument.class);
+    RunLog log = services.runs().log(now.wall());
+    if (matters) {
       // The report is written first, so that locks and probes are known when the lease is released.
-      steps.add(Transaction.write(self.reportKey, report, last));
+      steps.add(Transaction.write(self.reportKey, report, last.withLog(log)));
+    } else if (read != null && read.resources().size() <= RunLog.MOST_RUNS) {
+      // The states stay, because they tell the DC what a plan has moved. Many would delay the plan.
+      steps.add(Transaction.write(self.reportKey, report, read.withLog(log)));
     }
     steps.add(new Transaction.Set(self.leaseKey, stored.version(), lease.released()));
     Stored member = self.documents.get(self.memberKey);

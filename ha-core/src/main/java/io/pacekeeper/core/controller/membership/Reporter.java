@@ -15,6 +15,8 @@ import io.pacekeeper.core.document.MemberDocument.Published;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.lease.HeldLease;
+import io.pacekeeper.core.runs.RunLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,7 +137,7 @@ public final class Reporter {
     if (!due && !asks && !confirms && intact) {
       return;
     }
-    ReportDocument report =
+    ReportDocument states =
         new ReportDocument(
             self.incarnation(),
             services.consumed(),
@@ -148,10 +150,14 @@ public final class Reporter {
             forbidden.confirmed(),
             new TreeSet<>(published.keySet()));
     dirty = false;
-    if (stored != null && report.equals(stored.document())) {
-      written = report;
+    RunLog former = read == null ? null : read.log();
+    if (read != null
+        && former != null
+        && states.withLog(services.runs().log(now.wall()).with(former.stamp())).equals(read)) {
+      written = read;
       return;
     }
+    ReportDocument report = states.withLog(log(now));
     wait = Math.min(wait * 2, LONGEST_WAIT);
     reporting = true;
     self.out.commit(
@@ -168,6 +174,15 @@ public final class Reporter {
             failed(answer, now);
           }
         });
+  }
+
+  private RunLog log(Moment now) {
+    HeldLease lease = self.lease();
+    int version = lease == null ? Integer.MAX_VALUE : lease.version();
+    return services
+        .runs()
+        .log(now.wall())
+        .with(new RunLog.Stamp(now.wall(), version, self.options.lease().renewEvery()));
   }
 
   private void failed(Outbox.Answer answer, Moment now) {

@@ -274,6 +274,9 @@ public final class ExternalResources {
       couldNotTell(service, probe, failure == null ? "interrupted" : failure, broken, now, given);
     } else {
       Failure stopped = probe.stops() ? service.failure : null;
+      if (found.isPossiblyActive() || probe.stops()) {
+        table.runs.foundLate(service, now.wall());
+      }
       proven(service);
       if (stopped != null) {
         failures.recovered(service, stopped);
@@ -339,6 +342,7 @@ public final class ExternalResources {
       failures.failed(service, Operation.MONITOR, OnFail.RESTART, failure + IN_PROBE, now, given);
     } else if (service.phase == Phase.STARTED) {
       service.since = now.wall();
+      table.runs.started(service, now.wall());
       table.scheduleMonitors(service, definition, now);
       table.out.publish(
           new ClusterEvent.Warned(

@@ -150,6 +150,7 @@ final class OperationResults {
       service.phase = Phase.STARTED;
       service.since = now.wall();
       failures.started(service);
+      table.runs.started(service, now.wall());
       table.scheduleMonitors(service, given.definition(service), now);
       table.out.publish(
           new ClusterEvent.ResourceStarted(table.node, service.id, service.token, took(run, now)));
@@ -165,6 +166,7 @@ final class OperationResults {
     }
     table.changed();
     service.stopped();
+    table.runs.stopped(service, now.wall());
     service.lockedSince = service.stopLocks ? now.wall() : null;
     manualOperations.ended(service, Operation.STOP, null, now.nanos() - run.begunNanos());
     table.out.publish(new ClusterEvent.ResourceStopped(table.node, service.id, took(run, now)));
@@ -255,6 +257,9 @@ final class OperationResults {
     if (monitor.onFail() != OnFail.IGNORE) {
       service.phase = Phase.FAILED;
     }
+    if (monitor.onFail() != OnFail.IGNORE && monitor.onFail() != OnFail.DEMOTE) {
+      table.runs.ended(service, now.wall());
+    }
     failures.failed(service, Operation.MONITOR, monitor.onFail(), failure, now, given);
   }
 
@@ -278,6 +283,7 @@ final class OperationResults {
     service.phase = Phase.FAILED;
     if (releases.has(service)) {
       // It was given up and has ended: it has to be stopped, but nothing went wrong.
+      table.runs.ended(service, now.wall());
       failures.endedByItself(service, now);
       return;
     }
@@ -285,6 +291,9 @@ final class OperationResults {
         service.promoted
             && given.definition(service).monitors().stream()
                 .anyMatch(monitor -> monitor.isFor(true) && monitor.onFail() == OnFail.DEMOTE);
+    if (!demotes) {
+      table.runs.ended(service, now.wall());
+    }
     OnFail onFail = demotes ? OnFail.DEMOTE : OnFail.RESTART;
     failures.failed(service, Operation.MONITOR, onFail, reason, now, given);
   }
@@ -294,6 +303,8 @@ final class OperationResults {
     OnFail onFail = given.definition(service).stop().onFail();
     failures.failed(service, Operation.STOP, onFail, reason, now, given);
     service.phase = Phase.BLOCKED;
+    table.runs.ended(service, now.wall());
+    service.stopHasFailed = true;
     manualOperations.ended(service, Operation.STOP, reason, 0);
     service.failcount = Score.INFINITY;
     service.drop();

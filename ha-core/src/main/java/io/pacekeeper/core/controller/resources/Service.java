@@ -57,6 +57,15 @@ public final class Service {
   /** Since when the resource is active; null if it is not. */
   @Nullable Instant since;
 
+  /** The same until its stop begins or it fails, when the run goes into the log. */
+  @Nullable Instant runsSince;
+
+  /** When that was, until a stop has succeeded. */
+  @Nullable Instant unsureSince;
+
+  /** Whether a stop has failed since then. */
+  boolean stopHasFailed;
+
   /** Since when the resource is reserved for this node, which left; null if it is not. */
   @Nullable Instant lockedSince;
 

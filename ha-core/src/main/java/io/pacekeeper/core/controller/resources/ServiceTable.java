@@ -43,6 +43,7 @@ final class ServiceTable {
   int members;
 
   final MonitorQueue monitors = new MonitorQueue();
+  final RunRecorder runs;
   private final int parallel;
   private final Map<Long, Service> running = new HashMap<>();
   private long lastOperation;
@@ -57,6 +58,7 @@ final class ServiceTable {
     this.node = node;
     this.parallel = parallel;
     this.out = out;
+    this.runs = new RunRecorder(node, services.values());
   }
 
   void clear() {
@@ -194,6 +196,8 @@ final class ServiceTable {
     service.failedEarly = null;
     if (operation == Operation.START || operation == Operation.PROMOTE) {
       service.begunNanos = now.nanos();
+    } else if (operation == Operation.STOP) {
+      runs.ended(service, now.wall());
     }
     running.put(id, service);
     runningEnds += isEnd(operation) ? 1 : 0;

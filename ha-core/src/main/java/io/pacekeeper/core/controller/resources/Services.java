@@ -127,6 +127,10 @@ public final class Services {
     return external;
   }
 
+  public RunRecorder runs() {
+    return table.runs;
+  }
+
   public OrderNumber consumed() {
     return consumed;
   }

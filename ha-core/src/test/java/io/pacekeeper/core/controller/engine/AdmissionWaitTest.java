@@ -134,7 +134,11 @@ class AdmissionWaitTest {
     assertThat(last)
         .as("all in one write")
         .endsWith(
-            List.of(DocumentKey.lease("n1"), DocumentKey.member("n1"), DocumentKey.host("n1")));
+            List.of(
+                DocumentKey.report("n1"),
+                DocumentKey.lease("n1"),
+                DocumentKey.member("n1"),
+                DocumentKey.host("n1")));
   }
 
   @Test

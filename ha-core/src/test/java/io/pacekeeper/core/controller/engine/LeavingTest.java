@@ -58,7 +58,11 @@ class LeavingTest {
             write ->
                 write
                     .keys()
-                    .equals(java.util.List.of(DocumentKey.lease("n1"), DocumentKey.member("n1"))));
+                    .equals(
+                        java.util.List.of(
+                            DocumentKey.report("n1"),
+                            DocumentKey.lease("n1"),
+                            DocumentKey.member("n1"))));
     assertThat(cluster.home("a").name).isEqualTo("n2");
   }
 

@@ -100,7 +100,8 @@ class PromptnessTest {
     node.pass(200);
     assertThat(commit(returned(operations)).transaction().steps())
         .extracting(Transaction.Step::key)
-        .containsExactly(DocumentKey.lease("n1"), DocumentKey.member("n1"));
+        .containsExactly(
+            DocumentKey.report("n1"), DocumentKey.lease("n1"), DocumentKey.member("n1"));
     assertThat(node.wakesInMillis()).isPositive();
   }
 

@@ -1,0 +1,154 @@
+package io.pacekeeper.core.controller.resources;
+
+import io.pacekeeper.core.controller.resources.Services.End;
+import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.node.OpenRuns;
+import io.pacekeeper.core.runs.RunLog;
+import io.pacekeeper.core.runs.RunLog.LeaseStop;
+import io.pacekeeper.core.runs.RunLog.Run;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the log of what has run on this node. The log goes with the reports that are written
+ * anyway, and never causes one.
+ */
+public final class RunRecorder {
+  /** How many resources are named in an entry about the lease. */
+  private static final int NAMED = 10;
+
+  private final String node;
+  private final Collection<Service> services;
+  private final List<Run> runs = new ArrayList<>();
+  private final List<LeaseStop> leaseStops = new ArrayList<>();
+  private @Nullable Instant begun;
+  private Instant completeFrom = Instant.EPOCH;
+
+  RunRecorder(String node, Collection<Service> services) {
+    this.node = node;
+    this.services = services;
+  }
+
+  /** Takes over the log of another JVM of this node, whose report is about to be replaced. */
+  public void join(NodeContext self, Instant now) {
+    ReportDocument former = self.documents.get(self.reportKey, ReportDocument.class);
+    if (former != null && self.lived.contains(former.incarnation())) {
+      return;
+    }
+    RunLog log = OpenRuns.close(self.documents, node, true, now);
+    if (log != null) {
+      set(log.bounded());
+    } else if (self.documents.has(self.reportKey) || hasLostItsReport(self)) {
+      completeFrom = now;
+    }
+  }
+
+  /** The report of a node that was forgotten is gone, too, but the history has its log. */
+  private static boolean hasLostItsReport(NodeContext self) {
+    LeaseDocument lease = self.documents.get(self.leaseKey, LeaseDocument.class);
+    return self.documents.has(self.leaseKey)
+        && (lease == null || lease.host() != LeaseDocument.Host.OFF);
+  }
+
+  /** A start has succeeded. */
+  void started(Service service, Instant now) {
+    ended(service, now);
+    service.runsSince = now;
+  }
+
+  /** A stop begins, or the resource has failed. */
+  void ended(Service service, Instant now) {
+    Instant since = service.runsSince;
+    if (since != null) {
+      service.runsSince = null;
+      service.unsureSince = now;
+      add(new Run(service.id, since, now, now));
+    }
+  }
+
+  /** A stop has succeeded. If an earlier one has failed, the resource may have run until now. */
+  void stopped(Service service, Instant now) {
+    Instant unsure = service.unsureSince;
+    if (service.stopHasFailed && unsure != null) {
+      add(Run.possible(service.id, unsure, now));
+    }
+    service.stopHasFailed = false;
+    service.unsureSince = null;
+  }
+
+  /** A probe shows that the resource may have run on this host, and nobody knows since when. */
+  void foundLate(Service service, Instant now) {
+    add(Run.possible(service.id, Instant.EPOCH, now));
+  }
+
+  private void add(Run run) {
+    runs.add(run);
+    if (runs.size() >= 2 * RunLog.MOST_RUNS) {
+      log(run.over());
+    }
+  }
+
+  /** The node is about to end its resources because of its lease. */
+  public void leaseEnds(String reason, Function<Service, End> ends, Instant now) {
+    List<String> stopped = new ArrayList<>();
+    List<String> demoted = new ArrayList<>();
+    for (Service service : services) {
+      boolean affected =
+          service.isPossiblyActive()
+              && service.stopReason == null
+              && service.phase != Phase.BLOCKED
+              && (service.phase != Phase.STOPPED || service.isStarting());
+      End end = affected ? ends.apply(service) : End.NONE;
+      if (end == End.STOPPED) {
+        stopped.add(service.id);
+      } else if (end == End.DEMOTED && service.promoted && service.demoteReason == null) {
+        demoted.add(service.id);
+      }
+    }
+    List<String> deeds = new ArrayList<>();
+    describe("stops", stopped, deeds);
+    describe("demotes", demoted, deeds);
+    if (!deeds.isEmpty()) {
+      leaseStops.add(new LeaseStop(now, node + " " + String.join(" and ", deeds) + ": " + reason));
+      log(now);
+    }
+  }
+
+  private static void describe(String verb, List<String> resources, List<String> deeds) {
+    if (!resources.isEmpty()) {
+      int more = resources.size() - NAMED;
+      deeds.add(
+          "%s %s%s"
+              .formatted(
+                  verb,
+                  String.join(", ", resources.subList(0, Math.min(NAMED, resources.size()))),
+                  more > 0 ? " and " + more + " more" : ""));
+    }
+  }
+
+  /** Returns the log, without a stamp, and forgets what is beyond its bounds. */
+  public RunLog log(Instant now) {
+    // After a clock was far ahead, the log would count as incomplete until that time.
+    Instant complete = completeFrom.isAfter(now) ? now : completeFrom;
+    RunLog log =
+        new RunLog(begun == null ? now : begun, complete, runs, leaseStops, null).bounded();
+    set(log);
+    return log;
+  }
+
+  private void set(RunLog log) {
+    begun = log.begun();
+    completeFrom = log.completeFrom();
+    runs.clear();
+    runs.addAll(log.runs());
+    leaseStops.clear();
+    leaseStops.addAll(log.leaseStops());
+  }
+}

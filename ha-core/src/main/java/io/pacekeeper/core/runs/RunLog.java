@@ -1,0 +1,108 @@
+package io.pacekeeper.core.runs;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The runs of resources that have ended on a node, also under its former incarnations. It is part
+ * of the node's report, whose states say what still runs. Times are by the node's wall clock, to
+ * the millisecond.
+ *
+ * @param begun when the log was begun, which tells it from another log under the same node name
+ * @param completeFrom the log has every run that ended after this time
+ * @param runs the runs; a stored log has at most {@link #MOST_RUNS}
+ * @param leaseStops when the node has stopped or demoted resources because of its lease
+ * @param stamp when the report was written; null if nothing runs that the log does not have
+ */
+public record RunLog(
+    Instant begun,
+    Instant completeFrom,
+    List<Run> runs,
+    List<LeaseStop> leaseStops,
+    @Nullable Stamp stamp) {
+  /** How many runs are stored. */
+  public static final int MOST_RUNS = 100;
+
+  private static final int MOST_LEASE_STOPS = 10;
+
+  /**
+   * A time in which a resource ran: from the end of its start until its stop began or it failed.
+   *
+   * @param resource the name of the resource or instance
+   * @param until until when it certainly ran; the same as {@code from} if nothing is certain
+   * @param over until when it may have run
+   */
+  public record Run(String resource, Instant from, Instant until, Instant over) {
+    public Run {
+      // A clock may have been set back meanwhile.
+      from = millis(from);
+      until = millis(until.isBefore(from) ? from : until);
+      over = millis(over.isBefore(until) ? until : over);
+    }
+
+    /** Returns a time in which a resource may have run. */
+    public static Run possible(String resource, Instant from, Instant over) {
+      return new Run(resource, from, from, over);
+    }
+  }
+
+  /**
+   * The node has begun to stop or demote resources because of its lease.
+   *
+   * @param text what it did and why, as a sentence without its end
+   */
+  public record LeaseStop(Instant at, String text) {
+    public LeaseStop {
+      at = millis(at);
+    }
+  }
+
+  /**
+   * When a report was written. Each renewal raises the version of the lease by one, so a later
+   * version tells how much longer the node has lived, although it wrote nothing else.
+   */
+  public record Stamp(Instant at, int leaseVersion, Duration renewEvery) {
+    public Stamp {
+      at = millis(at);
+    }
+  }
+
+  public RunLog {
+    begun = millis(begun);
+    completeFrom = millis(completeFrom);
+    runs = List.copyOf(runs);
+    leaseStops =
+        List.copyOf(
+            leaseStops.subList(
+                Math.max(0, leaseStops.size() - MOST_LEASE_STOPS), leaseStops.size()));
+  }
+
+  /** Returns the same with another stamp. */
+  public RunLog with(@Nullable Stamp other) {
+    return new RunLog(begun, completeFrom, runs, leaseStops, other);
+  }
+
+  /** Returns the same with only the runs that were over last, as many as are stored. */
+  public RunLog bounded() {
+    int tooMany = runs.size() - MOST_RUNS;
+    if (tooMany <= 0) {
+      return this;
+    }
+    List<Run> sorted = runs.stream().sorted(Comparator.comparing(Run::over)).toList();
+    Instant dropped = sorted.get(tooMany - 1).over();
+    return new RunLog(
+        begun,
+        dropped.isAfter(completeFrom) ? dropped : completeFrom,
+        sorted.subList(tooMany, sorted.size()),
+        leaseStops,
+        stamp);
+  }
+
+  private static Instant millis(Instant time) {
+    return time.truncatedTo(ChronoUnit.MILLIS);
+  }
+}
