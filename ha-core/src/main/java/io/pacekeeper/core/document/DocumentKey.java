@@ -1,6 +1,6 @@
 package io.pacekeeper.core.document;
 
-import com.google.common.collect.ImmutableList;
+import java.util.List;
 
 /**
  * The name of a document: its kind and, if there is one for each node, the node.
@@ -48,8 +48,8 @@ public record DocumentKey(Kind kind, String node) implements Comparable<Document
     DECLARED;
 
     /** What is deleted when a node is removed or forgotten. Its lease and its terms stay. */
-    public static final ImmutableList<Kind> TRACES =
-        ImmutableList.of(NODE, ORDERS, REPORT, FENCING, REQUESTS, ANSWERS, PLAN, DECLARED);
+    public static final List<Kind> TRACES =
+        List.of(NODE, ORDERS, REPORT, FENCING, REQUESTS, ANSWERS, PLAN, DECLARED);
 
     /** Returns whether there is one such document in the cluster, not one for each node. */
     public boolean isSingle() {
