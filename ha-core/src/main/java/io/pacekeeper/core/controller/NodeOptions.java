@@ -96,7 +96,11 @@ public record NodeOptions(
 
   /** Returns these options with another application. */
   public NodeOptions withApplication(String name, long version) {
-    ApplicationVersion other = new ApplicationVersion(name, version, application.properties());
+    return withApplication(new ApplicationVersion(name, version, application.properties()));
+  }
+
+  /** Returns these options with another application and its cluster properties. */
+  public NodeOptions withApplication(ApplicationVersion other) {
     return new NodeOptions(
         lease, other, timing, operationThreads, joining, attributes, capacity, successionPlans);
   }
@@ -146,9 +150,6 @@ public record NodeOptions(
   public NodeOptions withClusterProperty(String name, String value) {
     TreeMap<String, String> more = new TreeMap<>(application.properties());
     more.put(name, DeclaredProperties.checked(name, value));
-    ApplicationVersion other =
-        new ApplicationVersion(application.name(), application.version(), more);
-    return new NodeOptions(
-        lease, other, timing, operationThreads, joining, attributes, capacity, successionPlans);
+    return withApplication(new ApplicationVersion(application.name(), application.version(), more));
   }
 }

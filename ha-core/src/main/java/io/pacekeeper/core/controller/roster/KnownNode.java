@@ -1,7 +1,9 @@
 package io.pacekeeper.core.controller.roster;
 
 import com.google.common.collect.Maps;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.LeaseOptions;
+import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
@@ -13,6 +15,8 @@ import io.pacekeeper.core.node.Documents;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -96,6 +100,25 @@ record KnownNode(
     return declared == null ? Set.of() : declared.declarations().resources().keySet();
   }
 
+  /** Returns the cluster properties, fencing devices and topologies that it declared last. */
+  Set<String> settings() {
+    return declared == null ? Set.of() : settings(declared.declarations());
+  }
+
+  static Set<String> settings(Application application) {
+    Set<String> names = new HashSet<>();
+    application.properties().keySet().forEach(name -> names.add("property " + name));
+    application.fencing().devices().keySet().forEach(id -> names.add("device " + id));
+    application.topologies().keySet().forEach(target -> names.add("topology " + target));
+    return names;
+  }
+
+  boolean isOfTheApplicationOf(KnownNode other) {
+    return declared != null
+        && other.declared != null
+        && declared.application().equals(other.declared.application());
+  }
+
   /** Returns the resources whose agents it has found on its host. */
   Set<String> agents() {
     ReportDocument report = documents.get(DocumentKey.report(name), ReportDocument.class);
@@ -108,9 +131,7 @@ record KnownNode(
   /** Returns whether it belongs to the same application, which may have been renamed. */
   boolean isRelatedTo(KnownNode other) {
     return declared != null
-        && (other.declared == null
-            || declared.application().equals(other.declared.application())
-            || sharesResourcesWith(other));
+        && (other.declared == null || isOfTheApplicationOf(other) || sharesResourcesWith(other));
   }
 
   boolean sharesResourcesWith(KnownNode other) {
@@ -118,13 +139,14 @@ record KnownNode(
   }
 
   /** Returns whether it has another version, or another definition of one of the resources. */
+  @SuppressWarnings("ReferenceEquality") // Nodes of one release share one large document.
   boolean isOfAnotherReleaseThan(KnownNode other) {
-    return declared != null
-        && other.declared != null
-        && (declared.declarations().version() != other.declared.declarations().version()
-            || !Maps.difference(
-                    declared.declarations().resources(), other.declared.declarations().resources())
-                .entriesDiffering()
-                .isEmpty());
+    if (declared == null || other.declared == null || declared == other.declared) {
+      return false;
+    }
+    Map<String, ResourceDefinition> theirs = other.declared.declarations().resources();
+    return declared.declarations().version() != other.declared.declarations().version()
+        || declared.declarations().resources().values().stream()
+            .anyMatch(one -> !one.equals(theirs.getOrDefault(one.id(), one)));
   }
 }

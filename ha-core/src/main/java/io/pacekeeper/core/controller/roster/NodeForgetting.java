@@ -1,7 +1,6 @@
 package io.pacekeeper.core.controller.roster;
 
 import com.google.common.collect.Lists;
-import com.google.common.collect.Maps;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.controller.Moment;
@@ -44,8 +43,11 @@ public final class NodeForgetting {
   /** How long a node stays listed if a new one has come. Its end is announced meanwhile. */
   private static final long SHORT_PATIENCE = Duration.ofSeconds(1).toNanos();
 
-  /** After so many steps, further nodes are left to the next transaction. */
-  private static final int MOST_STEPS = 500;
+  /** After about so many znodes, further nodes are left to the next transaction. */
+  private static final int MOST_ZNODES = 500;
+
+  /** Large declarations are stored in several znodes. */
+  private static final int RESOURCES_IN_A_ZNODE = 200;
 
   /**
    * A transaction that forgets nodes.
@@ -62,6 +64,9 @@ public final class NodeForgetting {
   private final NodeContext self;
   private final Map<String, Noticed> noticed = new HashMap<>();
   private long wakeAtNanos = Long.MAX_VALUE;
+
+  /** What was looked at when nobody could be forgotten. To look again is costly. */
+  private List<Object> settled = List.of();
 
   public NodeForgetting(NodeContext self) {
     this.self = self;
@@ -86,20 +91,26 @@ public final class NodeForgetting {
             .map(name -> KnownNode.of(self.documents, name))
             .filter(Objects::nonNull)
             .toList();
-    Set<String> missed = missed(absent, known);
+    List<Object> basis = basis(absent, known);
+    if (basis.equals(settled)) {
+      return Forgotten.NOBODY;
+    }
+    Set<String> missed = MissedNodes.of(config, absent, known);
     Replacements newcomers =
         new Replacements(self.documents, known, node -> node.end(noticed(node).wall()));
-    Map<String, String> replacements =
-        newcomers.of(absent.stream().filter(node -> missed.contains(node.name())).toList());
+    Map<String, String> replacements = newcomers.of(absent, missed);
     Forgotten forgotten = new Forgotten(new ArrayList<>(), new TreeMap<>());
+    int znodes = 0;
     for (KnownNode node : absent) {
       String replacement = replacements.get(node.name());
       if ((replacement != null || !missed.contains(node.name()))
-          && forgotten.steps().size() < MOST_STEPS
+          && znodes < MOST_ZNODES
           && hasWaited(node, newcomers.cameFor(node) ? SHORT_PATIENCE : PATIENCE, now)) {
-        forget(node, replacement, forgotten);
+        forget(node, replacement, missed.contains(node.name()), forgotten);
+        znodes += Kind.TRACES.size() + node.resources().size() / RESOURCES_IN_A_ZNODE;
       }
     }
+    settled = forgotten.steps().isEmpty() && wakeAtNanos == Long.MAX_VALUE ? basis : List.of();
     if (!forgotten.steps().isEmpty()) {
       // An administrator may be naming one of them just now.
       for (DocumentKey key : List.of(DocumentKey.CONFIG, DocumentKey.DIRECTIVES)) {
@@ -110,6 +121,20 @@ public final class NodeForgetting {
       }
     }
     return forgotten;
+  }
+
+  private List<Object> basis(List<KnownNode> absent, List<KnownNode> known) {
+    List<Object> basis = new ArrayList<>(List.of(modified(DocumentKey.CONFIG)));
+    absent.forEach(node -> basis.add(node.stored().modified()));
+    for (KnownNode node : known) {
+      basis.add(List.of(modified(DocumentKey.declared(node.name())), Set.copyOf(node.agents())));
+    }
+    return basis;
+  }
+
+  private long modified(DocumentKey key) {
+    Stored stored = self.documents.get(key);
+    return stored == null ? -1 : stored.modified();
   }
 
   private boolean isAdministratorAtWork() {
@@ -161,35 +186,6 @@ public final class NodeForgetting {
         && (limit.isZero() || now.wall().isBefore(since.plus(limit)));
   }
 
-  /** Returns the nodes that have crashed, or were the last to have the code of a resource. */
-  private Set<String> missed(List<KnownNode> absent, List<KnownNode> known) {
-    Set<String> names = new HashSet<>(Lists.transform(absent, KnownNode::name));
-    Set<String> declared = new HashSet<>(self.effective().definitions().keySet());
-    Set<String> agents =
-        new HashSet<>(
-            Maps.filterValues(self.effective().definitions(), one -> one.agent() != null).keySet());
-    ConfigDocument config = Objects.requireNonNull(self.config());
-    declared.removeAll(config.administered().resources().keySet());
-    // These two sets shrink to what no node has that stays, or that has ended later.
-    for (KnownNode node : known) {
-      if (!names.contains(node.name())) {
-        declared.removeIf(node.resources()::contains);
-        agents.removeIf(node.agents()::contains);
-      }
-    }
-    Set<String> missed = new HashSet<>();
-    for (KnownNode node : Lists.reverse(absent)) {
-      boolean mayHaveAny =
-          node.declared() == null && self.documents.has(DocumentKey.report(node.name()));
-      boolean alone =
-          mayHaveAny ? !declared.isEmpty() : declared.removeIf(node.resources()::contains);
-      if (agents.removeIf(node.agents()::contains) || alone || node.hasCrashed()) {
-        missed.add(node.name());
-      }
-    }
-    return missed;
-  }
-
   private Moment noticed(KnownNode node) {
     return Objects.requireNonNull(noticed.get(node.name())).at();
   }
@@ -202,7 +198,8 @@ public final class NodeForgetting {
     return now.nanos() - until >= 0;
   }
 
-  private void forget(KnownNode node, @Nullable String replacement, Forgotten forgotten) {
+  private void forget(
+      KnownNode node, @Nullable String replacement, boolean missed, Forgotten forgotten) {
     String name = node.name();
     // This fails if the node has joined again.
     forgotten
@@ -217,7 +214,7 @@ public final class NodeForgetting {
       }
     }
     if (self.documents.has(DocumentKey.report(name))) {
-      String why = replacement == null ? "it has left" : replacement + " has replaced it";
+      String why = missed ? replacement + " has replaced it" : "it has left";
       forgotten.notes().put(name, name + " is forgotten, because " + why);
     }
   }

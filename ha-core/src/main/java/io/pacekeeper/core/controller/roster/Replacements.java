@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the nodes with new names that have taken the place of absent ones. Each name replaces at
@@ -58,26 +60,37 @@ final class Replacements {
     unused.sort(Comparator.comparingLong(node -> node.stored().created()));
   }
 
-  /** Returns the name of the replacement of each of these nodes that has one. */
-  Map<String, String> of(List<KnownNode> absent) {
+  /**
+   * Returns the name of the replacement of each absent node that has one.
+   *
+   * @param missed the absent nodes that need one. The others only use up a node of their kind
+   */
+  Map<String, String> of(List<KnownNode> absent, Set<String> missed) {
     Map<String, String> found = new HashMap<>();
     // Nodes with the same code pair up first, in case the nodes of an application differ.
-    for (boolean withItsCode : List.of(true, false)) {
-      for (KnownNode node : absent) {
-        if (!found.containsKey(node.name())) {
-          unused.stream()
-              .filter(other -> cameInTime(other, node))
-              .filter(other -> withItsCode ? hasCodeOf(other, node) : isInRoleOf(other, node))
-              .findFirst()
-              .ifPresent(
-                  other -> {
-                    found.put(node.name(), other.name());
-                    unused.removeIf(one -> one.name().equals(other.name()));
-                  });
-        }
+    for (KnownNode node : absent) {
+      pair(
+          node,
+          missed.contains(node.name())
+              ? other -> cameInTime(other, node) && hasCodeOf(other, node)
+              : other -> isAround(other, node) && isOfKindOf(other, node),
+          found);
+    }
+    for (KnownNode node : absent) {
+      if (missed.contains(node.name()) && !found.containsKey(node.name())) {
+        pair(node, other -> cameInTime(other, node) && isSuccessorOf(other, node), found);
       }
     }
     return found;
+  }
+
+  private void pair(KnownNode absent, Predicate<KnownNode> fits, Map<String, String> found) {
+    for (int i = 0; i < unused.size(); i++) {
+      if (fits.test(unused.get(i))) {
+        found.put(absent.name(), unused.remove(i).name());
+        return;
+      }
+    }
   }
 
   /** Returns whether any new name has come in time to replace a node, used or not. */
@@ -86,38 +99,77 @@ final class Replacements {
   }
 
   private boolean cameInTime(KnownNode other, KnownNode absent) {
-    if (other.cameAfterTheEndOf(absent)) {
-      return true;
-    }
-    Instant arrival = other.arrival();
-    if (arrival == null || !other.isYoungerThan(absent)) {
+    if (!isAround(other, absent)) {
       return false;
     }
-    Duration overlap = Duration.between(arrival, ends.apply(absent));
-    return overlap.isNegative()
-        || (overlap.compareTo(SURGE) <= 0 && isRollout(other, absent, overlap));
+    Duration overlap = overlap(other, absent);
+    return overlap == null
+        || overlap.isNegative()
+        || other.cameAfterTheEndOf(absent)
+        // It came first, so there must be a sign that it was not meant to stand by the other.
+        || (!absent.hasCrashed() && startedApart(other, absent, other.stored().created()))
+        || other.isOfAnotherReleaseThan(absent);
   }
 
-  /** Returns whether a node that came first was meant to replace the other, not to stand by it. */
-  private boolean isRollout(KnownNode other, KnownNode absent, Duration overlap) {
-    if (other.isOfAnotherReleaseThan(absent)) {
-      return true;
-    }
-    return !absent.hasCrashed()
-        && (absent.age().minus(overlap).compareTo(TOGETHER) >= 0
-            || departures.stream()
-                .anyMatch(at -> absent.stored().created() < at && at < other.stored().created()));
+  /** Returns whether a name is newer, and came after the end of the other or shortly before. */
+  private boolean isAround(KnownNode other, KnownNode absent) {
+    Duration overlap = overlap(other, absent);
+    return other.cameAfterTheEndOf(absent)
+        || (other.isYoungerThan(absent) && overlap != null && overlap.compareTo(SURGE) <= 0);
+  }
+
+  /** Returns how long before the end of an absent node the other came; null if that is unknown. */
+  private @Nullable Duration overlap(KnownNode other, KnownNode absent) {
+    Instant arrival = other.arrival();
+    return arrival == null ? null : Duration.between(arrival, ends.apply(absent));
+  }
+
+  /**
+   * Returns whether two nodes came at different times, or a third one has ended in between.
+   *
+   * @param until the transaction before which the end of a third one counts
+   */
+  private boolean startedApart(KnownNode other, KnownNode absent, long until) {
+    Duration overlap = overlap(other, absent);
+    long first = Math.min(other.stored().created(), absent.stored().created());
+    return (overlap != null && absent.age().minus(overlap).abs().compareTo(TOGETHER) >= 0)
+        || departures.stream().anyMatch(at -> first < at && at < until);
   }
 
   private static boolean hasCodeOf(KnownNode other, KnownNode absent) {
-    return other.isRelatedTo(absent) && other.resources().containsAll(absent.resources());
+    return other.isRelatedTo(absent)
+        && other.resources().containsAll(absent.resources())
+        && other.settings().containsAll(absent.settings());
   }
 
-  /** One more node of a kind that was there before the absent one does not replace that. */
-  private boolean isInRoleOf(KnownNode other, KnownNode absent) {
+  private static boolean isOfKindOf(KnownNode other, KnownNode absent) {
+    return other.isOfTheApplicationOf(absent) && other.resources().equals(absent.resources());
+  }
+
+  /**
+   * Returns whether a node with other services belongs to another release. It does not if its kind
+   * has stood by the absent node: then it is one more of that kind.
+   */
+  private boolean isSuccessorOf(KnownNode other, KnownNode absent) {
     return other.isRelatedTo(absent)
-        && known.stream()
-            .filter(older -> absent.isYoungerThan(older) && !older.lease().state().isOver())
-            .noneMatch(older -> older.resources().equals(other.resources()));
+        && (other.isOfAnotherReleaseThan(absent)
+            || known.stream()
+                .filter(peer -> !peer.lease().state().isOver() && !peer.name().equals(other.name()))
+                .filter(peer -> isOfKindOf(peer, other))
+                .allMatch(peer -> metInRollout(peer, absent, other)));
+  }
+
+  private boolean metInRollout(KnownNode peer, KnownNode absent, KnownNode other) {
+    boolean apart = startedApart(peer, absent, absent.stored().modified());
+    if (peer.isYoungerThan(absent)) {
+      return cameInTime(peer, absent) || (isAround(peer, absent) && apart);
+    }
+    // A rollout that was abandoned: the absent node came later, and was exchanged at once.
+    Duration overlap = overlap(other, absent);
+    return apart
+        && !absent.hasCrashed()
+        && other.sharesResourcesWith(absent)
+        && overlap != null
+        && overlap.negated().compareTo(TOGETHER) < 0;
   }
 }

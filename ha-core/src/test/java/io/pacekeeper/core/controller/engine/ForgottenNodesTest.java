@@ -11,6 +11,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Rule;
 import io.pacekeeper.core.cib.ClusterProperty;
+import io.pacekeeper.core.controller.ApplicationVersion;
 import io.pacekeeper.core.controller.engine.Deployments.Release;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -104,6 +105,67 @@ class ForgottenNodesTest {
 
     shop.start(OLD, "n4");
     assertThat(shop.known()).doesNotContain("n2");
+  }
+
+  @Test
+  void oneMoreNodeOfAnotherKindDoesNotReplaceACrashedOne() {
+    shop.start(OLD, "worker");
+    shop.start(NEW, "web1");
+    shop.crash("worker");
+    shop.pass(10);
+
+    shop.start(NEW, "web2");
+    assertThat(shop.known()).contains("worker");
+  }
+
+  @Test
+  void theReplacementOfAnotherKindOfNodeIsUsedUp() {
+    shop.start(OLD, "worker");
+    shop.start(NEW, "web1");
+    shop.pass(70);
+    shop.start(NEW, "web2");
+    shop.leave("web1");
+
+    shop.leave("worker");
+    shop.pass(35);
+    assertThat(shop.known()).containsExactly("web2", "worker");
+  }
+
+  @Test
+  void aCanaryOfAnotherReleaseNeedsNoReplacement() {
+    shop.start(OLD, "n1");
+    shop.start(new Release("shop", 2, NEW.resources()), "canary");
+    shop.leave("canary");
+
+    shop.pass(32);
+    assertThat(shop.known()).containsExactly("n1");
+    assertThat(shop.active()).containsExactly("ledger", "legacy");
+  }
+
+  @Test
+  void aRolloutWithoutAVersionMayBeAbandonedHalfway() {
+    shop.start(OLD, "old1", "old2");
+    shop.start(NEW, "new1");
+    shop.leave("old1");
+    shop.pass(35);
+
+    shop.start(OLD, "old3");
+    shop.leave("new1");
+    shop.pass(2);
+    assertThat(shop.known()).containsExactly("old2", "old3");
+    assertThat(shop.inForce()).isEqualTo(OLD.resources());
+  }
+
+  @Test
+  void theOnlyNodeThatDeclaresAClusterPropertyStays() {
+    shop.start(OLD, "n1");
+    shop.cluster.application =
+        new ApplicationVersion("ops", 1, ImmutableSortedMap.of("fencing", "companion"));
+    shop.cluster.join("ops1");
+    shop.leave("ops1");
+
+    shop.pass(35);
+    assertThat(shop.config().options().fencing().isLeaseEnough()).isFalse();
   }
 
   @Test

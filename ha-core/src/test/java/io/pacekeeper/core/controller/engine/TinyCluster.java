@@ -334,7 +334,7 @@ final class TinyCluster {
                 FencingDefinition.NONE,
                 NodeOptions.DEFAULTS
                     .withLease(lease)
-                    .withApplication(application.name(), application.version())
+                    .withApplication(application)
                     .withOperationThreads(8)
                     .withJoining(joining)
                     .withTiming(
