@@ -19,6 +19,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What follows from the declarations of all nodes. Of each application, the highest version that a
@@ -47,7 +49,10 @@ public record Agreement(
               long highest = all.stream().mapToLong(Application::version).max().orElse(0);
               // A node with a higher version replaces the declarations itself.
               if (!name.equals(ConfigDocument.ADMINISTRATOR) && highest <= inForce.version()) {
-                applications.put(name, new Release(inForce, all, highest).agreed());
+                applications.put(
+                    name,
+                    new Release(inForce, all, highest, one -> rival(config, name, one) == null)
+                        .agreed());
                 Set<String> ids = new TreeSet<>(inForce.resources().keySet());
                 all.forEach(one -> ids.removeIf(one.resources().keySet()::contains));
                 undeclared.put(name, ids);
@@ -127,20 +132,45 @@ public record Agreement(
         && (numbers(before) != numbers(after) || !Objects.equals(before.group(), after.group()));
   }
 
+  /** Returns another application that has this resource with other numbers, or null. */
+  public static @Nullable String rival(
+      ConfigDocument config, String application, ResourceDefinition definition) {
+    for (Map.Entry<String, Application> other : config.applications().entrySet()) {
+      ResourceDefinition theirs = other.getValue().resources().get(definition.id());
+      if (theirs != null
+          && !other.getKey().equals(application)
+          && !other.getKey().equals(ConfigDocument.ADMINISTRATOR)
+          && renumbers(theirs, definition)) {
+        return other.getKey();
+      }
+    }
+    return null;
+  }
+
   private static int numbers(ResourceDefinition definition) {
     ClonePolicy cloning = definition.cloning();
     return cloning != null && cloning.globallyUnique() ? cloning.max() : -1;
   }
 
-  /** The declarations of one application: those in force, and those of its nodes. */
-  private record Release(Application inForce, List<Application> all, long highest) {
+  /**
+   * The declarations of one application: those in force, and those of its nodes.
+   *
+   * @param isFree whether the application may add a resource
+   */
+  private record Release(
+      Application inForce,
+      List<Application> all,
+      long highest,
+      Predicate<ResourceDefinition> isFree) {
     Application agreed() {
       SortedMap<String, ResourceDefinition> resources = new TreeMap<>(inForce.resources());
       unanimous(Application::resources)
           .forEach(
               (id, definition) -> {
                 ResourceDefinition before = resources.get(id);
-                if (before == null ? isRolledBack() : !renumbers(before, definition)) {
+                if (before == null
+                    ? isRolledBack() && isFree.test(definition)
+                    : !renumbers(before, definition)) {
                   resources.put(id, definition);
                 }
               });

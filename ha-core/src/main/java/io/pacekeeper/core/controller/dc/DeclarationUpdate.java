@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.dc;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.Agreement;
@@ -7,6 +8,7 @@ import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
@@ -18,6 +20,7 @@ import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +48,10 @@ final class DeclarationUpdate {
 
   private @Nullable Agreement agreement;
   private boolean inForce;
-  private long graceEndsNanos;
+
+  /** When the grace of each undeclared resource ends. */
+  private final Map<String, Long> graceEnds = new HashMap<>();
+
   private long wakeAtNanos = Long.MAX_VALUE;
 
   DeclarationUpdate(NodeContext self) {
@@ -70,10 +76,12 @@ final class DeclarationUpdate {
     }
     SortedMap<String, Application> next = new TreeMap<>(agreed.applications());
     Set<String> kept = possiblyActive(nodes);
-    boolean waits = now.nanos() - graceEndsNanos < 0;
-    if (waits) {
-      wakeAtNanos = agreed.undeclared().isEmpty() ? Long.MAX_VALUE : graceEndsNanos;
-      kept.addAll(agreed.needed());
+    Set<String> waiting = Maps.filterValues(graceEnds, end -> now.nanos() - end < 0).keySet();
+    if (!waiting.isEmpty()) {
+      kept.addAll(Sets.intersection(waiting, agreed.needed()));
+    }
+    for (long end : Maps.filterKeys(graceEnds, waiting::contains).values()) {
+      wakeAtNanos = WakeTimes.earlier(wakeAtNanos, end);
     }
     agreed
         .undeclared()
@@ -82,7 +90,7 @@ final class DeclarationUpdate {
                 next.computeIfPresent(
                     name,
                     (same, application) ->
-                        (waits ? application : stopping(application, ids))
+                        stopping(application, Sets.difference(ids, waiting))
                             .without(Sets.difference(ids, kept))));
     if (next.equals(config.applications())) {
       return List.of();
@@ -132,9 +140,10 @@ final class DeclarationUpdate {
                 .map(one -> Objects.requireNonNull(one.as(DeclaredDocument.class)))
                 .filter(distinct::add)
                 .toList());
-    if (before == null || !before.undeclared().equals(agreed.undeclared())) {
-      graceEndsNanos = now.nanos() + GRACE;
-    }
+    Set<String> undeclared = new HashSet<>();
+    agreed.undeclared().values().forEach(undeclared::addAll);
+    graceEnds.keySet().retainAll(undeclared);
+    undeclared.forEach(id -> graceEnds.putIfAbsent(id, now.nanos() + GRACE));
     basis = read;
     agreement = agreed;
     inForce = agreed.applications().equals(config.applications());

@@ -35,6 +35,39 @@ record MergedDeclarations(@Nullable ConfigDocument config, @Nullable String noti
    * declarations; the same version only adds new ones; a lower version changes nothing.
    */
   static MergedDeclarations of(ConfigDocument config, DeclaredDocument declared, ChangeNote note) {
+    Application ours = declared.declarations();
+    Application own = config.applications().get(declared.application());
+    if (config.featureSet() < FeatureSet.UNATTENDED
+        || (own != null && ours.version() < own.version())) {
+      return merge(config, declared, note);
+    }
+    // Under the name of another application, too, only a higher version renumbers a clone.
+    SortedMap<String, Application> applications = new TreeMap<>(config.applications());
+    Set<String> refused = new TreeSet<>();
+    for (ResourceDefinition definition : ours.resources().values()) {
+      String rival = Agreement.rival(config, declared.application(), definition);
+      Application theirs = rival == null ? null : applications.get(rival);
+      if (rival != null && theirs != null && theirs.version() < ours.version()) {
+        applications.put(rival, theirs.without(Set.of(definition.id())));
+      } else if (theirs != null) {
+        refused.add(definition.id());
+      }
+    }
+    MergedDeclarations merged =
+        merge(
+            config.withApplications(applications),
+            new DeclaredDocument(declared.application(), ours.without(refused)),
+            note);
+    return refused.isEmpty()
+        ? merged
+        : new MergedDeclarations(
+            merged.config(),
+            "this node declares other numbered instances of %s than another application: that declaration is used; only a higher version changes it"
+                .formatted(list(refused)));
+  }
+
+  private static MergedDeclarations merge(
+      ConfigDocument config, DeclaredDocument declared, ChangeNote note) {
     String name = declared.application();
     Application ours = declared.declarations();
     Application existing = config.applications().get(name);

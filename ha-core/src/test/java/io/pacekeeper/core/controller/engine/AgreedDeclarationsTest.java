@@ -155,6 +155,30 @@ class AgreedDeclarationsTest {
   }
 
   @Test
+  void anotherApplicationNeedsAHigherVersionToRenumberAClone() {
+    shop.start(release(shards(2)), "n1");
+
+    shop.start(new Release("billing", 1, shards(4)), "n2");
+    assertThat(shop.inForce()).containsExactly(shards(2));
+    assertThat(notice("n2")).contains("only a higher version");
+
+    shop.roll(new Release("store", 2, shards(4)), "n1", "n2");
+    assertThat(shop.config().applications()).containsOnlyKeys("store");
+    assertThat(shop.active()).hasSize(4);
+  }
+
+  @Test
+  void otherRemovalsDoNotProlongTheWaitOfADependent() {
+    shop.start(release(LEDGER, LEGACY, service("mailer", it -> it.after("ledger"))), "n1");
+
+    shop.cluster.node("n1").tell(new Input.ResourceRemoved("ledger"));
+    shop.pass(20);
+    shop.cluster.node("n1").tell(new Input.ResourceRemoved("legacy"));
+    shop.pass(12);
+    assertThat(shop.active()).containsExactly("mailer");
+  }
+
+  @Test
   void aRemovedServiceIsDroppedOnlyOnceItHasStopped() {
     shop.start(release(LEDGER, LEGACY), "n1");
     TinyCluster.Node node = shop.cluster.node("n1");
