@@ -222,7 +222,7 @@ public final class DesignatedController {
     }
     List<Transaction.Step> steps = new ArrayList<>();
     List<ClusterEvent> events = new ArrayList<>();
-    nodes.forEach((node, entry) -> announcer.announce(node, entry, now));
+    announcer.announce(nodes, now);
     history.look(nodes);
     usedPlans.announce();
     revoke(nodes, steps, events, now);

@@ -59,7 +59,8 @@ final class FormerAnnouncements {
     if (lease.state().isOver()) {
       // If all nodes had left, there is nobody whom it would tell anything new.
       boolean news = lease.state() != LeaseDocument.State.RELEASED || stored.modified() > began();
-      return news && isLater(stored)
+      // The end of a node was announced before it was forgotten or deleted with its report.
+      return news && isLater(stored) && self.documents.has(DocumentKey.report(node))
           ? new Announced(Membership.ONLINE, incarnation)
           : Announced.NOTHING;
     }

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,10 @@ final class HistoryWriter {
   private final NodeContext self;
   private final ReportComparison reported = new ReportComparison();
   private final MoveReasons reasons;
+
+  /** The transaction that wrote the configuration whose resources are remembered. */
+  private long configured;
+
   private final List<Note> waiting = new ArrayList<>();
 
   /** Entries that become true only if the next transaction is committed. */
@@ -93,6 +98,13 @@ final class HistoryWriter {
     unclean =
         nodes.values().stream().anyMatch(node -> node.facts().membership() == Membership.UNCLEAN);
     reasons.look(nodes);
+    Stored config = self.documents.get(DocumentKey.CONFIG);
+    if (config != null && config.document() != null && config.modified() != configured) {
+      configured = config.modified();
+      Set<String> resources = self.effective().definitions().keySet();
+      reasons.retain(resources);
+      reported.retain(resources);
+    }
     add(reported.look(self.documents.all(DocumentKey.Kind.REPORT), self.wall()));
   }
 

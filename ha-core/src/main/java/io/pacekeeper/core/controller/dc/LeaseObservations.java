@@ -5,6 +5,7 @@ import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.lease.LeaseObservation;
 import java.time.Duration;
 import java.util.SortedMap;
@@ -20,6 +21,11 @@ public final class LeaseObservations {
   private final NodeContext self;
   private final SortedMap<String, LeaseObservation> leases = new TreeMap<>();
 
+  /**
+   * The size at which forgotten nodes are looked for next. Looking each time would be quadratic.
+   */
+  private int pruneAt;
+
   public LeaseObservations(NodeContext self) {
     this.self = self;
   }
@@ -29,8 +35,16 @@ public final class LeaseObservations {
     LeaseObservation seen =
         LeaseObservation.of(
             leases.get(node), self.documents.get(DocumentKey.lease(node)), maxLease(), now.nanos());
-    leases.put(node, seen);
+    if (leases.put(node, seen) == null && leases.size() >= pruneAt) {
+      leases.keySet().removeIf(other -> !other.equals(node) && isForgotten(other));
+      pruneAt = 2 * leases.size();
+    }
     return seen;
+  }
+
+  private boolean isForgotten(String node) {
+    LeaseDocument lease = self.documents.get(DocumentKey.lease(node), LeaseDocument.class);
+    return lease != null && lease.state().isOver() && !self.documents.has(DocumentKey.report(node));
   }
 
   /** Returns the last observation, or null. */

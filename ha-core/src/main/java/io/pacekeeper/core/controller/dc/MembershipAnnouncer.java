@@ -82,8 +82,22 @@ final class MembershipAnnouncer {
     return announced.computeIfAbsent(node, Objects.requireNonNull(former)::about);
   }
 
-  /** Publishes what has changed about a node. */
-  void announce(String node, NodeTracker.Entry entry, Moment now) {
+  /** Publishes what has changed about the nodes, and forgets those that are not listed any more. */
+  void announce(Map<String, NodeTracker.Entry> nodes, Moment now) {
+    nodes.forEach((node, entry) -> announce(node, entry, now));
+    // This node is listed, but not announced.
+    if (announced.size() >= nodes.size()) {
+      announced
+          .entrySet()
+          .removeIf(
+              one ->
+                  one.getValue().membership() == Membership.OFFLINE
+                      && !nodes.containsKey(one.getKey()));
+      lapsed.keySet().retainAll(announced.keySet());
+    }
+  }
+
+  private void announce(String node, NodeTracker.Entry entry, Moment now) {
     if (node.equals(self.node())) {
       return;
     }

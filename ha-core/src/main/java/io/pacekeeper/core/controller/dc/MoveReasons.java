@@ -9,8 +9,10 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.protocol.InstanceName;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,11 @@ final class MoveReasons {
     Map<String, NodeFacts> now = new HashMap<>();
     nodes.forEach((node, entry) -> now.put(node, entry.facts()));
     facts = now;
+  }
+
+  /** Forgets the resources that are not among these. */
+  void retain(Set<String> resources) {
+    stops.keySet().removeIf(name -> !resources.contains(InstanceName.resource(name)));
   }
 
   /**

@@ -7,6 +7,7 @@ import io.pacekeeper.core.document.HistoryDocument.Kind;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,6 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +41,10 @@ final class ReportComparison {
       if (report != null && !report.equals(before)) {
         compare(node, before, report, at, failures);
       }
+    }
+    if (seen.size() > reports.size()) {
+      seen.keySet()
+          .retainAll(reports.stream().map(one -> one.key().node()).collect(Collectors.toSet()));
     }
     // Failures from before this node became DC are already in the history.
     List<Note> told = begun ? failures : List.of();
@@ -87,6 +94,11 @@ final class ReportComparison {
                 failure.reason(),
                 Score.format(failcount));
     return new Note(at, Kind.FAILURE, node, resource, 0, text);
+  }
+
+  /** Forgets the resources that are not among these. */
+  void retain(Set<String> resources) {
+    homes.keySet().removeIf(name -> !resources.contains(InstanceName.resource(name)));
   }
 
   /** Returns the node where a resource was last active, or null if that is not known. */
