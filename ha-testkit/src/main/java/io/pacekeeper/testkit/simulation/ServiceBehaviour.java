@@ -2,6 +2,7 @@ package io.pacekeeper.testkit.simulation;
 
 import io.pacekeeper.api.Operation;
 import java.time.Duration;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** How the simulated services behave: how long an operation takes, and what comes of it. */
@@ -21,6 +22,7 @@ public final class ServiceBehaviour {
   private double failing;
   private double hanging;
   private double slow;
+  private BiPredicate<String, Operation> lacking = (resource, operation) -> false;
 
   ServiceBehaviour(SeededRandom random) {
     this.random = random;
@@ -31,6 +33,11 @@ public final class ServiceBehaviour {
     this.failing = failing;
     this.hanging = hanging;
     this.slow = slow;
+  }
+
+  /** Sets which operations of which resources fail because their database is away. */
+  public void lackDatabase(BiPredicate<String, Operation> which) {
+    lacking = which;
   }
 
   public void behave() {
@@ -47,7 +54,10 @@ public final class ServiceBehaviour {
     return random.below(4);
   }
 
-  Course draw(Operation operation) {
+  Course draw(String resource, Operation operation) {
+    if (lacking.test(resource, operation)) {
+      return new Course(random.logBetween(MILLI, 2_000 * MILLI), "the database is away", true);
+    }
     if (random.chance(hanging)) {
       long forever =
           random.between(Duration.ofSeconds(5).toNanos(), Duration.ofSeconds(60).toNanos());

@@ -2,6 +2,7 @@ package io.pacekeeper.testkit.simulation;
 
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.ControllerOptions;
+import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.core.controller.dc.DecisionWarmup;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -39,6 +40,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +52,9 @@ public final class SimulatedCluster implements World {
   private static final int BUSY = 200_000;
 
   private static final Instant WALL = Instant.parse("2026-01-01T00:00:00Z");
+
+  private record Deployed(
+      List<ResourceDefinition> resources, UnaryOperator<NodeOptions> settings) {}
 
   private final SimulationOptions options;
   private final SeededRandom random;
@@ -68,7 +73,7 @@ public final class SimulatedCluster implements World {
   private final HealedClusterRestsAndServes served = new HealedClusterRestsAndServes();
   private final Map<String, SimulatedNode> nodes = new TreeMap<>();
   private final Map<String, SimulatedProcess> processes = new HashMap<>();
-  private final Map<String, List<ResourceDefinition>> deployed = new HashMap<>();
+  private final Map<String, Deployed> deployed = new HashMap<>();
   private final List<SimulatedCompanion> companions = new ArrayList<>();
 
   public SimulatedCluster(SimulationOptions options, SeededRandom random) {
@@ -163,7 +168,14 @@ public final class SimulatedCluster implements World {
 
   /** Has a node run an application of its own from its next start on, with these resources. */
   public void deploy(String node, List<ResourceDefinition> resources) {
-    deployed.put(node, List.copyOf(resources));
+    deployed.put(node, new Deployed(resources, usual -> usual.withApplication("of-" + node, 1)));
+  }
+
+  /** Sets what a node runs from its next start on, and adds the node if its name is new. */
+  public SimulatedNode deploy(
+      String node, List<ResourceDefinition> resources, NodeOptions settings) {
+    deployed.put(node, new Deployed(resources, usual -> settings));
+    return nodes.computeIfAbsent(node, name -> new SimulatedNode(this, name, clock()));
   }
 
   ControllerOptions controller(String node, int process, Supplier<String> incarnations) {
@@ -171,7 +183,7 @@ public final class SimulatedCluster implements World {
         options
             .controller(node, process, incarnations, hosts.definitions())
             .on(hosts.identity(node));
-    List<ResourceDefinition> own = deployed.get(node);
+    Deployed own = deployed.get(node);
     return own == null
         ? usual
         : new ControllerOptions(
@@ -180,9 +192,9 @@ public final class SimulatedCluster implements World {
             process,
             usual.version(),
             incarnations,
-            own,
+            own.resources(),
             usual.fencing(),
-            usual.settings().withApplication("of-" + node, 1));
+            own.settings().apply(usual.settings()));
   }
 
   /** Returns how fencing devices behave. */
@@ -196,7 +208,8 @@ public final class SimulatedCluster implements World {
         queue, deviceBehaviour, call -> powerOff(call.node(), call.device()), this::happen);
   }
 
-  void powerOff(String node, String by) {
+  /** Switches the host of a node off, so that its companion reports nothing either. */
+  public void powerOff(String node, String by) {
     hosts.switchOff(node);
     for (SimulatedProcess process : processes()) {
       if (nodeOf(process.name()).equals(node)) {
@@ -356,7 +369,7 @@ public final class SimulatedCluster implements World {
   private boolean supervised = true;
 
   /** Sets whether a node is started again after its process has ended. */
-  void supervise(boolean nodesAreStartedAgain) {
+  public void supervise(boolean nodesAreStartedAgain) {
     supervised = nodesAreStartedAgain;
   }
 

@@ -206,7 +206,8 @@ public final class SimulatedOperations implements OperationRunner {
   }
 
   private void takeTime(Call call) {
-    ServiceBehaviour.Course course = behaviour.draw(call.effect.operation());
+    ServiceBehaviour.Course course =
+        behaviour.draw(call.effect.resource(), call.effect.operation());
     call.course = course;
     tellIfBegun(call);
     boolean soon = call.interrupted && course.heedsInterrupt();

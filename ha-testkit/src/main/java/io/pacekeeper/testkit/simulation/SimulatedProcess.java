@@ -109,6 +109,11 @@ public final class SimulatedProcess {
     return companionSupervisor;
   }
 
+  /** Returns the production loop, with all that the node keeps. */
+  public NodeLoop loop() {
+    return loop;
+  }
+
   public StoreClient layer() {
     return layer;
   }

@@ -152,6 +152,32 @@ public record SimulationOptions(
         USUAL.placement);
   }
 
+  /**
+   * Returns a cluster without nodes, in which everything has its default.
+   *
+   * @param resources all that its nodes may come to declare
+   */
+  public static SimulationOptions defaults(List<ResourceDefinition> resources) {
+    ClusterOptions cluster = ClusterOptions.DEFAULTS;
+    return new SimulationOptions(
+        0,
+        new SimulatedResources(0, resources),
+        NodeOptions.DEFAULTS.lease(),
+        cluster.maxLease(),
+        Duration.ofSeconds(30),
+        USUAL.servers,
+        USUAL.drift,
+        TimingOptions.DEFAULTS.resyncInterval(),
+        TimingOptions.DEFAULTS.startupDelay(),
+        Companion.PREFERRED,
+        cluster.noQuorumPolicy(),
+        cluster.clusterDelay(),
+        FencingDefinition.NONE,
+        cluster.fencing(),
+        cluster.transition(),
+        SimulatedPlacement.NONE);
+  }
+
   /** Returns the same for resources that may be declared anyhow. */
   public SimulationOptions declaringAnything(SeededRandom random) {
     return with(nodes, SimulatedResources.anything(random, nodeNames()));

@@ -1,0 +1,116 @@
+package io.pacekeeper.testkit.life;
+
+import com.google.common.collect.Multimap;
+import com.google.common.collect.Table;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Stored;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the elements of all collections that some objects of the product hold, by field. */
+final class Footprint {
+  private record Held(String field, Object value) {}
+
+  private final SortedMap<String, Integer> sizes = new TreeMap<>();
+  private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Deque<Held> open = new ArrayDeque<>();
+
+  Footprint(Object... roots) {
+    reach("(roots)", roots);
+    while (!open.isEmpty()) {
+      visit(open.remove());
+    }
+  }
+
+  /** Describes each field that holds so many more elements than it did. */
+  List<String> grownSince(Footprint earlier, int atLeast) {
+    List<String> grown = new ArrayList<>();
+    sizes.forEach(
+        (field, size) -> {
+          int before = earlier.sizes.getOrDefault(field, 0);
+          if (size - before >= atLeast) {
+            grown.add("%s from %s to %s".formatted(field, before, size));
+          }
+        });
+    return grown;
+  }
+
+  private void reach(String field, @Nullable Object value) {
+    if (value != null && seen.add(value)) {
+      open.add(new Held(field, value));
+    }
+  }
+
+  private void visit(Held held) {
+    Object value = held.value();
+    if (value instanceof Collection<?> all) {
+      count(held.field(), all);
+    } else if (value instanceof Object[] all) {
+      count(held.field(), Arrays.asList(all));
+    } else if (value instanceof Map<?, ?> map) {
+      List<Object> values = new ArrayList<>();
+      map.forEach(
+          (key, one) -> {
+            if (!isKept(key)) {
+              reach(held.field(), key);
+              values.add(one);
+            }
+          });
+      count(held.field(), values);
+    } else if (value instanceof Multimap<?, ?> map) {
+      reach(held.field(), map.asMap());
+    } else if (value instanceof Table<?, ?, ?> table) {
+      reach(held.field(), table.rowMap());
+    }
+    for (Class<?> type = value.getClass(); isOfProduct(type); type = type.getSuperclass()) {
+      for (Field field : type.getDeclaredFields()) {
+        if (!Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive()) {
+          reach(type.getSimpleName() + "." + field.getName(), read(field, value));
+        }
+      }
+    }
+  }
+
+  private void count(String field, Collection<?> elements) {
+    for (Object element : elements) {
+      if (!isKept(element)) {
+        sizes.merge(field, 1, Integer::sum);
+        reach(field, element);
+      }
+    }
+  }
+
+  /** The store keeps these for each name that has ever joined, and nodes read them. */
+  private static boolean isKept(@Nullable Object value) {
+    return (value instanceof Stored stored ? stored.key() : value) instanceof DocumentKey key
+        && Judge.KEPT.contains(key.kind());
+  }
+
+  /** The simulator remembers everything, and is left out. */
+  private static boolean isOfProduct(Class<?> type) {
+    String name = type.getName();
+    return name.startsWith("io.pacekeeper.") && !name.startsWith("io.pacekeeper.testkit.");
+  }
+
+  private static @Nullable Object read(Field field, Object of) {
+    try {
+      field.setAccessible(true);
+      return field.get(of);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}
