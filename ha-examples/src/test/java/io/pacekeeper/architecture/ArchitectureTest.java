@@ -363,6 +363,9 @@ class ArchitectureTest {
     noClasses()
         .that()
         .resideOutsideOfPackages(CLI, EXAMPLES)
+        .and()
+        // It takes the place of the main method of a Spring application without a web server.
+        .doNotHaveFullyQualifiedName("io.pacekeeper.spring.WorkerLife")
         .should()
         .accessTargetWhere(
             describe("it is System.exit", access -> isMethod(access, "java.lang.System", "exit")))

@@ -11,9 +11,11 @@ import org.springframework.boot.actuate.autoconfigure.endpoint.condition.Conditi
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnNotWebApplication;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
@@ -43,6 +45,12 @@ class PacekeeperAutoConfiguration {
   NodeLifecycle pacekeeperLifecycle(
       HaNode node, ApplicationContext context, ResourceBeans resources) {
     return new NodeLifecycle(node, context, resources);
+  }
+
+  @Bean
+  @ConditionalOnNotWebApplication
+  WorkerLife pacekeeperWorkerLife(HaNode node, ConfigurableApplicationContext context) {
+    return new WorkerLife(node, context);
   }
 
   /** Static, because Spring creates it before all other beans. */
