@@ -153,6 +153,15 @@ public interface HaNode extends AutoCloseable {
   }
 
   /**
+   * Returns why this node cannot reach the cluster's store, as a sentence for people. Returns
+   * nothing if it is connected, is not started, or has not found the cause yet. Answers from
+   * memory.
+   */
+  default Optional<String> connectionProblem() {
+    return Optional.empty();
+  }
+
+  /**
    * Returns a recent {@linkplain #status status} of the cluster, for meters and health checks.
    * Returns nothing if this node is not a connected member, or does not know it yet. Waits a
    * quarter of a second at most.

@@ -62,6 +62,11 @@ public interface ClusterLayer extends AutoCloseable {
     return null;
   }
 
+  /** Returns the same from memory, as it was found some seconds ago. Never blocks. */
+  default @Nullable String connectionProblem() {
+    return null;
+  }
+
   /**
    * Ends the session, which removes its ephemeral documents. Blocks for a few seconds at most.
    * Closing again has no effect.

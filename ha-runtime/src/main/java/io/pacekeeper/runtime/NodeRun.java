@@ -232,6 +232,10 @@ final class NodeRun {
     return ended;
   }
 
+  @Nullable String connectionProblem() {
+    return layer.connectionProblem();
+  }
+
   boolean isLeaving() {
     return leaving || ending.get() != null;
   }

@@ -11,7 +11,6 @@ import io.pacekeeper.api.LocalStatus;
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceListener;
-import io.pacekeeper.core.cib.NodeHealth;
 import io.pacekeeper.core.scheduler.SchedulerRun;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.runtime.annotation.AnnotatedResource;
@@ -45,7 +44,6 @@ final class RuntimeNode implements HaNode {
   private static final Duration GRACE = Duration.ofSeconds(5);
 
   private static final int MOST_ATTRIBUTES = 100;
-  private static final int LONGEST_ATTRIBUTE = 128;
 
   private final RuntimeSettings settings;
   private final EventDispatcher events;
@@ -155,7 +153,7 @@ final class RuntimeNode implements HaNode {
 
   @Override
   public void attribute(String name, String value) {
-    requireAttribute(name, value);
+    AttributeCheck.require(name, value);
     lock.lock();
     try {
       requireOpen();
@@ -173,22 +171,6 @@ final class RuntimeNode implements HaNode {
       }
     } finally {
       lock.unlock();
-    }
-  }
-
-  private static void requireAttribute(String name, String value) {
-    if (name.isBlank() || name.contains(" ") || name.length() > LONGEST_ATTRIBUTE) {
-      throw new IllegalArgumentException(
-          "the name of an attribute must have 1 to %s characters and no spaces, but it is '%s'"
-              .formatted(LONGEST_ATTRIBUTE, name));
-    }
-    if (value.length() > LONGEST_ATTRIBUTE) {
-      throw new IllegalArgumentException(
-          "the value of an attribute must have at most %s characters, but that of %s has %s"
-              .formatted(LONGEST_ATTRIBUTE, name, value.length()));
-    }
-    if (!value.isEmpty()) {
-      NodeHealth.requirePossible(name, value);
     }
   }
 
@@ -224,6 +206,11 @@ final class RuntimeNode implements HaNode {
         added,
         active,
         view);
+  }
+
+  @Override
+  public Optional<String> connectionProblem() {
+    return Optional.ofNullable(run).map(NodeRun::connectionProblem);
   }
 
   @Override

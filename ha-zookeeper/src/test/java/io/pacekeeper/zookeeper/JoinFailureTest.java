@@ -1,11 +1,16 @@
 package io.pacekeeper.zookeeper;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.JoinException;
+import io.pacekeeper.zookeeper.connection.ConnectionTrial;
+import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import io.pacekeeper.zookeeper.fixture.RawClient;
 import io.pacekeeper.zookeeper.json.JacksonCheck;
@@ -13,6 +18,7 @@ import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -24,6 +30,9 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.server.ServerCnxnFactory;
+import org.apache.zookeeper.server.ZooKeeperServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +50,36 @@ class JoinFailureTest {
             "node1 could not join: it has no connection to ZooKeeper at "
                 + nowhere
                 + ": connection refused");
+  }
+
+  @Test
+  @Tag("thorough")
+  void aHostWithTooManyConnectionsIsToldSoUntilOneIsFree(@TempDir Path directory) throws Exception {
+    ServerCnxnFactory server =
+        ServerCnxnFactory.createFactory(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
+    server.startup(new ZooKeeperServer(directory.toFile(), directory.toFile(), 500));
+    String address = "127.0.0.1:" + server.getLocalPort();
+    String cause =
+        "the server closes the connection at once: this host has probably used up the server's maxClientCnxns";
+    try (HaNode node = node(address).build()) {
+      try (RawClient other = new RawClient(address)) {
+        other.zooKeeper().exists("/", false);
+
+        assertThatThrownBy(node::join).hasMessageContaining(cause);
+        await()
+            .untilAsserted(() -> assertThat(node.connectionProblem().orElse("")).contains(cause));
+        // The server's reset may arrive at any step of a trial.
+        for (int i = 0; i < 20; i++) {
+          assertThat(ConnectionTrial.explain(ZooKeeperOptions.of(address, "shop"))).contains(cause);
+        }
+      }
+
+      await().atMost(Duration.ofSeconds(30)).until(() -> node.localStatus().connected());
+      assertThat(node.connectionProblem()).isEmpty();
+    } finally {
+      server.shutdown();
+    }
   }
 
   @Test

@@ -1,16 +1,20 @@
 package io.pacekeeper.zookeeper.connection;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.FourLetterWordMain;
 import org.apache.zookeeper.common.X509Exception.SSLContextException;
+import org.jspecify.annotations.Nullable;
 
 /** Finds out why no server grants a session: ZooKeeper's client tells that to its log alone. */
 public final class ConnectionTrial {
@@ -19,10 +23,33 @@ public final class ConnectionTrial {
   /** A command that every server answers unless it was told otherwise. */
   private static final String COMMAND = "srvr";
 
+  private static final Pattern RESET =
+      Pattern.compile("(?i)broken pipe|connection reset|not connected");
+
+  private static final String NO_SESSION = "the server answers, but grants no session";
+
+  /** ZooKeeper tells the reason only to its own log. */
+  private static final String CLOSES =
+      "the server closes the connection at once: this host has probably used up the server's"
+          + " maxClientCnxns, or only one side uses TLS";
+
+  /**
+   * The result of a trial.
+   *
+   * @param text what became of the connection to each server
+   * @param serving whether a server works
+   */
+  public record Finding(String text, boolean serving) {}
+
   private ConnectionTrial() {}
 
   /** Connects to every server at once, and returns what came of it; takes two seconds at most. */
   public static String explain(ZooKeeperOptions options) {
+    return begin(options).join().text();
+  }
+
+  /** Does the same in the background. */
+  public static CompletableFuture<Finding> begin(ZooKeeperOptions options) {
     List<InetSocketAddress> servers =
         new ConnectStringParser(options.connectString()).getServerAddresses().stream().toList();
     List<CompletableFuture<String>> trials =
@@ -33,16 +60,21 @@ public final class ConnectionTrial {
                             () -> tryOut(server, options), ConnectionTrial::run)
                         .completeOnTimeout("no answer", 2 * TIMEOUT_MILLIS, TimeUnit.MILLISECONDS))
             .toList();
-    if (servers.size() == 1) {
-      return trials.get(0).join();
-    }
-    StringBuilder result = new StringBuilder();
+    return CompletableFuture.allOf(trials.toArray(CompletableFuture<?>[]::new))
+        .thenApply(done -> finding(servers, trials.stream().map(CompletableFuture::join).toList()));
+  }
+
+  private static Finding finding(List<InetSocketAddress> servers, List<String> results) {
+    StringBuilder text = new StringBuilder();
     for (int i = 0; i < servers.size(); i++) {
-      InetSocketAddress server = servers.get(i);
-      result.append(i == 0 ? "" : "; ").append(server.getHostString()).append(':');
-      result.append(server.getPort()).append(": ").append(trials.get(i).join());
+      if (servers.size() > 1) {
+        InetSocketAddress server = servers.get(i);
+        text.append(i == 0 ? "" : "; ").append(server.getHostString()).append(':');
+        text.append(server.getPort()).append(": ");
+      }
+      text.append(results.get(i));
     }
-    return result.toString();
+    return new Finding(text.toString(), results.contains(NO_SESSION));
   }
 
   private static void run(Runnable trial) {
@@ -63,19 +95,27 @@ public final class ConnectionTrial {
       if (answer.contains("not currently serving requests")) {
         return "the server has no quorum";
       } else if (answer.isEmpty()) {
-        return "the server closes the connection: check whether it expects TLS, and its"
-            + " maxClientCnxns";
+        return CLOSES;
       }
       return answer.startsWith("Zookeeper version") || answer.startsWith(COMMAND)
-          ? "the server answers, but grants no session"
+          ? NO_SESSION
           : "what answers there is not ZooKeeper";
     } catch (UnknownHostException e) {
       return "unknown host";
     } catch (IOException e) {
-      return e.getCause() instanceof SocketTimeoutException ? "no answer" : sentence(e);
+      if (e.getCause() instanceof SocketTimeoutException) {
+        return "no answer";
+      }
+      return wasClosed(e) || wasClosed(e.getCause()) ? CLOSES : sentence(e);
     } catch (SSLContextException | RuntimeException e) {
       return sentence(e);
     }
+  }
+
+  /** The text depends on the step at which the server's reset has arrived. */
+  private static boolean wasClosed(@Nullable Throwable e) {
+    return e instanceof EOFException
+        || (e instanceof SocketException && RESET.matcher(String.valueOf(e.getMessage())).find());
   }
 
   /** Returns what an exception says, as a part of a sentence. */

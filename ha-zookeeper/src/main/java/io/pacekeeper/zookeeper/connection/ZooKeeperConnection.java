@@ -141,6 +141,10 @@ public final class ZooKeeperConnection implements AutoCloseable {
   /** Returns why no client can be created now, or null if there is one. */
   public @Nullable String obstacle() {
     Throwable cause = obstacle;
+    // ZooKeeper wraps the reason twice, in words that say nothing.
+    for (int depth = 0; depth < 2 && cause != null && cause.getCause() != null; depth++) {
+      cause = cause.getCause();
+    }
     return cause == null ? null : "no client can be created: " + ConnectionTrial.sentence(cause);
   }
 

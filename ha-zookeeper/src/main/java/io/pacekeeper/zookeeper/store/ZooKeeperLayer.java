@@ -12,6 +12,7 @@ import io.pacekeeper.zookeeper.access.AccessTracker;
 import io.pacekeeper.zookeeper.access.CredentialsProof;
 import io.pacekeeper.zookeeper.access.OperatorDocuments;
 import io.pacekeeper.zookeeper.connection.ConnectionTrial;
+import io.pacekeeper.zookeeper.connection.ConnectionTrial.Finding;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
 import io.pacekeeper.zookeeper.connection.ZooKeeperConnection;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
@@ -19,6 +20,7 @@ import io.pacekeeper.zookeeper.json.DocumentFormat;
 import io.pacekeeper.zookeeper.json.JacksonCheck;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -49,6 +51,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
   private final Predicate<DocumentKey> isToBeRead;
   private final ZooKeeperConnection connection;
   private final SilenceWatch silence;
+  private final OutageReport outages = new OutageReport(this::findCause, this::warnOfOutage);
   private final AtomicBoolean closed = new AtomicBoolean();
 
   /** Counts connections and interruptions, so that what spans two of them is told apart. */
@@ -170,13 +173,30 @@ public final class ZooKeeperLayer implements ClusterLayer {
 
   @Override
   public @Nullable String whyDisconnected() {
-    String told = refusal;
-    return session != null || told != null
-        ? told
-        : "it has no connection to ZooKeeper at "
-            + options.connectString()
-            + ": "
-            + ConnectionTrial.explain(options);
+    return session != null ? refusal : findCause().join().text();
+  }
+
+  @Override
+  public @Nullable String connectionProblem() {
+    return session != null ? null : outages.cause();
+  }
+
+  private CompletableFuture<Finding> findCause() {
+    String refused = refusal;
+    String obstacle = connection.obstacle();
+    String start = "it has no connection to ZooKeeper at " + options.connectString() + ": ";
+    if (refused != null || obstacle != null) {
+      String text = refused != null ? refused : start + obstacle;
+      return CompletableFuture.completedFuture(new Finding(text, false));
+    }
+    return ConnectionTrial.begin(options)
+        .thenApply(found -> new Finding(start + found.text(), found.serving()));
+  }
+
+  private void warnOfOutage(String cause) {
+    if (session == null && !closed.get()) {
+      log.warn("cluster={} node={} {}", options.cluster(), node, cause);
+    }
   }
 
   @Override
@@ -377,6 +397,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
       // In this order, so that an interest that comes in between is watched, too.
       session = new Session(zooKeeper, id, mine);
       refusal = null;
+      outages.end();
       started.watcher().apply(zooKeeper);
       started.mailbox().accept(new Input.Connected(id));
       unreadyLooks.set(-1);
@@ -418,6 +439,12 @@ public final class ZooKeeperLayer implements ClusterLayer {
     @Override
     public int look() {
       Started started = Objects.requireNonNull(sinceStart);
+      if (session != null) {
+        outages.end();
+      } else if (!node.isEmpty()) {
+        // It starts threads, and must not keep the client from being repaired.
+        log.attempt("look for the cause of an outage", () -> outages.look(System.nanoTime()));
+      }
       int unready = unreadyLooks.updateAndGet(looks -> looks < 0 ? looks : looks + 1);
       return Math.max(unready, Math.max(started.answers().look(), started.watcher().look()));
     }

@@ -8,6 +8,7 @@ import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import io.pacekeeper.zookeeper.fixture.ClientThread;
 import io.pacekeeper.zookeeper.fixture.TcpProxy;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +39,9 @@ class ZooKeeperConnectionTest {
           heard,
           (watcher, servers) -> {
             if (outOfFiles) {
-              throw new IOException("Too many open files");
+              throw new IOException(
+                  "Couldn't instantiate",
+                  new InvocationTargetException(new IOException("Too many open files")));
             }
             return ZooKeeperConnection.clients(options).create(watcher, servers);
           },

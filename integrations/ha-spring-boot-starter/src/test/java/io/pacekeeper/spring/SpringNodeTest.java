@@ -144,6 +144,14 @@ class SpringNodeTest {
         assertThat(early.statusCode()).as("without ZooKeeper").isEqualTo(200);
         assertThat(early.body()).contains("\"state\":\"JOINING\"", "\"clusterHealth\":\"UNKNOWN\"");
         assertThat(get(context, "pacekeeper").body()).contains("\"problem\":\"");
+        await()
+            .atMost(PATIENCE)
+            .untilAsserted(
+                () ->
+                    assertThat(get(context, "health").body())
+                        .contains(
+                            "\"connection\":\"it has no connection to ZooKeeper at ",
+                            "connection refused"));
 
         server.start();
         assertThat(AopUtils.isCglibProxy(context.getBean(Ledger.class))).isTrue();

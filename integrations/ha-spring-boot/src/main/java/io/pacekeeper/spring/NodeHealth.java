@@ -48,6 +48,7 @@ final class NodeHealth {
     details.put("node", local.node());
     details.put("state", local.state().name());
     details.put("active", active);
+    node.connectionProblem().ifPresent(problem -> details.put("connection", problem));
     Optional<ClusterStatus> cluster = node.recentStatus();
     details.put("clusterHealth", cluster.map(status -> status.health().name()).orElse("UNKNOWN"));
     cluster.ifPresent(status -> details.put("ailments", status.ailments()));

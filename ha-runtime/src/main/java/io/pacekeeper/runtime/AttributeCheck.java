@@ -1,0 +1,26 @@
+package io.pacekeeper.runtime;
+
+import io.pacekeeper.core.cib.NodeHealth;
+
+/** Checks an attribute that the application sets while its node runs. */
+final class AttributeCheck {
+  private static final int LONGEST_ATTRIBUTE = 128;
+
+  private AttributeCheck() {}
+
+  static void require(String name, String value) {
+    if (name.isBlank() || name.contains(" ") || name.length() > LONGEST_ATTRIBUTE) {
+      throw new IllegalArgumentException(
+          "the name of an attribute must have 1 to %s characters and no spaces, but it is '%s'"
+              .formatted(LONGEST_ATTRIBUTE, name));
+    }
+    if (value.length() > LONGEST_ATTRIBUTE) {
+      throw new IllegalArgumentException(
+          "the value of an attribute must have at most %s characters, but that of %s has %s"
+              .formatted(LONGEST_ATTRIBUTE, name, value.length()));
+    }
+    if (!value.isEmpty()) {
+      NodeHealth.requirePossible(name, value);
+    }
+  }
+}
