@@ -96,6 +96,7 @@ final class RuntimeNode implements HaNode {
     if (alerts != null) {
       events.add(alerts);
     }
+    DebuggerWarning.check(settings);
     this.programs = new ProgramWarning(settings);
     programs.checkSettings(alerts != null);
     resources.forEach(programs::check);

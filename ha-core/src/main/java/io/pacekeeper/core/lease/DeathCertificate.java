@@ -22,9 +22,12 @@ import org.jspecify.annotations.Nullable;
  * Documents of other incarnations stay as they are.
  */
 public final class DeathCertificate {
+  private static final int LONGEST_REASON = 300;
+
   private final String node;
   private final String incarnation;
   private final Host host;
+  private final String detail;
 
   /** Creates a certificate for an incarnation whose process has ended. */
   public DeathCertificate(String node, String incarnation) {
@@ -33,6 +36,17 @@ public final class DeathCertificate {
 
   /** Creates one that also says what became of the resources that outlive the process. */
   public DeathCertificate(String node, String incarnation, Host host) {
+    this(node, incarnation, host, "");
+  }
+
+  /**
+   * Creates one that also says how the process has ended.
+   *
+   * @param killedFor why the companion has killed it, or empty if it has not
+   */
+  public DeathCertificate(String node, String incarnation, Host host, String killedFor) {
+    String reason = killedFor.substring(0, Math.min(killedFor.length(), LONGEST_REASON));
+    this.detail = reason.isEmpty() ? "" : "its companion has killed the JVM: ".concat(reason);
     this.host = host;
     this.node = node;
     this.incarnation = incarnation;
@@ -118,7 +132,9 @@ public final class DeathCertificate {
     FencingDocument read = fencing == null ? null : fencing.as(FencingDocument.class);
     FencingDocument next =
         (read == null ? FencingDocument.EMPTY : read)
-            .with(new Confirmation(incarnation, Means.COMPANION, "the companion of " + node, now));
+            .with(
+                new Confirmation(
+                    incarnation, Means.COMPANION, "the companion of " + node, now, detail));
     return fencing == null
         ? new Transaction.Create(DocumentKey.fencing(node), next)
         : new Transaction.Set(fencing.key(), fencing.version(), next);

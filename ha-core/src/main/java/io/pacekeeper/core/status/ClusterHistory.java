@@ -167,8 +167,18 @@ public record ClusterHistory(List<Event> events, List<String> problems) {
       events.add(fencing(attempt.at(), attempt.by(), node, text));
     }
     for (FencingDocument.Confirmation confirmation : fencing.confirmations()) {
+      boolean killed =
+          confirmation.means() == FencingDocument.Means.COMPANION
+              && !confirmation.detail().isEmpty();
+      if (killed) {
+        // The DC's entry does not have the reason.
+        events.add(
+            fencing(
+                confirmation.at(), confirmation.by(), node, node + ": " + confirmation.detail()));
+      }
       if (!isTold(confirmation.incarnation(), told)) {
-        String detail = confirmation.detail().isEmpty() ? "" : " (" + confirmation.detail() + ")";
+        String detail =
+            killed || confirmation.detail().isEmpty() ? "" : " (" + confirmation.detail() + ")";
         String text =
             "%s is confirmed dead by %s%s, incarnation %s"
                 .formatted(node, word(confirmation.means()), detail, confirmation.incarnation());

@@ -96,6 +96,32 @@ class ClusterHistoryTest {
   }
 
   @Test
+  void aKillByTheCompanionIsExplainedThoughTheDcHasRecordedTheDeath() {
+    Confirmation killed =
+        new Confirmation(
+            "i1",
+            Means.COMPANION,
+            "node2",
+            NOW.minusSeconds(9),
+            "its companion has killed the JVM: it hung");
+    ClusterHistory history =
+        ClusterHistory.of(
+            SampleDocuments.of("ledger")
+                .with(
+                    DocumentKey.HISTORY,
+                    HistoryDocument.EMPTY.with(
+                        List.of(entry(8, Kind.FENCING, "node2 is dead, incarnation i1")), 9))
+                .with(DocumentKey.fencing("node2"), new FencingDocument(List.of(killed)))
+                .all());
+
+    assertThat(history.events())
+        .filteredOn(event -> event.kind().equals("fencing"))
+        .extracting(Event::text)
+        .containsExactly(
+            "node2: its companion has killed the JVM: it hung", "node2 is dead, incarnation i1");
+  }
+
+  @Test
   void unreadableDocumentsAreNamedAndTheRestIsShown() {
     ClusterHistory history =
         ClusterHistory.of(

@@ -51,7 +51,9 @@ final class CompanionCommand {
     command.add(String.join(File.pathSeparator, jars.renew()));
     command.addAll(jars.options());
     command.add(mainClass);
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    // A companion that kills this JVM says why on its standard error.
+    ProcessBuilder builder =
+        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
     NOT_INHERITED.forEach(builder.environment()::remove);
     // The threads hardly use native memory, so one arena of the C library is enough.
     builder.environment().put("MALLOC_ARENA_MAX", "1");

@@ -1,5 +1,7 @@
 package io.pacekeeper.runtime.companion;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -45,6 +47,8 @@ public final class CompanionProgram {
       Function<? super SortedMap<String, String>, ? extends DeathRecord> records) {
     int status = 1;
     try {
+      // The real standard error is that of the JVM. Stack traces belong in its log.
+      System.setErr(System.out);
       ignoreSignals();
       JarCopies.hold();
       serve(new PipeFeed(System.in, STANDARD_INPUT, CompanionProgram::fail), records);
@@ -97,7 +101,7 @@ public final class CompanionProgram {
       throw new IOException("it was not told which process to watch");
     }
     CompanionDeadline deadline = new CompanionDeadline(target, patience);
-    try (Words words = new Words(settings.get(CompanionLaunch.LOG))) {
+    try (Words words = new Words(target.pid(), settings.get(CompanionLaunch.LOG))) {
       deadline.start(words::last);
       try (DeathRecord record =
           HostCleanup.around(
@@ -157,8 +161,10 @@ public final class CompanionProgram {
   /** Logs to the JVM, and to the companion's own file if there is one. */
   private static final class Words implements DeathRecord.Voice, AutoCloseable {
     private final @Nullable CompanionLog file;
+    private final KillNotice notice;
 
-    Words(@Nullable String log) {
+    Words(long pid, @Nullable String log) {
+      notice = new KillNotice(pid, new FileOutputStream(FileDescriptor.err));
       file = log == null ? null : new CompanionLog(Path.of(log), Words::warnJvm);
     }
 
@@ -174,6 +180,16 @@ public final class CompanionProgram {
     @Override
     public void warn(String sentence) {
       write(PipeProtocol.WARN, sentence);
+    }
+
+    @Override
+    public void announceKill(String reason) {
+      notice.write(reason);
+    }
+
+    @Override
+    public void ended() {
+      notice.release();
     }
 
     void last(String sentence) {
@@ -195,6 +211,7 @@ public final class CompanionProgram {
       if (file != null) {
         file.close();
       }
+      notice.close();
     }
   }
 }

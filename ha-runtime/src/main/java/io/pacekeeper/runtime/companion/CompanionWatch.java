@@ -22,6 +22,11 @@ public final class CompanionWatch {
 
   private static final long SOON_NANOS = Duration.ofSeconds(2).toNanos();
 
+  private static final String PAUSED =
+      "it was paused or hung, for example at a breakpoint, until its lease was about to expire";
+
+  private static final String NOT_HALTED = "it failed to halt itself after this: ";
+
   private final Target target;
   private final DeathRecord record;
   private final Time time;
@@ -166,6 +171,7 @@ public final class CompanionWatch {
       }
       time.pause(now - ended < SOON_NANOS ? LOOK_EVERY_NANOS : LOOK_SELDOM_NANOS);
     }
+    voice.ended();
     // Report first, because resources wait for it. Logging can wait.
     String confirmed = confirmed(time.nanos() + patienceNanos);
     voice.say("the " + target + " is gone");
@@ -174,7 +180,16 @@ public final class CompanionWatch {
 
   private void endIt() {
     long giveUpAt = time.nanos() + patienceNanos;
+    // A companion that was paused itself may find that the JVM has halted long ago.
+    boolean lived = !target.isGone();
     target.kill();
+    if (lived) {
+      String explanation = reason.isEmpty() ? PAUSED : NOT_HALTED.concat(reason.replace('\n', ' '));
+      voice.announceKill(explanation);
+      record.killed(explanation);
+    } else {
+      voice.ended();
+    }
     voice.warn("the " + target + " is killed: " + why());
     while (!target.isGone()) {
       if (time.nanos() - giveUpAt >= 0) {

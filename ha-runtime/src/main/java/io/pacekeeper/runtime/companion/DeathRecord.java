@@ -11,10 +11,19 @@ public interface DeathRecord extends AutoCloseable {
 
     /** Logs a problem. */
     void warn(String sentence);
+
+    /** Tells whoever watches the JVM why it has just been killed. Must not block. */
+    default void announceKill(String reason) {}
+
+    /** The JVM is gone, and nobody has killed it or will. Must not block. */
+    default void ended() {}
   }
 
   /** Connects to the cluster's store in the background, so that a later report is fast. */
   void open(Voice voice);
+
+  /** Notes that the companion has killed the process, so that the report says why. */
+  default void killed(String reason) {}
 
   /**
    * Reports that an incarnation is dead after its process has ended. Retries until that succeeds,

@@ -66,6 +66,11 @@ record HostCleanup(
   }
 
   @Override
+  public void killed(String reason) {
+    store.killed(reason);
+  }
+
+  @Override
   public String confirm(String incarnation, long giveUpAtNanos) {
     if (!host.hasList()) {
       return store.confirm(incarnation, giveUpAtNanos);

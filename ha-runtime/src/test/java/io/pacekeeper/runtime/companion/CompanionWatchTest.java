@@ -14,6 +14,7 @@ class CompanionWatchTest {
 
   private final List<String> deeds = new ArrayList<>();
   private final List<String> answers = new ArrayList<>();
+  private final List<String> reasons = new ArrayList<>();
   private long nanos = 1_000;
   private long goneAt = Long.MAX_VALUE;
   private boolean diesWhenKilled = true;
@@ -44,6 +45,12 @@ class CompanionWatchTest {
       new DeathRecord() {
         @Override
         public void open(Voice voice) {}
+
+        @Override
+        public void killed(String reason) {
+          assertThat(deeds).containsExactly("killed");
+          reasons.add(reason);
+        }
 
         @Override
         public String confirm(String incarnation, long giveUpAtNanos) {
@@ -104,6 +111,22 @@ class CompanionWatchTest {
     assertThat(deeds).containsExactly("confirmed i1");
     assertThat(nanos - goneAt).isLessThanOrEqualTo(1_000_000);
     assertThat(answers).containsExactly("ack 1");
+  }
+
+  @Test
+  void theReportOfAKillSaysWhy() throws Exception {
+    watch(armed(1, 100), "tick 200");
+
+    assertThat(reasons).singleElement().asString().contains("paused", "breakpoint");
+  }
+
+  @Test
+  void aJvmThatHadEndedByItselfIsNotCalledKilled() throws Exception {
+    goneAt = nanos;
+
+    watch(armed(1, 100), "tick 200");
+
+    assertThat(reasons).isEmpty();
   }
 
   @Test

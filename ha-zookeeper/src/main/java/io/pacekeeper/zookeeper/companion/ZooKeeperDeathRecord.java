@@ -68,6 +68,7 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
   private final ReentrantLock inUse = new ReentrantLock();
 
   private volatile boolean closed;
+  private volatile String killedFor = "";
 
   public ZooKeeperDeathRecord(CompanionSettings settings) {
     this.node = settings.node();
@@ -169,6 +170,11 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
   }
 
   @Override
+  public void killed(String reason) {
+    killedFor = reason;
+  }
+
+  @Override
   public String confirm(String incarnation, long giveUpAtNanos) {
     return confirm(incarnation, LeaseDocument.Host.UNKNOWN, giveUpAtNanos);
   }
@@ -179,7 +185,7 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
     closed = true; // Whoever still warms up has had its time.
     inUse.lock();
     try {
-      DeathCertificate certificate = new DeathCertificate(node, incarnation, host);
+      DeathCertificate certificate = new DeathCertificate(node, incarnation, host, killedFor);
       DeathReport<Op> report =
           new DeathReport<>(certificate, encoder, System.nanoTime(), giveUpAtNanos);
       return carryOut(

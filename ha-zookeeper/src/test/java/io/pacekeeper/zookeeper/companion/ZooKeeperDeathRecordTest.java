@@ -116,6 +116,21 @@ class ZooKeeperDeathRecordTest {
   }
 
   @Test
+  void theEvidenceSaysWhyTheJvmWasKilled() {
+    try (LayerUser user = new LayerUser(options("killed")).connect();
+        ZooKeeperDeathRecord record = record(options("killed"))) {
+      user.committed(new Transaction.Create(LEASE, lease(State.HELD, "i1")));
+
+      record.killed("it was paused");
+      record.confirm("i1", soon());
+
+      assertThat(read(user, FENCING).as(FencingDocument.class).confirmations())
+          .extracting(FencingDocument.Confirmation::detail)
+          .containsExactly("its companion has killed the JVM: it was paused");
+    }
+  }
+
+  @Test
   void aLeaseThatIsHeldIsEndedAndTheEvidenceWritten() {
     try (LayerUser user = new LayerUser(options("held")).connect();
         ZooKeeperDeathRecord record = record(options("held"))) {

@@ -1,0 +1,124 @@
+package io.pacekeeper.runtime.companion;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.File;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A real companion kills a real JVM that is past its lease. */
+@Tag("thorough")
+@EnabledOnOs(OS.LINUX)
+class KillNoticeTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  @TempDir Path folder;
+  private final List<Process> started = new ArrayList<>();
+
+  @AfterEach
+  void endProcesses() {
+    started.forEach(Process::destroyForcibly);
+  }
+
+  @Test
+  void theStandardErrorOfTheJvmSaysWhy() throws Exception {
+    Path errors = folder.resolve("errors");
+
+    Process jvm = start(ProcessBuilder.Redirect.to(errors.toFile()), "quiet");
+
+    awaitKilledAndReported(jvm);
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(Files.readAllLines(errors, StandardCharsets.UTF_8))
+                    .containsSubsequence(
+                        "its own last line",
+                        "Pacekeeper's companion has killed this JVM, process %s: it was paused or hung, for example at a breakpoint, until its lease was about to expire"
+                            .formatted(jvm.pid())));
+  }
+
+  @Test
+  void aStandardErrorThatIsBlockedDelaysNeitherTheKillNorTheReport() throws Exception {
+    // Java would drain a pipe of its own when the process ends.
+    Path pipe = folder.resolve("pipe");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+    try (var neverRead = new RandomAccessFile(pipe.toFile(), "rw")) {
+      awaitKilledAndReported(start(ProcessBuilder.Redirect.appendTo(pipe.toFile()), "floods"));
+    }
+  }
+
+  private void awaitKilledAndReported(Process jvm) throws InterruptedException {
+    assertThat(jvm.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(jvm.exitValue()).isEqualTo(137);
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(() -> assertThat(folder.resolve("log")).content().contains(" is gone"));
+  }
+
+  private Process start(ProcessBuilder.Redirect errors, String manner) throws IOException {
+    Process jvm =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Jvm.class.getName(),
+                manner,
+                folder.resolve("log").toString())
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .redirectError(errors)
+            .start();
+    started.add(jvm);
+    return jvm;
+  }
+
+  /** The JVM that is killed. */
+  static final class Jvm implements OuterGuard.Listener {
+    public static void main(String[] args) throws Exception {
+      List<String> classPath =
+          List.of(System.getProperty("java.class.path").split(File.pathSeparator));
+      CompanionProcess companion =
+          new CompanionProcess(
+              "shop",
+              "node1",
+              new CompanionLaunch(
+                  classPath,
+                  SmallCompanion.class.getName(),
+                  new TreeMap<>(Map.of(CompanionLaunch.LOG, args[1]))),
+              new CompanionProcess.Terms(PATIENCE, PATIENCE, PATIENCE),
+              new Jvm());
+      System.err.println("its own last line");
+      companion.start();
+      companion.watch(new OuterGuard.Watched("i1", System.nanoTime(), true));
+      if (args[0].equals("floods")) {
+        new FileOutputStream(FileDescriptor.err).write(new byte[2 << 20]);
+      }
+      new CountDownLatch(1).await();
+    }
+
+    @Override
+    public void guards() {}
+
+    @Override
+    public void doesNotGuard() {}
+  }
+}
