@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the nodes with new names that have taken the place of absent ones. Each name replaces at
- * most one node. The reasons for the rules are in {@code docs/decisions/0030-forgetting-nodes.md}.
+ * most one node. The reasons for the rules are in {@code docs/decisions/0027-forgetting-nodes.md}.
  */
 final class Replacements {
   /** How long before the end of a node a rollout may have started its replacement. */
