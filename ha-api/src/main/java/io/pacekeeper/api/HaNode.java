@@ -125,12 +125,13 @@ public interface HaNode extends AutoCloseable {
    * Returns the active instance of a resource and what it has published, such as its address:
    *
    * <pre>{@code
-   * String address = node.locate("ledger").orElseThrow().published().get("address");
+   * Optional<String> address = node.locate("ledger").map(one -> one.published().get("address"));
    * }</pre>
    *
    * <p>Answers from memory, on every node of the cluster. Only the first call waits for the store,
    * at most as long as the read timeout of the node. The answer can be a moment old, so ask again
-   * when a connection fails. Returns nothing if the resource is not active.
+   * when a connection fails. Returns nothing if the resource is not active. The instance may not
+   * have published anything yet, and is an unpromoted one while none is promoted.
    */
   default Optional<ActiveInstance> locate(String resource) {
     return locateAll(resource).stream().findFirst();
