@@ -135,6 +135,7 @@ final class Model {
   boolean hasOwnCode(Node node) {
     List<Node> others = nodes(other -> other.runs() && !other.name.equals(node.name));
     return node.declared.keySet().stream()
+        .filter(id -> !isSuperseded(id))
         .anyMatch(id -> others.stream().noneMatch(other -> other.declared.containsKey(id)));
   }
 

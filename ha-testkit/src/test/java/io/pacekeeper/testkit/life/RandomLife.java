@@ -43,6 +43,9 @@ final class RandomLife {
   /** A node that joins less than this before the end of another may count as its replacement. */
   private static final Duration SURGE = Duration.ofSeconds(310);
 
+  /** Clocks differ, so a node that joins just before a crash may seem to have come after it. */
+  private static final Duration SKEW = Duration.ofSeconds(10);
+
   /** Nodes that join within this time count as started together. */
   private static final Duration TOGETHER = Duration.ofSeconds(70);
 
@@ -146,9 +149,7 @@ final class RandomLife {
   }
 
   private boolean crash() {
-    if (!model.hasOneRelease()) {
-      passSinceLastName(SURGE);
-    }
+    passSinceLastName(model.hasOneRelease() ? SKEW : SURGE);
     life.tell("a crash");
     String node = random.pick(living());
     // A new name that comes before the others miss a lost host is not taken for its replacement.
@@ -275,6 +276,8 @@ final class RandomLife {
   private boolean store() {
     life.tell("the store is away");
     life.loseStore(outage());
+    // The cluster tells the age of a node by its renewals, of which there were none.
+    named = life.now();
     life.pass(Duration.ofSeconds(1));
     return true;
   }
