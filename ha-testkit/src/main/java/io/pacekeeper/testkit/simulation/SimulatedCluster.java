@@ -110,7 +110,7 @@ public final class SimulatedCluster implements World {
     long offset = random.between(-1_000_000_000_000L, 1_000_000_000_000L);
     double rate = 1 + options.drift() * (2 * random.unit() - 1);
     return new SkewedClock(
-        queue::nanos, offset, rate, WALL.plusMillis(random.between(-2_000, 2_000)));
+        queue::nanos, offset, rate, wall().plusMillis(random.between(-2_000, 2_000)));
   }
 
   /** Returns the time by a wall clock that is right. */

@@ -166,7 +166,7 @@ public record SimulationOptions(
         cluster.maxLease(),
         Duration.ofSeconds(30),
         USUAL.servers,
-        USUAL.drift,
+        0.0001, // Wall clocks drift with it, and have to stay close for hours.
         TimingOptions.DEFAULTS.resyncInterval(),
         TimingOptions.DEFAULTS.startupDelay(),
         Companion.PREFERRED,

@@ -134,9 +134,27 @@ final class Model {
 
   boolean hasOwnCode(Node node) {
     List<Node> others = nodes(other -> other.runs() && !other.name.equals(node.name));
-    return node.declared.keySet().stream()
-        .filter(id -> !isSuperseded(id))
-        .anyMatch(id -> others.stream().noneMatch(other -> other.declared.containsKey(id)));
+    return !isCanary(node)
+        && node.declared.keySet().stream()
+            .filter(id -> !isSuperseded(id))
+            .anyMatch(id -> others.stream().noneMatch(other -> other.declared.containsKey(id)));
+  }
+
+  /** Returns whether a node has peers, and all of them have another release. */
+  private boolean isCanary(Node node) {
+    List<Node> peers =
+        nodes(
+            other ->
+                other.runs()
+                    && !other.name.equals(node.name)
+                    && other.release.application().equals(node.release.application()));
+    return !peers.isEmpty()
+        && peers.stream()
+            .allMatch(
+                other ->
+                    other.release.version() != node.release.version()
+                        || node.declared.values().stream()
+                            .anyMatch(one -> contradicts(other, node, one)));
   }
 
   private List<Node> newest(String id) {
