@@ -9,6 +9,8 @@ import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.scheduler.Pins.Placement;
 import io.pacekeeper.core.scheduler.ResourceStatus.NodeFailures;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -18,9 +20,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An instance waits for the delays of all nodes, so that a large cluster tries no more often
  * than a small one. Then the node that was tried longest ago comes first, so that each has its
- * turn.
+ * turn. If that would stop something healthy, it happens only every few minutes, and meanwhile the
+ * instance is tried where it was tried last.
  *
  * @param cib the cluster without the bans that were lifted
  * @param decided the decision about it
@@ -38,8 +44,15 @@ record Retries(Cib cib, Deliberation decided) {
   /** After so many nodes that other constraints rule out, all remaining bans are lifted at once. */
   private static final int MOST_PASSED = 4;
 
-  /** A failed start that keeps an instance from a node. */
-  private record Ban(String name, int node, long token, Failure.Retry retry, boolean stopped) {}
+  private static final Comparator<Ban> IN_TURN = Comparator.comparingLong(Ban::token);
+
+  /**
+   * A failed start that keeps an instance from a node.
+   *
+   * @param old whether the failure does not count any more, and the node is only avoided
+   */
+  private record Ban(
+      String name, int node, long token, Failure.Retry retry, boolean stopped, boolean old) {}
 
   /** Returns the number of failures that the engine is to see. */
   static int failcount(ResourceState state) {
@@ -53,16 +66,53 @@ record Retries(Cib cib, Deliberation decided) {
 
   /** Decides about a cluster, and again with fewer bans while that could give more a node. */
   static Retries decide(Cib cib, Function<Cib, Deliberation> decider) {
-    Retries last = new Retries(cib, decider.apply(cib));
+    Retries banned = new Retries(cib, decider.apply(cib));
+    List<Ban> lifted = new ArrayList<>();
+    Retries inTurn = banned.lift(decider, IN_TURN, ban -> true, lifted);
+    if (lifted.isEmpty() || lifted.stream().anyMatch(Ban::old) || !inTurn.disturbs(banned)) {
+      return inTurn;
+    }
+    // What runs with an instance has followed it to its last attempt.
+    Retries again = banned.lift(decider, IN_TURN.reversed(), ban -> true, new ArrayList<>());
+    return again.disturbs(banned)
+        ? banned.lift(decider, IN_TURN, ban -> !banned.runsElsewhere(ban), new ArrayList<>())
+        : again;
+  }
+
+  /** Lifts the allowed bans in this order, and adds them to a list. */
+  private Retries lift(
+      Function<Cib, Deliberation> decider,
+      Comparator<Ban> order,
+      Predicate<Ban> allowed,
+      List<Ban> lifted) {
+    Retries last = this;
     for (int passed = 0; passed <= MOST_PASSED; passed++) {
-      List<Ban> lifted = last.toLift(passed == MOST_PASSED);
-      if (lifted.isEmpty()) {
+      List<Ban> more = last.toLift(order, allowed, passed == MOST_PASSED);
+      if (more.isEmpty()) {
         break;
       }
-      Cib next = last.without(lifted);
+      lifted.addAll(more);
+      Cib next = last.without(more);
       last = new Retries(next, decider.apply(next));
     }
     return last;
+  }
+
+  /** Returns whether this stops or demotes something healthy that the other decision does not. */
+  private boolean disturbs(Retries other) {
+    return !other.endings().containsAll(endings());
+  }
+
+  private Set<Placement> endings() {
+    return decided.steps().stream()
+        .filter(decided::isVoluntary)
+        .map(step -> Placement.endedBy(step, decided.roster()))
+        .collect(Collectors.toSet());
+  }
+
+  private boolean runsElsewhere(Ban ban) {
+    int r = decided.roster().resource(InstanceName.resource(ban.name()));
+    return decided.decision().assigned(r).stream().anyMatch(one -> one.name().equals(ban.name()));
   }
 
   /** Returns whether the delay after any failed start is still running. */
@@ -89,22 +139,44 @@ record Retries(Cib cib, Deliberation decided) {
         .orElse(null);
   }
 
-  private List<Ban> toLift(boolean all) {
+  private List<Ban> toLift(Comparator<Ban> order, Predicate<Ban> allowed, boolean all) {
     Roster roster = decided.roster();
     List<Ban> lifted = new ArrayList<>();
+    List<ResourceDefinition> lacking = new ArrayList<>();
     for (int r = 0; r < roster.resources.size(); r++) {
       for (List<Ban> bans : bans(roster, decided.history(), decided.nodes(), r)) {
         long missing = missing(roster, decided.decision(), r, bans.get(0).name());
         if (missing > 0 && bans.stream().allMatch(ban -> ban.retry().due())) {
           bans.stream()
-              .filter(Ban::stopped)
-              .sorted(Comparator.comparingLong(Ban::token))
+              .filter(ban -> ban.stopped() && allowed.test(ban))
+              .sorted(order)
               .limit(all ? bans.size() : missing)
               .forEach(lifted::add);
+          lacking.add(roster.resources.get(r));
+        }
+      }
+    }
+    // A node that one resource only avoids may be the last one on which the rest of its group can
+    // run.
+    for (int r = 0; !lacking.isEmpty() && r < roster.resources.size(); r++) {
+      for (List<Ban> bans : bans(roster, decided.history(), decided.nodes(), r)) {
+        ResourceDefinition avoiding = roster.resources.get(r);
+        List<Ban> old = bans.stream().filter(ban -> ban.old() && ban.stopped()).toList();
+        if (!old.isEmpty() && lacking.stream().anyMatch(one -> mustRunWith(one, avoiding))) {
+          lifted.addAll(old);
         }
       }
     }
     return lifted;
+  }
+
+  private static boolean mustRunWith(ResourceDefinition one, ResourceDefinition other) {
+    String group = other.group() == null ? null : other.group().name();
+    return !one.id().equals(other.id())
+        && ((one.group() != null && one.group().name().equals(group))
+            || one.constraints().colocations().stream()
+                .filter(colocation -> colocation.score() == Score.INFINITY)
+                .anyMatch(it -> it.with().equals(other.id()) || it.with().equals(group)));
   }
 
   /** Returns the bans of a wanted resource that can be lifted, by instance. */
@@ -126,7 +198,14 @@ record Retries(Cib cib, Deliberation decided) {
       Failure.Retry retry = state.retry();
       if (retry != null && nodes.isAvailable(n) && roster.hasCode(r, n)) {
         bans.computeIfAbsent(failures.name(), name -> new ArrayList<>())
-            .add(new Ban(failures.name(), n, state.token(), retry, state.phase() == Phase.STOPPED));
+            .add(
+                new Ban(
+                    failures.name(),
+                    n,
+                    state.token(),
+                    retry,
+                    state.phase() == Phase.STOPPED,
+                    state.failcount() == 0));
       }
     }
     return bans.values();

@@ -1,0 +1,92 @@
+package io.pacekeeper.core.controller.engine;
+
+import static io.pacekeeper.core.controller.engine.Deployments.service;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.LeaseOptions;
+import io.pacekeeper.core.controller.engine.TinyCluster.Node;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** What the attempts to start one service mean for the healthy services around it. */
+class RetryNeighboursTest {
+  private final TinyCluster cluster = new TinyCluster();
+
+  /** What cannot start, as "service@node". */
+  private final Set<String> broken = new HashSet<>();
+
+  private final Multiset<String> stops = HashMultiset.create();
+
+  private void start(ResourceDefinition... resources) {
+    for (String name : List.of("n1", "n2")) {
+      Node node = cluster.add(name, LeaseOptions.ofLength(Duration.ofMinutes(1)), resources);
+      node.service =
+          run -> {
+            stops.add(run.resource(), run.operation() == Operation.STOP ? 1 : 0);
+            boolean fails = broken.contains(run.resource() + "@" + name);
+            return fails && run.operation() == Operation.START ? "connection refused" : null;
+          };
+      node.connect();
+    }
+    pass(10);
+    stops.clear();
+  }
+
+  private void pass(int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      cluster.nanos += 1_000_000_000L;
+      cluster.settle();
+    }
+  }
+
+  @Test
+  void aGroupStaysWhereItIsWhileItsLastMemberIsTried() {
+    broken.addAll(List.of("outbox@n1", "outbox@n2"));
+    start(service("web", it -> it.group("g", 1)), service("outbox", it -> it.group("g", 2)));
+
+    pass(240);
+    assertThat(stops).doesNotContain("web");
+    broken.clear();
+    pass(31);
+    assertThat(cluster.activeTimes()).containsOnlyKeys("web", "outbox");
+  }
+
+  @Test
+  void aMissingInstanceRestartsTheDependentsOfItsCloneOnlyEveryFewMinutes() {
+    broken.add("cache@n2");
+    start(
+        service("cache", it -> it.cloned(clone -> {})),
+        service("app", it -> it.cloned(clone -> {}).after("cache")));
+
+    pass(240);
+    assertThat(stops).doesNotContain("app");
+    pass(120);
+    broken.clear();
+    pass(300);
+    assertThat(cluster.activeTimes()).containsEntry("cache", 2).containsEntry("app", 2);
+  }
+
+  @Test
+  void aGroupUsesANodeThatOneMemberAvoidsIfAnotherCanRunOnlyThere() {
+    broken.add("a@n1");
+    start(
+        service("a", it -> it.prefers("n1", 100).group("g", 1)),
+        service("b", it -> it.group("g", 2)));
+    pass(700);
+
+    broken.clear();
+    broken.add("b@n2");
+    Node second = cluster.node("n2");
+    second.tell(new Input.ServiceFailed("b", second.active.get("b"), "it broke"));
+    pass(60);
+    assertThat(cluster.node("n1").active).containsOnlyKeys("a", "b");
+  }
+}
