@@ -82,7 +82,13 @@ public final class Observers {
               },
               "ha-" + cluster + "-observers");
       thread.setDaemon(true);
-      thread.start();
+      try {
+        thread.start();
+      } catch (OutOfMemoryError noThread) {
+        // The caller is the controller, which must go on. The next call tries again.
+        hosted = Map.of();
+        untold.set(false);
+      }
     }
   }
 
