@@ -184,8 +184,11 @@ class ClusterHistoryWritingTest {
     assertThat(historyWrites()).singleElement().matches(write -> !write.touches(Kind.ORDERS));
     assertThat(texts(HistoryDocument.Kind.NODE)).last().isEqualTo("n3 is offline: it has left");
     assertThat(events).contains(new ClusterEvent.NodeOffline("n3"));
+    pass(31_000);
+    assertThat(texts(HistoryDocument.Kind.NODE)).last().asString().startsWith("n3 is forgotten");
+    cluster.writes.clear();
     pass(60_000);
-    assertThat(historyWrites()).as("a cluster at rest").hasSize(1);
+    assertThat(historyWrites()).as("a cluster at rest").isEmpty();
   }
 
   @Test
