@@ -108,7 +108,15 @@ final class Replacements {
         || other.cameAfterTheEndOf(absent)
         // It came first, so there must be a sign that it was not meant to stand by the other.
         || (!absent.hasCrashed() && startedApart(other, absent, other.stored().created()))
-        || other.isOfAnotherReleaseThan(absent);
+        || other.isOfAnotherReleaseThan(absent)
+        || hasFoundDead(overlap, absent);
+  }
+
+  /** The end of a node that nobody watched is dated by the arrival of the one that found it. */
+  private static boolean hasFoundDead(Duration overlap, KnownNode absent) {
+    return absent.lease().state() == LeaseDocument.State.REVOKED
+        && overlap.compareTo(absent.lease().length().dividedBy(4)) <= 0
+        && absent.age().compareTo(TOGETHER) >= 0;
   }
 
   /** Returns whether a name is newer, and came after the end of the other or shortly before. */

@@ -197,6 +197,18 @@ class ForgottenNodesTest {
   }
 
   @Test
+  void theOnlyNodeIsReplacedByTheOneThatFindsItDead() {
+    shop.start(OLD, "n1");
+    shop.pass(60);
+    shop.crash("n1");
+    shop.pass(20);
+
+    shop.start(OLD, "n2");
+    shop.pass(12);
+    assertThat(shop.known()).containsExactly("n2");
+  }
+
+  @Test
   void aNameThatReturnsReplacesNobody() {
     shop.start(OLD, "n1", "n2", "n3");
     shop.leave("n3");
