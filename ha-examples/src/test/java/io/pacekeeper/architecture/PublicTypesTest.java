@@ -20,6 +20,7 @@ class PublicTypesTest {
           "io.pacekeeper.api",
           "io.pacekeeper.api.annotation",
           "io.pacekeeper.api.fencing",
+          "io.pacekeeper.api.status",
           "io.pacekeeper.core.policy",
           "io.pacekeeper.core.policy.graph",
           "io.pacekeeper.core.policy.model",
