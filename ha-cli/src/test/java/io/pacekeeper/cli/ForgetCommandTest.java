@@ -15,7 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A service was taken out of the code, and comes back later. */
+/** Commands that remove what the cluster may have dropped by itself. */
 class ForgetCommandTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -66,6 +66,31 @@ class ForgetCommandTest {
             .atMost(PATIENCE)
             .until(() -> Run.pk(environment, "status").out().contains("search  Started node1"));
       }
+    }
+  }
+
+  @Test
+  void aNodeThatIsGoneAlreadyCanBeDeletedButAnUnknownOneCannot() {
+    try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder)) {
+      zooKeeper.start();
+      Map<String, String> environment = Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString());
+      try (HaNode node =
+          ZooKeeperNode.builder(zooKeeper.connectString())
+              .cluster("shop")
+              .node("pod1")
+              .companion(Companion.OFF)
+              .startupDelay(Duration.ZERO)
+              .resource(resource("mail"))
+              .join()) {
+        await().atMost(PATIENCE).until(() -> node.isActive("mail"));
+      }
+      assertThat(Run.pk(environment, "cluster", "node", "delete", "pod1").err()).isEmpty();
+
+      Run again = Run.pk(environment, "cluster", "node", "delete", "pod1");
+      assertThat(again.status()).isEqualTo(ExitStatus.DONE);
+      assertThat(again.out()).isEqualTo("pod1: already deleted or forgotten\n");
+      assertThat(Run.pk(environment, "cluster", "node", "delete", "pod2").status())
+          .isEqualTo(ExitStatus.FAILED);
     }
   }
 }

@@ -10,8 +10,10 @@ import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HostDocument;
 import io.pacekeeper.core.document.Participation;
+import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -168,6 +170,14 @@ final class ClusterNode extends CommandGroup {
       try (ZooKeeperClusterClient client = parent.cluster.connect()) {
         PrintWriter out = spec.commandLine().getOut();
         ClusterSnapshot snapshot = ClusterSnapshot.of(client);
+        Stored lease = snapshot.stored(DocumentKey.lease(node));
+        if (lease != null
+            && snapshot.config().nodes() == null
+            && !snapshot.nodes().contains(node)) {
+          // No error, because the cluster may have been faster than a script.
+          out.println(node + ": already deleted or forgotten");
+          return ExitStatus.DONE;
+        }
         snapshot.requireNode(node);
         client.requireFeatureSet(ClusterStart.NEEDED);
         NodeSnapshot current = snapshot.node(node);
