@@ -96,13 +96,15 @@ public final class ExternalStates {
           !documents.has(DocumentKey.report(node)) && !documents.has(DocumentKey.orders(node));
       candidates = removed ? Set.of() : external(config);
     } else if (lease != null
+        && !lease.isOfNobody()
+        && !report.incarnation().equals(lease.incarnation())) {
+      // A join writes both together, so the report has not been read again since.
+      candidates = external(config);
+    } else if (lease != null
         && (lease.host() == Host.STOPPED || lease.state() == LeaseDocument.State.RELEASED)) {
       // Neither a JVM nor its companion stops what was never probed.
       candidates =
-          !report.incarnation().equals(lease.incarnation())
-              ? Set.of()
-              : Maps.filterValues(report.probes().results(), result -> result == Probe.PENDING)
-                  .keySet();
+          Maps.filterValues(report.probes().results(), result -> result == Probe.PENDING).keySet();
     } else {
       candidates = report.probes().results().keySet();
     }

@@ -68,6 +68,18 @@ class ExternalStatesTest {
         .isEqualTo(state == LeaseDocument.State.RELEASED);
   }
 
+  @ParameterizedTest
+  @CsvSource({"DEAD,UNKNOWN", "DEAD,STOPPED", "RELEASED,UNKNOWN"})
+  void theReportOfAnEarlierIncarnationProvesNothing(
+      LeaseDocument.State state, LeaseDocument.Host host) {
+    read(state, host);
+    put(
+        DocumentKey.lease("node1"),
+        new LeaseDocument(state, "i2", Duration.ofSeconds(20), Duration.ZERO, host));
+
+    assertThat(read().leftovers()).containsExactly("address", "idle", "new", "unprobed");
+  }
+
   @Test
   void whatAMemberHasNotProbedCouldBeActiveThere() {
     put(
