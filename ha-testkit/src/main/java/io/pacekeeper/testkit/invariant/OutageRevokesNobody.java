@@ -37,7 +37,10 @@ public final class OutageRevokesNobody implements Invariant {
   private void check(Happening.Change change, String process, World world) {
     LeaseDocument before = lease(change.before());
     LeaseDocument after = lease(change.after());
-    if (before == null || after == null || after.state() != State.REVOKED) {
+    if (before == null
+        || after == null
+        || after.state() != State.REVOKED
+        || before.state() == State.REVOKED) {
       return;
     }
     double length = before.length().toNanos();
