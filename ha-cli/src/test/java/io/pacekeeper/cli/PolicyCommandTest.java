@@ -8,6 +8,7 @@ import io.pacekeeper.api.annotation.HaResource;
 import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.Stop;
 import io.pacekeeper.api.annotation.Ticket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -84,13 +85,24 @@ class PolicyCommandTest {
   }
 
   @Test
-  void aPropertyThatIsUnsetHasItsValueFromCodeAgain() {
+  void aPropertyFollowsTheCodeUnlessAnAdministratorHasSetIt() throws Exception {
     try (ShopCluster shop =
         new ShopCluster(folder, node -> node.clusterProperty("batch-limit", "7"))) {
       shop.done("property", "set", "batch-limit=9");
       assertThat(shop.done("property")).contains("batch-limit: 9 (code declares 7)");
       shop.done("property", "unset", "batch-limit");
       assertThat(shop.done("property")).contains("batch-limit: 7 (from code)");
+      Path fromCode = Files.writeString(folder.resolve("code.json"), shop.done("config", "show"));
+
+      assertThat(shop.done("property", "set", "batch-limit=7"))
+          .isEqualTo("batch-limit is already 7; from now on code does not change it\n");
+      assertThat(shop.done("property")).contains("batch-limit: 7 (code declares 7)");
+      Path set = Files.writeString(folder.resolve("set.json"), shop.done("config", "show"));
+
+      shop.done("config", "restore", fromCode.toString());
+      assertThat(shop.done("property")).contains("batch-limit: 7 (from code)");
+      shop.done("config", "restore", set.toString());
+      assertThat(shop.done("property")).contains("batch-limit: 7 (code declares 7)");
     }
   }
 }

@@ -15,6 +15,7 @@ import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.ResourceTarget;
 import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.core.cib.ClusterProperty;
+import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
@@ -181,10 +182,7 @@ public final class ClusterImport implements Callable<Integer> {
         .forEach((name, status) -> edit.update(config -> config.withTicket(name, status)));
     ClusterProperty.changed(imported.options())
         .forEach(
-            (name, value) ->
-                edit.update(
-                    config ->
-                        config.withOptions(ClusterProperty.of(name).set(config.options(), value))));
+            (name, value) -> edit.update(config -> DeclaredProperties.set(config, name, value)));
     return edit.config();
   }
 }

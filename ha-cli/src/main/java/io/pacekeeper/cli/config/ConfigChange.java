@@ -6,13 +6,15 @@ import io.pacekeeper.cli.resource.MoveConstraints;
 import io.pacekeeper.cli.resource.ResourceEdit;
 import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.ConfigChecks;
-import io.pacekeeper.core.document.ClusterOptions;
+import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Applies a file to a configuration, which is checked as a whole before it is written. */
 final class ConfigChange {
@@ -27,7 +29,11 @@ final class ConfigChange {
   static ConfigDocument of(
       ZooKeeperClusterClient client, ConfigDocument before, ConfigFile wanted) {
     ClusterView view = client.view();
-    ClusterOptions options = PropertyCommand.changed(ClusterOptions.DEFAULTS, wanted.properties());
+    SortedMap<String, String> properties = new TreeMap<>(wanted.properties());
+    DeclaredProperties.ofAdministrators(before)
+        .keySet()
+        .forEach(name -> properties.putIfAbsent(name, ""));
+    ConfigDocument withProperties = PropertyCommand.changed(before, properties);
     wanted
         .resources()
         .forEach(
@@ -57,9 +63,6 @@ final class ConfigChange {
     }
     return ConfigChecks.options(
         client,
-        before
-            .withOptions(options)
-            .withOverrides(wanted.resources())
-            .withConstraints(wanted.constraints()));
+        withProperties.withOverrides(wanted.resources()).withConstraints(wanted.constraints()));
   }
 }

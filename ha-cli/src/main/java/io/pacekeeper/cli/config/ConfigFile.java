@@ -15,6 +15,7 @@ import io.pacekeeper.api.Score;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.cib.ClusterProperty;
+import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.runtime.file.FileProblem;
@@ -34,13 +35,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of administrators as a file: changed cluster options, resource settings that
- * override the code, constraints, and the version of the configuration that they were read from.
+ * The settings of administrators as a file: cluster properties, resource settings that override the
+ * code, constraints, and the version of the configuration that they were read from.
  *
  * @param cluster the cluster's name
  * @param version the store's transaction that wrote the configuration it was taken from; 0 if there
  *     was none
- * @param properties the options, by Pacemaker's names
+ * @param properties the options that administrators have set, by Pacemaker's names
+ * @param fromCode the other options that differ from their default. The file lists them among the
+ *     properties, too, but they count as set only if somebody has edited their value there
  * @param resources what lies over the declarations, by resource and name
  * @param constraints location constraints, in their order
  */
@@ -48,6 +51,7 @@ record ConfigFile(
     String cluster,
     long version,
     SortedMap<String, String> properties,
+    SortedMap<String, String> fromCode,
     SortedMap<String, SortedMap<String, String>> resources,
     List<ResourceLocation> constraints) {
   private static final JsonMapper MAPPER =
@@ -60,12 +64,11 @@ record ConfigFile(
   private static final long LARGEST = 1_000_000;
 
   static ConfigFile of(String cluster, long version, ConfigDocument config) {
+    SortedMap<String, String> set = DeclaredProperties.ofAdministrators(config);
+    SortedMap<String, String> fromCode = ClusterProperty.changed(config.options());
+    fromCode.keySet().removeAll(set.keySet());
     return new ConfigFile(
-        cluster,
-        version,
-        ClusterProperty.changed(config.options()),
-        config.overrides(),
-        config.constraints());
+        cluster, version, set, fromCode, config.overrides(), config.constraints());
   }
 
   /**
@@ -102,7 +105,9 @@ record ConfigFile(
   private static ConfigFile of(JsonNode json) {
     ObjectNode root = object("the file", json);
     requireOnly(
-        "the file", root, Set.of("cluster", "version", "properties", "resources", "constraints"));
+        "the file",
+        root,
+        Set.of("cluster", "version", "properties", "fromCode", "resources", "constraints"));
     JsonNode version = root.path("version");
     if (!version.canConvertToLong() || !version.isIntegralNumber()) {
       throw new IllegalArgumentException("version must be the number that pk config show printed");
@@ -124,10 +129,15 @@ record ConfigFile(
     for (JsonNode one : array) {
       constraints.add(constraint("constraints." + constraints.size(), one));
     }
+    SortedMap<String, String> properties = texts("properties", root.path("properties"));
+    SortedMap<String, String> fromCode =
+        root.has("fromCode") ? texts("fromCode", root.path("fromCode")) : new TreeMap<>();
+    properties.entrySet().removeAll(fromCode.entrySet());
     return new ConfigFile(
         text("cluster", root.path("cluster")),
         version.longValue(),
-        texts("properties", root.path("properties")),
+        properties,
+        fromCode,
         resources,
         List.copyOf(constraints));
   }
@@ -209,7 +219,7 @@ record ConfigFile(
                 .formatted(one.id(), known.contains(one.resource()) ? node : one.resource()));
       }
     }
-    return new ConfigFile(cluster, version, properties, settings, locations);
+    return new ConfigFile(cluster, version, properties, fromCode, settings, locations);
   }
 
   /** Returns it as JSON, to be edited. */
@@ -218,7 +228,12 @@ record ConfigFile(
     json.put("cluster", cluster);
     json.put("version", version);
     ObjectNode options = json.putObject("properties");
-    properties.forEach(options::put);
+    SortedMap<String, String> inForce = new TreeMap<>(fromCode);
+    inForce.putAll(properties);
+    inForce.forEach(options::put);
+    if (!fromCode.isEmpty()) {
+      fromCode.forEach(json.putObject("fromCode")::put);
+    }
     ObjectNode all = json.putObject("resources");
     resources.forEach(
         (resource, overrides) -> {

@@ -57,53 +57,54 @@ public final class PropertyCommand extends CommandGroup {
    */
   private int change(CommandSpec command, SortedMap<String, String> wanted) {
     // What is not possible is said before anybody is asked for anything.
-    changed(ClusterOptions.DEFAULTS, wanted);
+    changed(ConfigDocument.EMPTY, wanted);
     try (ZooKeeperClusterClient client = pk.connect()) {
-      ClusterOptions[] seen = new ClusterOptions[2];
+      ConfigDocument[] seen = new ConfigDocument[2];
       boolean written =
           client.change(
               DocumentKey.CONFIG,
               ConfigDocument.EMPTY,
               before -> {
-                seen[0] = before.options();
-                seen[1] = changed(before.options(), orDeclared(wanted, before));
-                return seen[1].equals(seen[0])
+                seen[0] = before;
+                seen[1] = changed(before, wanted);
+                return seen[1].equals(before)
                     ? before
-                    : ConfigChecks.options(client, before.withOptions(seen[1]))
+                    : ConfigChecks.options(client, seen[1])
                         .with(CommandAuthor.note(command, describe(wanted)));
               });
       PrintWriter out = command.commandLine().getOut();
       for (String name : wanted.keySet()) {
-        String value = ClusterProperty.of(name).value(seen[1]);
-        String before = ClusterProperty.of(name).value(seen[0]);
-        out.println(
-            written && !value.equals(before)
-                ? "%s: %s (was %s)".formatted(name, value, before)
-                : name + " is already " + value + "; nothing changed");
+        out.println(outcome(name, written ? seen[0] : seen[1], seen[1]));
       }
       Confirmations.await(command, client);
     }
     return ExitStatus.DONE;
   }
 
-  /** A property that is unset gets the value that code declares, if there is one. */
-  private static SortedMap<String, String> orDeclared(
-      SortedMap<String, String> wanted, ConfigDocument config) {
-    SortedMap<String, String> values = new TreeMap<>(wanted);
-    DeclaredProperties.of(config).forEach((name, value) -> values.replace(name, "", value));
-    return values;
+  private static String outcome(String name, ConfigDocument before, ConfigDocument after) {
+    String was = ClusterProperty.of(name).value(before.options());
+    String value = ClusterProperty.of(name).value(after.options());
+    if (!value.equals(was)) {
+      return "%s: %s (was %s)".formatted(name, value, was);
+    }
+    boolean isSet = DeclaredProperties.ofAdministrators(after).containsKey(name);
+    if (isSet == DeclaredProperties.ofAdministrators(before).containsKey(name)) {
+      return name + " is already " + value + "; nothing changed";
+    }
+    return "%s is already %s; from now on code %s change it"
+        .formatted(name, value, isSet ? "does not" : "can");
   }
 
-  static ClusterOptions changed(ClusterOptions options, SortedMap<String, String> wanted) {
+  /** Sets properties, and unsets those with an empty value. */
+  static ConfigDocument changed(ConfigDocument config, SortedMap<String, String> wanted) {
     return CommandInput.checked(
         () -> {
-          ClusterOptions changed = options;
+          ConfigDocument changed = config;
           for (Map.Entry<String, String> entry : wanted.entrySet()) {
-            ClusterProperty property = ClusterProperty.of(entry.getKey());
             changed =
                 entry.getValue().isEmpty()
-                    ? property.unset(changed)
-                    : property.set(changed, entry.getValue());
+                    ? DeclaredProperties.unset(changed, entry.getKey())
+                    : DeclaredProperties.set(changed, entry.getKey(), entry.getValue());
           }
           return changed;
         });
@@ -121,7 +122,7 @@ public final class PropertyCommand extends CommandGroup {
       name = "list",
       aliases = "config",
       sortOptions = false,
-      description = "Shows the properties that differ from their default.")
+      description = "Shows the properties that are set or declared in code.")
   static final class Show implements Callable<Integer> {
     @Spec private CommandSpec spec;
     @ParentCommand private PropertyCommand parent;
@@ -140,24 +141,23 @@ public final class PropertyCommand extends CommandGroup {
         ConfigDocument config = ClusterLookup.config(view);
         ClusterOptions options = config.options();
         SortedMap<String, String> declared = DeclaredProperties.of(config);
+        SortedMap<String, String> set = DeclaredProperties.ofAdministrators(config);
         PrintWriter out = spec.commandLine().getOut();
         out.println("Cluster Properties:");
-        if (!all && names == null && ClusterProperty.changed(options).isEmpty()) {
+        if (!all && names == null && set.isEmpty() && ClusterProperty.changed(options).isEmpty()) {
           out.println("  all have their defaults; pk property list --all shows them");
         }
         for (ClusterProperty property : named) {
           String value = property.value(options);
-          boolean isDefault = value.equals(property.defaultValue());
+          boolean isSet = set.containsKey(property.name());
           String inCode = declared.get(property.name());
           if (inCode != null) {
             out.println(
                 "  %s: %s (%s)"
                     .formatted(
-                        property.name(),
-                        value,
-                        inCode.equals(value) ? "from code" : "code declares " + inCode));
-          } else if (all || names != null || !isDefault) {
-            out.println("  " + property.name() + ": " + value + (isDefault ? " (default)" : ""));
+                        property.name(), value, isSet ? "code declares " + inCode : "from code"));
+          } else if (all || names != null || isSet) {
+            out.println("  " + property.name() + ": " + value + (isSet ? "" : " (default)"));
           }
         }
         if (names == null) {

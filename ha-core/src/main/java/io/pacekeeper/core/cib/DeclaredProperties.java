@@ -42,21 +42,84 @@ public final class DeclaredProperties {
     return declared;
   }
 
+  /** Returns the values that administrators have set, by name. No release changes them. */
+  public static SortedMap<String, String> ofAdministrators(ConfigDocument config) {
+    SortedMap<String, String> declared = of(config);
+    SortedMap<String, String> set = recorded(config);
+    for (ClusterProperty property : ClusterProperty.byName().values()) {
+      String value = property.value(config.options());
+      if (!value.equals(orDefault(declared, property))) {
+        set.put(property.name(), value);
+      }
+    }
+    return set;
+  }
+
+  /**
+   * Returns a configuration in which an administrator has set a property.
+   *
+   * @throws IllegalArgumentException if the property is unknown, or cannot have this value
+   */
+  public static ConfigDocument set(ConfigDocument config, String name, String value) {
+    ClusterProperty property = ClusterProperty.of(name);
+    ClusterOptions options = property.set(config.options(), value);
+    SortedMap<String, String> recorded = recorded(config);
+    recorded.put(name, property.value(options));
+    return config.withOptions(options, recorded);
+  }
+
+  /**
+   * Returns a configuration in which a property follows the code, or else has its default.
+   *
+   * @throws IllegalArgumentException if the property is unknown
+   */
+  public static ConfigDocument unset(ConfigDocument config, String name) {
+    ClusterProperty property = ClusterProperty.of(name);
+    SortedMap<String, String> recorded = recorded(config);
+    recorded.remove(name);
+    return config.withOptions(
+        property.set(config.options(), orDefault(of(config), property)), recorded);
+  }
+
   /** Returns a configuration with other declarations, and the options that follow from them. */
   public static ConfigDocument apply(
       ConfigDocument config, SortedMap<String, Application> applications) {
     ConfigDocument next = config.withApplications(applications);
-    SortedMap<String, String> before = of(config);
-    SortedMap<String, String> after = of(next);
+    SortedMap<String, String> declared = of(next);
+    SortedMap<String, String> set = ofAdministrators(config);
+    SortedMap<String, String> recorded = recorded(config);
     ClusterOptions options = config.options();
     for (ClusterProperty property : ClusterProperty.byName().values()) {
-      String was = before.getOrDefault(property.name(), property.defaultValue());
-      String wanted = after.getOrDefault(property.name(), property.defaultValue());
-      if (!wanted.equals(was) && property.value(options).equals(was)) {
+      String wanted = orDefault(declared, property);
+      String own = set.get(property.name());
+      if (own == null && !wanted.equals(property.value(options))) {
         options = changed(options, property, wanted);
+      } else if (wanted.equals(own) && differsOnlyIfSet(config, property)) {
+        // An older tool has set it, and from now on the value no longer shows that.
+        recorded.put(property.name(), wanted);
       }
     }
-    return next.withOptions(options);
+    return next.withOptions(options, recorded);
+  }
+
+  /** Code may have raised {@code max-lease}, and older nodes have not applied every declaration. */
+  private static boolean differsOnlyIfSet(ConfigDocument config, ClusterProperty property) {
+    return config.featureSet() >= FeatureSet.UNATTENDED && !property.name().equals(MAX_LEASE);
+  }
+
+  /** Leaves out what an older tool has changed since. Properties of newer versions stay. */
+  private static SortedMap<String, String> recorded(ConfigDocument config) {
+    SortedMap<String, String> recorded = new TreeMap<>(config.properties());
+    for (ClusterProperty property : ClusterProperty.byName().values()) {
+      if (!property.value(config.options()).equals(recorded.get(property.name()))) {
+        recorded.remove(property.name());
+      }
+    }
+    return recorded;
+  }
+
+  private static String orDefault(SortedMap<String, String> declared, ClusterProperty property) {
+    return declared.getOrDefault(property.name(), property.defaultValue());
   }
 
   /**

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * @param constraints location constraints that an administrator made
  * @param changes who changed it, newest last, at most {@link ChangeNote#LIMIT} of them
  * @param tickets the tickets that an administrator has granted at some time, by name
+ * @param properties the cluster properties that an administrator has set, by name. The options
+ *     alone cannot tell, because code may declare the same value. An entry counts only while the
+ *     options have its value, since older tools change only those
  */
 public record ConfigDocument(
     int featureSet,
@@ -36,7 +39,8 @@ public record ConfigDocument(
     SortedMap<String, SortedMap<String, String>> overrides,
     List<ResourceLocation> constraints,
     List<ChangeNote> changes,
-    SortedMap<String, TicketStatus> tickets)
+    SortedMap<String, TicketStatus> tickets,
+    SortedMap<String, String> properties)
     implements Document {
   /** Whether the resources that need a ticket may run. */
   public enum TicketStatus {
@@ -124,6 +128,31 @@ public record ConfigDocument(
     constraints = List.copyOf(constraints);
     changes = ChangeNote.newest(changes);
     tickets = ImmutableSortedMap.copyOfSorted(tickets);
+    properties = ImmutableSortedMap.copyOfSorted(properties);
+  }
+
+  /** Creates a configuration that does not say who has set its options. */
+  public ConfigDocument(
+      int featureSet,
+      ClusterOptions options,
+      @Nullable SortedMap<String, Integer> nodes,
+      SortedMap<String, Participation> participation,
+      SortedMap<String, Application> applications,
+      SortedMap<String, SortedMap<String, String>> overrides,
+      List<ResourceLocation> constraints,
+      List<ChangeNote> changes,
+      SortedMap<String, TicketStatus> tickets) {
+    this(
+        featureSet,
+        options,
+        nodes,
+        participation,
+        applications,
+        overrides,
+        constraints,
+        changes,
+        tickets,
+        ImmutableSortedMap.of());
   }
 
   /** Creates a configuration without tickets. */
@@ -201,7 +230,8 @@ public record ConfigDocument(
         overrides,
         constraints,
         ChangeNote.with(changes, note),
-        tickets);
+        tickets,
+        properties);
   }
 
   /** Returns the same at another feature set. */
@@ -215,11 +245,17 @@ public record ConfigDocument(
         overrides,
         constraints,
         changes,
-        tickets);
+        tickets,
+        properties);
   }
 
   /** Returns the same with other options. */
   public ConfigDocument withOptions(ClusterOptions others) {
+    return withOptions(others, properties);
+  }
+
+  /** Returns the same with other options, of which an administrator has set these. */
+  public ConfigDocument withOptions(ClusterOptions others, SortedMap<String, String> set) {
     return new ConfigDocument(
         featureSet,
         others,
@@ -229,7 +265,8 @@ public record ConfigDocument(
         overrides,
         constraints,
         changes,
-        tickets);
+        tickets,
+        set);
   }
 
   /** Returns the same for other nodes; null for every node. */
@@ -243,13 +280,23 @@ public record ConfigDocument(
         overrides,
         constraints,
         changes,
-        tickets);
+        tickets,
+        properties);
   }
 
   /** Returns the same with something else said of who is to take part. */
   public ConfigDocument withParticipation(SortedMap<String, Participation> others) {
     return new ConfigDocument(
-        featureSet, options, nodes, others, applications, overrides, constraints, changes, tickets);
+        featureSet,
+        options,
+        nodes,
+        others,
+        applications,
+        overrides,
+        constraints,
+        changes,
+        tickets,
+        properties);
   }
 
   /** Returns the same with other declarations. */
@@ -263,7 +310,8 @@ public record ConfigDocument(
         overrides,
         constraints,
         changes,
-        tickets);
+        tickets,
+        properties);
   }
 
   /** Returns the same with other overrides. */
@@ -277,7 +325,8 @@ public record ConfigDocument(
         others,
         constraints,
         changes,
-        tickets);
+        tickets,
+        properties);
   }
 
   /** Returns the same with other constraints. */
@@ -291,7 +340,8 @@ public record ConfigDocument(
         overrides,
         others,
         changes,
-        tickets);
+        tickets,
+        properties);
   }
 
   /** Returns the same without a resource, and without what administrators have set for it. */
@@ -309,7 +359,8 @@ public record ConfigDocument(
         others,
         constraints.stream().filter(one -> !one.resource().equals(resource)).toList(),
         changes,
-        tickets);
+        tickets,
+        properties);
   }
 
   /** Returns the same with another status of a ticket. */
@@ -325,7 +376,8 @@ public record ConfigDocument(
         overrides,
         constraints,
         changes,
-        all);
+        all,
+        properties);
   }
 
   /** Returns the resources and devices that administrators made. */

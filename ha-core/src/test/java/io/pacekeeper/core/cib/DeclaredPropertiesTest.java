@@ -43,6 +43,37 @@ class DeclaredPropertiesTest {
   }
 
   @Test
+  void soDoesOneThatEqualsTheDeclaredValueOrTheDefault() {
+    ConfigDocument same = DeclaredProperties.set(FIRST, "batch-limit", "5");
+    ConfigDocument usual = DeclaredProperties.set(ConfigDocument.EMPTY, "batch-limit", "0");
+
+    assertThat(LIMIT.value(deploy(same, Map.of()).options())).isEqualTo("5");
+    assertThat(LIMIT.value(deploy(usual, Map.of("batch-limit", "6")).options())).isEqualTo("0");
+  }
+
+  @Test
+  void whatAnOlderToolHasSetSurvivesTheRollbackOfAReleaseThatDeclaresTheSame() {
+    ConfigDocument set = FIRST.withOptions(LIMIT.set(FIRST.options(), "9"));
+
+    ConfigDocument back =
+        deploy(deploy(set, Map.of("batch-limit", "9")), Map.of("batch-limit", "5"));
+
+    assertThat(LIMIT.value(back.options())).isEqualTo("9");
+  }
+
+  @Test
+  void aPropertyFollowsTheCodeAgainOnceAnyToolHasUnsetIt() {
+    ConfigDocument set = DeclaredProperties.set(FIRST, "batch-limit", "9");
+
+    for (ConfigDocument unset :
+        List.of(DeclaredProperties.unset(set, "batch-limit"), set.withOptions(FIRST.options()))) {
+      ConfigDocument later =
+          deploy(deploy(unset, Map.of("batch-limit", "9")), Map.of("batch-limit", "6"));
+      assertThat(LIMIT.value(later.options())).isEqualTo("6");
+    }
+  }
+
+  @Test
   void codeNeverLowersTheLongestLease() {
     assertThat(deploy(FIRST, Map.of()).options().maxLease()).hasMinutes(2);
     assertThatThrownBy(() -> DeclaredProperties.checked("max-lease", "5s"))

@@ -61,6 +61,9 @@ final class ConfigFormat {
     if (!config.tickets().isEmpty()) {
       out.objects("tickets", config.tickets(), (ticket, status) -> ticket.word("status", status));
     }
+    if (!config.properties().isEmpty()) {
+      out.texts("properties", config.properties());
+    }
     AdministrationFormats.writeChanges(out, config.changes());
   }
 
@@ -75,7 +78,8 @@ final class ConfigFormat {
         overrides(fields.objectOrNull("overrides")),
         fields.array("constraints", AdministrationFormats::location),
         AdministrationFormats.readChanges(fields),
-        fields.objects("tickets", (name, ticket) -> ticket.word("status", TicketStatus.class)));
+        fields.objects("tickets", (name, ticket) -> ticket.word("status", TicketStatus.class)),
+        fields.texts("properties"));
   }
 
   static void write(JsonWriter out, DeclaredDocument declared) {

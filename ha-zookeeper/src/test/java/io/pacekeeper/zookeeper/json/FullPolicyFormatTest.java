@@ -57,7 +57,9 @@ class FullPolicyFormatTest {
             resources,
             FencingDefinition.NONE,
             new TreeMap<>(Map.of("min-members", "2", "migration-limit", "1")));
-    return DeclaredProperties.apply(ConfigDocument.EMPTY, new TreeMap<>(Map.of("shop", shop)))
+    return DeclaredProperties.apply(
+            DeclaredProperties.set(ConfigDocument.EMPTY, "min-members", "2"),
+            new TreeMap<>(Map.of("shop", shop)))
         .withTicket("site", TicketStatus.GRANTED);
   }
 
