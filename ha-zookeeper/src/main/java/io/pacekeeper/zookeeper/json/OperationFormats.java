@@ -21,6 +21,7 @@ import io.pacekeeper.core.document.ResourceState;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -137,6 +138,9 @@ public final class OperationFormats {
     released(out, report.released());
     RunLogFormat.write(out, report.log(), report.incarnation());
     out.textArray("notifying", report.notifying()).textArray("publishing", report.publishing());
+    if (!report.publishing().isEmpty()) {
+      out.text("publishingBy", report.incarnation());
+    }
     if (!report.probes().equals(Probes.NONE)) {
       out.object("probes", probes(report.probes(), report.incarnation()));
     }
@@ -170,8 +174,15 @@ public final class OperationFormats {
         new TreeSet<>(fields.textArray("notifying")),
         probes(fields.objectOrNull("probes"), fields.text("incarnation")),
         confirmed(fields.objectOrNull("confirmed"), fields.text("incarnation")),
-        new TreeSet<>(fields.textArray("publishing")),
+        publishing(fields),
         RunLogFormat.read(fields));
+  }
+
+  /** After a rollback, an older version keeps the list of a former incarnation in its report. */
+  private static SortedSet<String> publishing(JsonReader report) {
+    SortedSet<String> names = new TreeSet<>(report.textArray("publishing"));
+    String by = report.textOrNull("publishingBy");
+    return by == null || by.equals(report.text("incarnation")) ? names : new TreeSet<>();
   }
 
   /** After a rollback, an older version keeps this field of a former incarnation in its report. */

@@ -62,6 +62,16 @@ class DocumentFormatTest {
   }
 
   @Test
+  void norDoesItKeepAServiceFromBeingLocatedThatAFormerIncarnationPublished() {
+    String report = "{'type':'report','format':1,'incarnation':'i2','consumed':'1.1'";
+    String fields = ",'publishing':['ledger'],'publishingBy':'i2'}";
+    String kept = report + fields.replace("i2", "i1");
+
+    assertThat(((ReportDocument) read(Kind.REPORT, kept)).publishing()).isEmpty();
+    assertThat(text(read(Kind.REPORT, report + fields))).endsWith(fields);
+  }
+
+  @Test
   void norDoesItNameTheMachineOrTheOpenInstancesOfAFormerIncarnation() {
     String report =
         "{'type':'report','format':1,'incarnation':'i2','consumed':'1.1','probes':{'host':'h',"
