@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Draws the events of a life from a seed. The cluster has to guess which new name replaces which
@@ -149,31 +150,42 @@ final class RandomLife {
   }
 
   private boolean crash() {
-    passSinceLastName(model.hasOneRelease() ? SKEW : SURGE);
+    boolean withHost = random.chance(0.4);
+    // A name that comes before a lost host is missed replaces only a node that is not new itself.
+    passSinceLastName(!model.hasOneRelease() ? SURGE : withHost && newNames ? TOGETHER : SKEW);
     life.tell("a crash");
     String node = random.pick(living());
-    // A new name that comes before the others miss a lost host is not taken for its replacement.
-    boolean withHost = random.chance(0.4) && (!newNames || living().size() > 1);
+    Model.Node crashed = model.node(node);
     life.crash(node, withHost);
     if (living().isEmpty()) {
       pause();
-    } else if (withHost && newNames) {
-      life.rest();
     } else {
       restOrPause();
     }
-    succeed(node, model.node(node).release);
+    Set<String> lostJobs = new TreeSet<>(crashed.declared.keySet());
+    crashed.release.definitions().forEach(one -> lostJobs.remove(one.id()));
+    boolean twoKinds =
+        model.living().stream().anyMatch(peer -> !peer.declared.keySet().containsAll(lostJobs));
+    String successor = succeed(node, crashed.release);
+    if (newNames && twoKinds) {
+      // Without these jobs, it would be one more node of the other kind.
+      lostJobs.forEach(job -> life.add(successor, job));
+    }
+    if (newNames && withHost) {
+      // The loss is dated by its confirmation, which an outage of the store would put off.
+      life.rest();
+    }
     return true;
   }
 
-  /** Starts a node again, or one with a new name in its place. */
-  private void succeed(String node, Release with) {
+  /** Starts a node again, or one with a new name in its place, and returns the name. */
+  private String succeed(String node, Release with) {
+    String name = newNames ? newName() : node;
+    life.start(name, with);
     if (newNames) {
-      life.start(newName(), with);
       model.ended(node, State.REPLACED);
-    } else {
-      life.start(node, with);
     }
+    return name;
   }
 
   private boolean release(Kind kind) {
