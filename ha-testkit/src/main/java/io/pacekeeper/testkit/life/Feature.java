@@ -43,6 +43,16 @@ enum Feature {
     return plain(id).build().definition();
   }
 
+  /** Returns the first edition of a service, or the job of this name. */
+  static Resource resource(String id) {
+    return Stream.of(values())
+        .flatMap(feature -> feature.builders(0))
+        .map(Resource.Builder::build)
+        .filter(one -> one.id().equals(id))
+        .findFirst()
+        .orElseGet(() -> plain(id).build());
+  }
+
   /** Returns the services. Each edition has another monitor interval, by which they can tell it. */
   List<ResourceDefinition> definitions(int edition) {
     return builders(edition).map(builder -> builder.build().definition()).toList();

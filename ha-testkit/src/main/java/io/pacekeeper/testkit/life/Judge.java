@@ -4,6 +4,9 @@ import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Role;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.membership.ServiceDirectory;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.testkit.life.Witness.Running;
@@ -78,14 +81,26 @@ record Judge(Model model, Witness witness) {
           && !model.maintenance) {
         return "runs as " + one;
       }
-      long interval =
-          service.monitors().isEmpty() ? 0 : service.monitors().get(0).interval().toNanos();
-      if (one.monitorGapNanos != 0
-          && Math.abs(one.monitorGapNanos - interval) > MONITOR_SLACK_NANOS
-          && !model.maintenance) {
-        return "is monitored every %s ms on %s, instead of %s"
-            .formatted(one.monitorGapNanos / 1_000_000, one.node, interval / 1_000_000);
+      String wrong = model.maintenance ? null : monitoring(service, one);
+      if (wrong != null) {
+        return wrong;
       }
+    }
+    return null;
+  }
+
+  /** No feature has a monitor for the promoted role. */
+  private @Nullable String monitoring(ResourceDefinition service, Running one) {
+    if (service.monitors().isEmpty() || one.promoted) {
+      return null;
+    }
+    long interval = service.monitors().get(0).interval().toNanos();
+    if (one.monitorGapNanos != 0
+        && Math.abs(one.monitorGapNanos - interval) > MONITOR_SLACK_NANOS) {
+      return "is monitored every %s ms on %s, instead of %s"
+          .formatted(one.monitorGapNanos / 1_000_000, one.node, interval / 1_000_000);
+    } else if (witness.unmonitoredNanos(one) > interval + MONITOR_SLACK_NANOS) {
+      return "is not monitored every %s ms on %s".formatted(interval / 1_000_000, one.node);
     }
     return null;
   }
@@ -114,7 +129,10 @@ record Judge(Model model, Witness witness) {
           .formatted(missing.isEmpty() ? "nothing" : missing.keySet(), said);
     }
     for (String name : missing.keySet()) {
-      if (!said.contains(name) && !SHORTENED.matcher(said).find()) {
+      // Neither a warning nor a longer name, such as node10 for node1, will do.
+      String ailments = status.ailments().toString();
+      if (!Pattern.compile("\\b" + name + "\\b").matcher(ailments).find()
+          && !SHORTENED.matcher(ailments).find()) {
         return "Truth: %s is missing, but the status does not name it: %s".formatted(name, said);
       }
     }
@@ -142,6 +160,44 @@ record Judge(Model model, Witness witness) {
       }
     }
     return missing;
+  }
+
+  /** Returns the services that have fewer instances in their highest role than users want. */
+  Set<String> lacking() {
+    Set<String> lacking = new TreeSet<>();
+    for (String id : model.services()) {
+      ResourceDefinition service = inForce(id);
+      if (service != null && !isDropped(id)) {
+        List<Running> running = witness.running(id);
+        if (service.isPromotable()
+            ? model.wanted(service) > 0 && running.stream().noneMatch(one -> one.promoted)
+            : running.size() < model.wanted(service)) {
+          lacking.add(id);
+        }
+      }
+    }
+    return lacking;
+  }
+
+  /** A node that asks finds each instance where it runs and in its role, and no other. */
+  @Nullable String locates(String node, Effect.Located located) {
+    for (String id : model.services()) {
+      List<String> found =
+          ServiceDirectory.find(located, id).stream()
+              .map(one -> place(one.node(), one.role() == Role.PROMOTED))
+              .sorted()
+              .toList();
+      List<String> seen =
+          witness.running(id).stream().map(one -> place(one.node, one.promoted)).sorted().toList();
+      if (!found.equals(seen)) {
+        return "Truth: %s locates %s on %s, but it runs on %s".formatted(node, id, found, seen);
+      }
+    }
+    return null;
+  }
+
+  private static String place(String node, boolean promoted) {
+    return promoted ? node + " (promoted)" : node;
   }
 
   private @Nullable String places(ClusterStatus status) {

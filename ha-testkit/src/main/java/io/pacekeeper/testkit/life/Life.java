@@ -1,5 +1,6 @@
 package io.pacekeeper.testkit.life;
 
+import com.google.common.collect.Iterables;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.Operation;
@@ -13,15 +14,20 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.status.ClusterHistory;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.core.status.ServiceTimeline;
+import io.pacekeeper.testkit.invariant.DecisionsCanBeRepeated;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.invariant.NobodyIsFencedWithoutCause;
 import io.pacekeeper.testkit.life.Model.State;
+import io.pacekeeper.testkit.life.Witness.Running;
 import io.pacekeeper.testkit.simulation.SeededRandom;
 import io.pacekeeper.testkit.simulation.SimulatedCluster;
 import io.pacekeeper.testkit.simulation.SimulatedProcess;
 import io.pacekeeper.testkit.simulation.SimulationOptions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +35,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +50,14 @@ final class Life {
   private static final Duration RESTS_WITHIN = Duration.ofMinutes(2);
   private static final Duration LOOK = Duration.ofSeconds(5);
 
+  /** A stop that begins later than this after the store has gone is not one that was ordered. */
+  private static final Duration UNDER_WAY = Duration.ofSeconds(5);
+
   /** How long after the database is back the status may still show the failures. */
   private static final Duration FAILURES_COUNT = Duration.ofMinutes(7);
+
+  /** One life in so many makes each decision twice. That takes a quarter of its time. */
+  private static final int REPEATED = 10;
 
   private static final List<ResourceDefinition> ALL =
       Stream.of(Feature.values()).flatMap(feature -> feature.definitions(0).stream()).toList();
@@ -54,10 +67,20 @@ final class Life {
   private final Witness witness = new Witness();
   private final Judge judge = new Judge(model, witness);
   private final List<StringBuilder> story = new ArrayList<>();
+  private final Chronicle chronicle;
+
+  /** The nodes that have stopped their services since the last rest, and when the store went. */
+  private final Map<String, Instant> stoppedWithoutStore = new TreeMap<>();
+
   private @Nullable Duration databaseBack;
+  private @Nullable Consumer<Rest> observer;
 
   Life(long seed) {
     cluster = new SimulatedCluster(SimulationOptions.defaults(ALL), new SeededRandom(seed));
+    chronicle = new Chronicle(witness, cluster.wall());
+    if (seed % REPEATED != 0) {
+      cluster.history().omit(DecisionsCanBeRepeated.class);
+    }
     cluster.supervise(false);
     cluster.skipWarmup();
     cluster.history().keep(witness);
@@ -69,6 +92,10 @@ final class Life {
                 model.databaseAway
                     && (operation == Operation.START || operation == Operation.MONITOR)
                     && Feature.needsDatabase(InstanceName.resource(name)));
+  }
+
+  void atEachRest(Consumer<Rest> consumer) {
+    observer = consumer;
   }
 
   /** Starts a new line of the story. */
@@ -119,6 +146,7 @@ final class Life {
       cluster.node(node).kill();
     }
     model.ended(node, State.CRASHED);
+    stoppedWithoutStore.remove(node); // It may not have reported that yet.
   }
 
   private void await(String otherwise, BooleanSupplier done) {
@@ -156,9 +184,17 @@ final class Life {
 
   void loseStore(Duration time) {
     note("for " + Durations.format(time));
+    Instant begin = cluster.wall();
     cluster.loseQuorum();
     cluster.store().dropIfWithoutQuorum();
-    pass(time);
+    pass(UNDER_WAY.compareTo(time) < 0 ? UNDER_WAY : time);
+    List<Running> before = witness.running();
+    pass(Duration.between(cluster.wall(), begin.plus(time)));
+    if (!model.databaseAway) {
+      before.stream()
+          .filter(one -> !witness.running().contains(one))
+          .forEach(one -> stoppedWithoutStore.put(one.node, begin));
+    }
     cluster.regainQuorum();
   }
 
@@ -230,6 +266,7 @@ final class Life {
 
   private void rest(Duration atMost, boolean failuresCount) {
     Duration end = now().plus(atMost);
+    process(asker()).post(new Input.LocationsWanted());
     pass(QUIET);
     for (String wrong = verdict(failuresCount); wrong != null; wrong = verdict(failuresCount)) {
       if (now().compareTo(end) >= 0) {
@@ -237,6 +274,27 @@ final class Life {
       }
       pass(LOOK);
     }
+    stoppedWithoutStore.clear();
+    if (observer != null) {
+      observer.accept(moment());
+    }
+  }
+
+  /** Returns the node that locates the services. Only one does, since it then reads more. */
+  private String asker() {
+    return Iterables.getLast(model.living()).name;
+  }
+
+  private Rest moment() {
+    ClusterStatus status = status();
+    NodeViews views = new NodeViews(witness, status, cluster.wall());
+    return new Rest(
+        now(),
+        status,
+        judge.lacking(),
+        model.living().stream()
+            .map(node -> views.of(node, Objects.requireNonNull(process(node.name).view())))
+            .toList());
   }
 
   private @Nullable String verdict(boolean failuresCount) {
@@ -248,14 +306,24 @@ final class Life {
     if (!model.databaseAway && cluster.nanos() - witness.changedNanos() < QUIET.toNanos() / 2) {
       return "Runs: services are still started and stopped";
     }
-    ClusterStatus status = status();
-    wrong = judge.truth(status, failuresCount);
-    return wrong != null
-        ? wrong
-        : judge.bounded(status, cluster.store().log().documents().keySet());
+    ClusterView view = view();
+    ClusterStatus status = view.status();
+    return Stream.of(
+            judge.truth(status, failuresCount),
+            judge.locates(asker(), process(asker()).located()),
+            chronicle.timeline(new ServiceTimeline(view), cluster.wall()),
+            chronicle.history(ClusterHistory.of(cluster.store().readAll()), stoppedWithoutStore),
+            judge.bounded(status, cluster.store().log().documents().keySet()))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
   }
 
   ClusterStatus status() {
-    return ClusterView.of(cluster.store().readAll(), cluster.wall()).status();
+    return view().status();
+  }
+
+  private ClusterView view() {
+    return ClusterView.of(cluster.store().readAll(), cluster.wall());
   }
 }

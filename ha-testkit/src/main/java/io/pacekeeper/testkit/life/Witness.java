@@ -6,6 +6,7 @@ import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.invariant.Invariant;
 import io.pacekeeper.testkit.invariant.World;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,10 +15,12 @@ import java.util.TreeMap;
 
 /** What the services saw: which of their methods were called, where and when. */
 final class Witness implements Invariant {
-  /** An instance whose start has succeeded, and whose stop has not begun. */
+  /** An instance, from the success of its start until its stop begins or its JVM ends. */
   static final class Running {
     final String name;
     final String node;
+    final long fromNanos;
+    long untilNanos = Long.MAX_VALUE;
     boolean promoted;
 
     /** The time between its last two monitors, or 0 until there were two. */
@@ -25,9 +28,10 @@ final class Witness implements Invariant {
 
     private long monitoredNanos;
 
-    Running(String name, String node) {
+    Running(String name, String node, long fromNanos) {
       this.name = name;
       this.node = node;
+      this.fromNanos = fromNanos;
     }
 
     String id() {
@@ -41,18 +45,21 @@ final class Witness implements Invariant {
   }
 
   private final Map<String, Running> running = new TreeMap<>();
+  private final List<Running> all = new ArrayList<>();
   private final Set<String> joined = new HashSet<>();
   private long changedNanos;
+  private long nanos;
 
   @Override
   public void check(Happening happening, World world) {
+    nanos = world.nanos();
     if (happening instanceof Happening.OperationBegan began) {
       began(began, world);
     } else if (happening instanceof Happening.OperationEnded ended && ended.failure() == null) {
-      succeeded(ended, world.nodeOf(ended.process()));
+      succeeded(ended, world);
     } else if (happening instanceof Happening.ProcessEnded ended) {
       String node = world.nodeOf(ended.process());
-      running.values().removeIf(one -> one.node.equals(node));
+      running().stream().filter(one -> one.node.equals(node)).forEach(one -> end(one, world));
       joined.remove(node);
     } else if (happening instanceof Happening.Told told
         && told.event() instanceof ClusterEvent.Joined) {
@@ -66,8 +73,8 @@ final class Witness implements Invariant {
     if (began.operation() != Operation.MONITOR) {
       changedNanos = world.nanos();
     }
-    if (began.operation() == Operation.STOP) {
-      running.remove(key);
+    if (one != null && began.operation() == Operation.STOP) {
+      end(one, world);
     } else if (one != null && began.operation() == Operation.DEMOTE) {
       one.promoted = false;
     } else if (one != null && began.operation() == Operation.MONITOR) {
@@ -76,14 +83,27 @@ final class Witness implements Invariant {
     }
   }
 
-  private void succeeded(Happening.OperationEnded ended, String node) {
+  private void end(Running one, World world) {
+    one.untilNanos = world.nanos();
+    running.remove(one.name + " " + one.node);
+  }
+
+  private void succeeded(Happening.OperationEnded ended, World world) {
+    String node = world.nodeOf(ended.process());
     String key = ended.resource() + " " + node;
     Running one = running.get(key);
     if (ended.operation() == Operation.START) {
-      running.put(key, new Running(ended.resource(), node));
+      Running started = new Running(ended.resource(), node, world.nanos());
+      running.put(key, started);
+      all.add(started);
     } else if (one != null && ended.operation() == Operation.PROMOTE) {
       one.promoted = true;
     }
+  }
+
+  /** Returns all that has ever run, in the order of the starts. */
+  List<Running> all() {
+    return List.copyOf(all);
   }
 
   List<Running> running() {
@@ -92,6 +112,11 @@ final class Witness implements Invariant {
 
   List<Running> running(String id) {
     return running.values().stream().filter(one -> one.id().equals(id)).toList();
+  }
+
+  /** Returns for how long an instance has run without a monitor, when anything last happened. */
+  long unmonitoredNanos(Running one) {
+    return nanos - Math.max(one.fromNanos, one.monitoredNanos);
   }
 
   /** Returns whether the process of a node has told its application that it has joined. */

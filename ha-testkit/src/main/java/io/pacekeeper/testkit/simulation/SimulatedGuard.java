@@ -97,6 +97,12 @@ final class SimulatedGuard implements HaltGuard {
     return current != null && now() - current.killAtNanos() - killBudgetNanos < 0;
   }
 
+  /** Returns the time until the process is halted, as the node's status shows it. */
+  long remainingNanos() {
+    Effect.Guard current = deadlines;
+    return current == null || halted ? 0 : current.killAtNanos() - now();
+  }
+
   private long now() {
     return clock.now().nanos();
   }

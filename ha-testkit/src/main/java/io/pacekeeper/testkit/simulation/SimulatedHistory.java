@@ -35,6 +35,11 @@ public final class SimulatedHistory {
     invariants.add(invariant);
   }
 
+  /** Stops checking an invariant. */
+  public void omit(Class<? extends Invariant> kind) {
+    invariants.removeIf(kind::isInstance);
+  }
+
   /** Has each line told as it happens; costly. */
   public void listen(Consumer<? super String> listener) {
     listeners.add(listener);

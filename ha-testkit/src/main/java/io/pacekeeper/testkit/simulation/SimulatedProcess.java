@@ -2,14 +2,17 @@ package io.pacekeeper.testkit.simulation;
 
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.controller.ControllerOptions;
+import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.Controller;
 import io.pacekeeper.core.scheduler.SchedulerRun;
+import io.pacekeeper.runtime.LocalView;
 import io.pacekeeper.runtime.NodeLoop;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.store.StoreClient;
 import io.pacekeeper.testkit.time.ProcessTimeline;
 import io.pacekeeper.testkit.time.SkewedClock;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +38,8 @@ public final class SimulatedProcess {
   private boolean stepping;
   private long wakeDue = Long.MAX_VALUE;
   private @Nullable SchedulerRun lastRun;
+  private Effect.Located located = new Effect.Located(List.of());
+  private @Nullable LocalView view;
 
   SimulatedProcess(SimulatedCluster cluster, SimulatedNode node, int number) {
     this.cluster = cluster;
@@ -72,8 +77,8 @@ public final class SimulatedProcess {
                 node::measure,
                 event -> cluster.happen(new Happening.Told(name, event)),
                 (run, took) -> scheduled(run),
-                found -> {},
-                known -> {},
+                found -> located = found,
+                known -> view = new LocalView(known, guard::remainingNanos),
                 this::finished),
             clock,
             this::wake);
@@ -112,6 +117,16 @@ public final class SimulatedProcess {
   /** Returns the production loop, with all that the node keeps. */
   public NodeLoop loop() {
     return loop;
+  }
+
+  /** Returns what the node has last told its application of where services are. */
+  public Effect.Located located() {
+    return located;
+  }
+
+  /** Returns what the node has last told its application of itself, or null if nothing. */
+  public @Nullable LocalView view() {
+    return view;
   }
 
   public StoreClient layer() {

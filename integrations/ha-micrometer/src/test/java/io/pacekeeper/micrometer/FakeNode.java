@@ -24,7 +24,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** A node that knows what the test says. */
-final class FakeNode implements HaNode {
+class FakeNode implements HaNode {
   final TreeMap<String, ResourceState> resources = new TreeMap<>();
   State state = State.ONLINE;
   Duration lease = Duration.ofSeconds(18);

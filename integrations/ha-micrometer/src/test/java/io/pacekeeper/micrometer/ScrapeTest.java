@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class ScrapeTest {
   private static final Path MODULE = module();
-  private static final Path ALERTS = MODULE.resolve("prometheus/alerts.yml");
+  static final Path ALERTS = MODULE.resolve("prometheus/alerts.yml");
   private static final Path DASHBOARD = MODULE.resolve("grafana/dashboard.json");
   private static final Pattern METRIC = Pattern.compile("pacekeeper_\\w+");
   private static final Pattern METER = Pattern.compile("`(pacekeeper\\.[a-z.]+)`");
