@@ -37,6 +37,7 @@ public final class WantedInstances {
   private final Cib cib;
   private final ConfigDocument config;
   private final IdleResources idle;
+  private final RequestedStops stops;
   private final PossibleInstances possible;
   private final Map<String, Tally> started = new HashMap<>();
   private final Map<String, Tally> promoted = new HashMap<>();
@@ -68,6 +69,7 @@ public final class WantedInstances {
     this.cib = cib;
     this.config = config;
     this.idle = idle;
+    this.stops = new RequestedStops(cib);
     this.possible = new PossibleInstances(cib, now);
     places.forEach(this::tally);
     for (ResourceDefinition definition : cib.resources().values()) {
@@ -199,19 +201,19 @@ public final class WantedInstances {
     if (running == declared) {
       return declared;
     }
-    PossibleInstances.Range range = possible.of(id, false);
-    if (range == null) {
-      return declared;
+    RequestedStops.Cause cause = stops.of(id, false);
+    if (cause != null && possible.of(id, false, 0) <= running) {
+      if (tally.equals(Tally.NONE)) {
+        idleBecause.put(
+            id,
+            cause == RequestedStops.Cause.TARGET_ROLE
+                ? "depends on a disabled resource"
+                : "depends on a resource without its ticket");
+      }
+      return running;
     }
     // "Every node" means those that its constraints allow.
-    int wanted = range.without(onEveryNode ? Math.max(1, range.unrestricted()) : declared);
-    if (wanted == 0 && tally.equals(Tally.NONE)) {
-      idleBecause.put(
-          id,
-          range.enabled() > 0
-              ? "depends on a disabled resource"
-              : "depends on a resource without its ticket");
-    }
+    int wanted = onEveryNode ? Math.max(1, possible.of(id, false, declared)) : declared;
     return Math.max(running, wanted);
   }
 
@@ -224,9 +226,10 @@ public final class WantedInstances {
       wanted = cib.manages(definition) ? 0 : running;
     } else if (all.wanted() == 0 || Tickets.missing(definition, cib.tickets()) != null) {
       wanted = running;
-    } else if (running < wanted) {
-      PossibleInstances.Range range = possible.of(definition.id(), true);
-      wanted = range == null ? wanted : Math.max(running, range.without(wanted));
+    } else if (running < wanted
+        && stops.of(definition.id(), true) != null
+        && possible.of(definition.id(), true, 0) <= running) {
+      wanted = running;
     }
     return count(definition, true, wanted, tally);
   }

@@ -264,4 +264,75 @@ class WantedInstancesTest {
 
     expect(Health.HEALTHY);
   }
+
+  @Test
+  void whatFollowsThePromotionOfADisabledCloneIsNotWanted() {
+    declare(
+        resource("cart").promotable(clone -> {}).targetRole(TargetRole.STOPPED),
+        resource("ledger")
+            .afterPromotion("cart")
+            .colocate("cart", Score.INFINITY, Role.STARTED, Role.PROMOTED));
+
+    expect(Health.HEALTHY);
+    assertThat(documents.resource("ledger").idleBecause())
+        .isEqualTo("depends on a disabled resource");
+  }
+
+  @Test
+  void whatFollowsAPromotionThatLacksItsTicketIsNotWanted() {
+    declare(
+        resource("cart").promotable(clone -> {}).ticket("site", LossPolicy.STOP),
+        resource("ledger").afterPromotion("cart"));
+
+    expect(Health.HEALTHY);
+  }
+
+  @Test
+  void whatFollowsADisabledResourceIsNotWantedThoughThatIsBannedEverywhere() {
+    Resource.Builder banned = resource("cart").prefersWhere("defined #uname", -Score.INFINITY);
+    declare(banned, resource("ledger").after("cart"));
+    expect(Health.FAILED, "cart, ledger are not active: see pk resource explain");
+
+    declare(banned.targetRole(TargetRole.STOPPED), resource("ledger").after("cart"));
+    expect(Health.HEALTHY);
+  }
+
+  @Test
+  void aGroupIsNotWantedIfItsLastMemberMustRunWithADisabledResource() {
+    declare(
+        resource("disk").targetRole(TargetRole.STOPPED),
+        resource("cart").group("shop", 1),
+        resource("ledger").group("shop", 2).colocate("disk", Score.INFINITY));
+
+    expect(Health.HEALTHY);
+  }
+
+  @Test
+  void aClonedGroupIsNotWantedIfItsLastMemberLacksATicket() {
+    declare(
+        resource("cart").group("shop", 1).cloned(clone -> {}),
+        resource("ledger").group("shop", 2).cloned(clone -> {}).ticket("site", LossPolicy.STOP));
+
+    expect(Health.HEALTHY);
+  }
+
+  @Test
+  void whatOnlyPrefersADisabledResourceIsWanted() {
+    declare(
+        resource("cart").targetRole(TargetRole.STOPPED), resource("ledger").colocate("cart", 100));
+
+    expect(Health.FAILED, "ledger is not active: see pk resource explain");
+  }
+
+  @Test
+  void aCloneThatWaitsForAPromotionIsWantedOnEveryNode() {
+    declare(
+        resource("cart").promotable(clone -> {}),
+        resource("ledger").cloned(clone -> {}).afterPromotion("cart"));
+
+    assertThat(status().instances())
+        .filteredOn(count -> count.resource().equals("ledger"))
+        .extracting(InstanceCount::wanted)
+        .containsExactly(3);
+  }
 }

@@ -312,9 +312,6 @@ final class RandomLife {
 
   private boolean disable() {
     String id = random.pick(model.node(random.pick(living())).release.definitions()).id();
-    if (id.equals("replicas")) {
-      return false; // The status counts what follows a disabled promotable clone as failed.
-    }
     life.tell("an administrator");
     if (model.disabled.isEmpty()) {
       life.disable(id, true);
