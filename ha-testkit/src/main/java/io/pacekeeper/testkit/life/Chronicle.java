@@ -31,7 +31,9 @@ record Chronicle(Witness witness, Instant origin) {
       List<Span> spans = timeline.of(runs.getKey());
       for (Span span : spans) {
         Instant end = span.until();
-        long from = nanos(span.from().plus(SLACK));
+        // The page shows nothing before the beginning.
+        long from =
+            Math.max(nanos(span.from().plus(SLACK)), nanos(timeline.beginning().plus(SLACK)));
         long until = nanos((end == null ? now : end).minus(SLACK));
         if (from < until && !isTrue(span.node(), from, until, runs.getValue())) {
           return "Past: the time line of %s has %s, which is not what ran"
