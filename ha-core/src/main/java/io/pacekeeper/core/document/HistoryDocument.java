@@ -7,6 +7,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,16 +102,26 @@ public record HistoryDocument(List<Entry> entries, List<DepartedNode> departed)
     return entry.node() != null && entry.text().equals(renewsAgain(entry.node()));
   }
 
-  /** Returns for each node the time of the last entry that says that it came or went. */
+  /** Returns for each node the time of the last entry that says that it came, went or was DC. */
   public Map<String, Instant> lastSeen() {
     Map<String, Instant> times = new HashMap<>();
     for (Entry entry : entries) {
+      times.put(entry.dc(), entry.at());
       String node = entry.node();
       if (node != null && (entry.kind() == Kind.NODE || entry.kind() == Kind.FENCING)) {
         times.put(node, entry.at());
       }
     }
     return times;
+  }
+
+  /** Returns the nodes that entries name, unless {@link #departed} covers their last entry. */
+  public Set<String> withoutLastLog() {
+    Map<String, Instant> open = lastSeen();
+    for (DepartedNode one : departed) {
+      open.computeIfPresent(one.node(), (node, seen) -> seen.isAfter(one.at()) ? seen : null);
+    }
+    return new TreeSet<>(open.keySet());
   }
 
   /** Returns the number that the next entry gets. */

@@ -13,16 +13,14 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.node.OpenRuns;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.runs.DepartedNode;
 import io.pacekeeper.core.runs.RunLog;
 import io.pacekeeper.core.runs.RunLog.Run;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -64,18 +62,17 @@ public final class ServiceTimeline {
     HistoryDocument history = read == null ? HistoryDocument.EMPTY : read;
     beginning = history.entries().isEmpty() ? view.now() : history.entries().get(0).at();
 
-    Map<String, Instant> lastSeen = new HashMap<>(history.lastSeen());
-    for (DepartedNode departed : ClusterHistory.departed(documents)) {
-      add(departed.node(), departed.log());
-      lastSeen.remove(departed.node(), departed.at());
-    }
+    ClusterHistory.departed(documents).forEach(departed -> add(departed.node(), departed.log()));
+    Set<String> unknown = history.withoutLastLog();
     for (String node : documents.nodes()) {
       if (read(node)) {
-        lastSeen.remove(node);
+        unknown.remove(node);
       }
     }
-    // These nodes have gone and left no log.
-    lastSeen.values().forEach(this::unknownUntil);
+    if (!unknown.isEmpty()) {
+      // These nodes have left no log, and no DC has noted yet that they have gone.
+      unknownUntil(NEVER);
+    }
   }
 
   /** Reads the report of a node, and returns whether it has a log. */

@@ -196,6 +196,64 @@ class TimelineTest {
   }
 
   @Test
+  void aNewNameThatReplacesTheOnlyNodeKeepsItsBarAndTheGapAfterIt() {
+    start(1, SHOP.subList(3, 4));
+    cluster.node("node1").leave();
+    cluster.runFor(ofSeconds(5));
+    Instant down = cluster.wall();
+    cluster
+        .deploy(
+            "pod2",
+            SHOP.subList(3, 4),
+            cluster.options().controller("pod2", 0, () -> "", List.of()).settings())
+        .start();
+    cluster.runFor(ofSeconds(35));
+
+    assertThat(cluster.stored(DocumentKey.report("node1"))).isNull();
+    assertExact();
+    assertThat(isGap("ledger", down.minusSeconds(1))).isTrue();
+  }
+
+  @Test
+  void aNodeThatIsDeletedWhileThereIsNoDcLeavesNoFalseGap() {
+    start(2, SHOP.subList(3, 4));
+    standby("node1", true);
+    cluster.runFor(ofSeconds(2));
+    standby("node1", false);
+    cluster.node("node2").leave();
+    cluster.runFor(ofSeconds(10));
+    cluster.node("node1").leave();
+    cluster.runFor(ofSeconds(2));
+    DocumentKey.Kind.TRACES.stream()
+        .map(kind -> new DocumentKey(kind, "node1"))
+        .filter(key -> cluster.stored(key) != null)
+        .forEach(cluster.store()::delete);
+    assertThat(recording.compare().mistakes()).isEmpty();
+
+    cluster.node("node2").start();
+    cluster.runFor(ofSeconds(8));
+    Instant lost = cluster.wall();
+    outage();
+    assertThat(recording.compare().mistakes()).isEmpty();
+    assertThat(isGap("ledger", lost.plusSeconds(5))).isTrue();
+  }
+
+  @Test
+  void nothingIsDrawnForWhatACompanionHasStoppedAtAnUnknownTime() {
+    create(1, List.of());
+    cluster.hosts().declare("vip", address -> {});
+    start();
+    cluster.node("node1").kill();
+    cluster.runFor(ofSeconds(8));
+    Instant down = cluster.wall();
+    cluster.node("node1").start();
+    cluster.runFor(ofSeconds(4));
+
+    assertThat(recording.compare().mistakes()).isEmpty();
+    assertThat(spansAt("vip", down)).isEmpty();
+  }
+
+  @Test
   @Tag("thorough")
   void theHistoryKeepsABoundedNumberOfRunsOfNodesThatHaveGone() {
     start(

@@ -1,5 +1,8 @@
 package io.pacekeeper.core.controller.dc;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Ordering;
 import io.pacekeeper.core.controller.dc.HistoryWriter.Note;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HistoryDocument;
@@ -11,59 +14,78 @@ import io.pacekeeper.core.runs.DepartedNode;
 import io.pacekeeper.core.runs.RunLog;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Copies the logs of nodes that have gone into the history, where they outlive the reports. */
 final class Departures {
-  /** How many runs and stops are kept in all. Each node has an entry, which bounds their number. */
+  /** How many runs and stops are kept in all. The entries bound the number of logs. */
   private static final int ROOM = 300;
 
   private Departures() {}
 
-  /** Returns the next history with the logs of the nodes that its new entries say have gone. */
+  /** Returns the next history with the logs of the nodes that have gone. */
   static HistoryDocument addTo(
       HistoryDocument history, HistoryDocument before, List<Note> notes, Documents documents) {
-    Map<String, Instant> gone = new LinkedHashMap<>();
-    for (Note note : notes) {
-      String node = note.node();
-      if (node != null
-          && (note.kind() == Kind.FENCING
-              || (note.kind() == Kind.NODE && isOver(node, documents)))) {
-        gone.put(node, note.at());
+    Instant now = Iterables.getLast(history.entries()).at();
+    Map<String, Instant> named = history.lastSeen();
+    // The clock of the DC that has named a node may be ahead.
+    Function<String, Instant> latest =
+        node -> Ordering.<Instant>natural().max(now, named.getOrDefault(node, now));
+    Set<String> outdated = before.withoutLastLog();
+    List<DepartedNode> all = new ArrayList<>(history.departed());
+    for (String node : gone(history, notes, documents)) {
+      Instant at = latest.apply(node);
+      RunLog log = OpenRuns.close(documents, node, true, at);
+      int last = Iterables.indexOf(Lists.reverse(all), one -> one.node().equals(node));
+      if (log != null) {
+        all.removeIf(one -> one.node().equals(node) && one.log().begun().equals(log.begun()));
+        all.add(new DepartedNode(node, at, log.bounded()));
+      } else if (last >= 0 && !outdated.contains(node)) {
+        // The node is removed. A copy that was up to date still is.
+        all.add(new DepartedNode(node, at, Lists.reverse(all).remove(last).log()));
+      } else {
+        all.add(unknown(node, at, at));
       }
     }
-    List<DepartedNode> all = new ArrayList<>(history.departed());
-    gone.forEach(
-        (node, at) -> {
-          RunLog log = OpenRuns.close(documents, node, true, at);
-          if (log != null) {
-            all.removeIf(one -> one.node().equals(node) && one.log().begun().equals(log.begun()));
-            all.add(new DepartedNode(node, at, log.bounded()));
-          } else if (!documents.has(DocumentKey.report(node))) {
-            // The node is removed. A copy that was up to date still is.
-            Instant last = before.lastSeen().get(node);
-            all.replaceAll(
-                one ->
-                    one.node().equals(node) && one.at().equals(last)
-                        ? new DepartedNode(node, at, one.log())
-                        : one);
-          }
-        });
     // Not by time alone: the clock of an earlier DC may have been far ahead.
     Instant beginning = history.entries().get(0).at();
-    Set<String> named = history.lastSeen().keySet();
-    all.removeIf(one -> one.at().isBefore(beginning) || !named.contains(one.node()));
+    all.removeIf(one -> one.at().isBefore(beginning) || one.at().isAfter(latest.apply(one.node())));
     int size = all.stream().mapToInt(Departures::size).sum();
     for (int i = 0; size > ROOM; i++) {
       DepartedNode oldest = all.get(i);
       size -= size(oldest);
-      RunLog emptied = new RunLog(oldest.log().begun(), oldest.at(), List.of(), List.of(), null);
-      all.set(i, new DepartedNode(oldest.node(), oldest.at(), emptied));
+      all.set(i, unknown(oldest.node(), oldest.log().begun(), oldest.at()));
     }
     return new HistoryDocument(history.entries(), all);
+  }
+
+  /**
+   * Returns the nodes whose end the new entries tell, and those whose end no DC has seen, such as
+   * the last one to leave.
+   */
+  private static Set<String> gone(HistoryDocument history, List<Note> notes, Documents documents) {
+    Set<String> gone = history.withoutLastLog();
+    gone.removeIf(node -> !isOver(node, documents));
+    for (Note note : notes) {
+      String node = note.node();
+      if (node == null || (note.kind() != Kind.FENCING && note.kind() != Kind.NODE)) {
+        continue;
+      }
+      if (note.kind() == Kind.FENCING || isOver(node, documents)) {
+        gone.add(node);
+      } else {
+        gone.remove(node); // It is back already.
+      }
+    }
+    return gone;
+  }
+
+  /** Returns a record that says only that the node may have run anything until a time. */
+  private static DepartedNode unknown(String node, Instant begun, Instant at) {
+    return new DepartedNode(node, at, new RunLog(begun, at, List.of(), List.of(), null));
   }
 
   private static int size(DepartedNode one) {
