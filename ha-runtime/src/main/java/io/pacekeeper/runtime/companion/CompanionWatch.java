@@ -22,6 +22,12 @@ public final class CompanionWatch {
 
   private static final long SOON_NANOS = Duration.ofSeconds(2).toNanos();
 
+  /**
+   * A reason may quote any exception. Its line must fit the companion's heap, and be written
+   * atomically, or a tick could land inside it. A character takes up to nine bytes.
+   */
+  private static final int LONGEST_REASON = 300;
+
   private static final String PAUSED =
       "it was paused or hung, for example at a breakpoint, until its lease was about to expire";
 
@@ -105,7 +111,7 @@ public final class CompanionWatch {
         Long.toString(watched.killAtNanos()),
         watched.armed() ? PipeProtocol.ARMED : PipeProtocol.IDLE,
         PipeProtocol.word(incarnation == null ? "" : incarnation),
-        PipeProtocol.word(reason));
+        PipeProtocol.word(reason.substring(0, Math.min(reason.length(), LONGEST_REASON))));
   }
 
   /** Returns the line for a tick. */

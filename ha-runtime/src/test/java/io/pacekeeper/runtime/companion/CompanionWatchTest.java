@@ -121,6 +121,15 @@ class CompanionWatchTest {
   }
 
   @Test
+  void noReasonMakesALineTooLongForOneWriteToThePipe() {
+    String line =
+        CompanionWatch.line(1, new OuterGuard.Watched("i1", 100, true), "\u20ac".repeat(10_000));
+
+    // A tick could land inside a line that is longer than Linux's PIPE_BUF.
+    assertThat(line).hasSizeLessThan(4096);
+  }
+
+  @Test
   void aJvmThatHadEndedByItselfIsNotCalledKilled() throws Exception {
     goneAt = nanos;
 

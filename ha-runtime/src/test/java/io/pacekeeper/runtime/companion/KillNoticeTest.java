@@ -66,6 +66,17 @@ class KillNoticeTest {
     }
   }
 
+  @Test
+  void aReasonThatIsLargerThanTheHeapOfTheCompanionDoesNotPreventTheKill() throws Exception {
+    Path errors = folder.resolve("errors");
+
+    awaitKilledAndReported(start(ProcessBuilder.Redirect.to(errors.toFile()), "rambles"));
+
+    await()
+        .untilAsserted(
+            () -> assertThat(errors).content().contains("failed to halt itself after this: xxx"));
+  }
+
   private void awaitKilledAndReported(Process jvm) throws InterruptedException {
     assertThat(jvm.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(jvm.exitValue()).isEqualTo(137);
@@ -107,6 +118,9 @@ class KillNoticeTest {
               new CompanionProcess.Terms(PATIENCE, PATIENCE, PATIENCE),
               new Jvm());
       System.err.println("its own last line");
+      if (args[0].equals("rambles")) {
+        companion.kill(System.nanoTime(), "x".repeat(20 << 20));
+      }
       companion.start();
       companion.watch(new OuterGuard.Watched("i1", System.nanoTime(), true));
       if (args[0].equals("floods")) {
