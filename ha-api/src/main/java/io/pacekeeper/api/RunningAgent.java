@@ -1,9 +1,12 @@
 package io.pacekeeper.api;
 
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the body of a resource on its own thread, and interrupts it to stop the resource. */
 final class RunningAgent implements ResourceAgent {
+  private static final long PAUSE_NANOS = 100_000_000;
+
   private final Resource.Body body;
   private volatile boolean stopping;
   private @Nullable Thread thread;
@@ -17,6 +20,7 @@ final class RunningAgent implements ResourceAgent {
     Runnable running = activation.withLogContext(() -> run(activation));
     Thread runner = new Thread(running, "ha-resource-" + activation.resource());
     runner.setDaemon(true);
+    runner.setUncaughtExceptionHandler((dying, e) -> reportDeath(activation));
     thread = runner;
     runner.start();
   }
@@ -35,6 +39,22 @@ final class RunningAgent implements ResourceAgent {
   public boolean monitor() {
     Thread runner = thread;
     return runner != null && runner.isAlive();
+  }
+
+  /** Waits for memory if need be: without a monitor, nobody else would notice the end. */
+  private void reportDeath(Activation activation) {
+    for (boolean first = true; !stopping; first = false) {
+      try {
+        if (!first) {
+          Thread.interrupted();
+          LockSupport.parkNanos(this, PAUSE_NANOS);
+        }
+        activation.failed("its thread has died, most likely because the heap was full");
+        return;
+      } catch (OutOfMemoryError stillFull) {
+        // Try again.
+      }
+    }
   }
 
   // Anything that ends the body early, even an Error, is a failure of the resource.

@@ -84,7 +84,7 @@ final class DecisionThread
         return result;
       }
       late = null;
-      thread.execute(decision);
+      begin(decision);
       return decision.get(longest.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
       late = new Late(cib, now, decision);
@@ -100,6 +100,15 @@ final class DecisionThread
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("the controller was interrupted while it decided", e);
+    }
+  }
+
+  private void begin(FutureTask<Transition> decision) {
+    try {
+      thread.execute(decision);
+    } catch (OutOfMemoryError noThread) {
+      // Nothing limits the time then, but the error would end the node for certain.
+      decision.run();
     }
   }
 
@@ -127,9 +136,9 @@ final class DecisionThread
 
   /** Plans have a thread of their own, so that no real decision waits for one. */
   private static void inBackground(String cluster, Runnable task) {
-    Thread created = new Thread(task, "ha-" + cluster + "-planning");
-    created.setDaemon(true);
     try {
+      Thread created = new Thread(task, "ha-" + cluster + "-planning");
+      created.setDaemon(true);
       created.start();
     } catch (OutOfMemoryError e) {
       // The node can do without a plan.

@@ -147,6 +147,14 @@ public final class NodeLoop {
     return controller.wakeAtNanos();
   }
 
+  private void prove(Effect.Prove question) {
+    try {
+      handlers.layer().prove(question, this::post);
+    } catch (OutOfMemoryError noThread) {
+      post(new Input.Proved(question.request(), false, "it has no thread for that: try again"));
+    }
+  }
+
   private void perform(Effect effect, Moment begun) {
     if (effect instanceof Effect.ToLayer toLayer) {
       handlers.layer().execute(toLayer);
@@ -169,7 +177,7 @@ public final class NodeLoop {
     } else if (effect instanceof Effect.UseDevices use) {
       handlers.fencer().use(use.devices());
     } else if (effect instanceof Effect.Prove prove) {
-      handlers.layer().prove(prove, this::post);
+      prove(prove);
     } else if (effect instanceof Effect.Guard deadlines) {
       handlers.guard().set(deadlines);
     } else if (effect instanceof Effect.Publish publish) {

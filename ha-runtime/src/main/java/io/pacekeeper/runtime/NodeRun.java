@@ -173,6 +173,7 @@ final class NodeRun {
     loop.post(new Input.GuardChanged(companion.unguarded()));
     companion.begin();
     thread.start(loop);
+    deviceCalls.whenBroken(this::fencingBroke);
     deviceMonitors.begin();
     try {
       layer.whenBroken(this::layerBroke);
@@ -357,6 +358,14 @@ final class NodeRun {
   private void layerBroke(HaException cause) {
     finishedBy = cause.getMessage();
     thread.fail(cause);
+  }
+
+  private void fencingBroke(Throwable cause) {
+    try {
+      finishedBy = "a thread for fencing has failed"; // Even a constant needs memory at first.
+    } finally {
+      thread.fail(cause);
+    }
   }
 
   private void loopEnded(@Nullable Throwable failure) {

@@ -105,10 +105,15 @@ final class RecentClusterStatus {
           return result;
         };
     Attempt next = new Attempt(new FutureTask<>(making), now.nanos(), documents);
-    Thread thread = new Thread(next.task(), "ha-" + cluster + "-status");
-    thread.setDaemon(true);
-    thread.start();
-    newest = next;
+    try {
+      Thread thread = new Thread(next.task(), "ha-" + cluster + "-status");
+      thread.setDaemon(true);
+      thread.start();
+      newest = next;
+    } catch (OutOfMemoryError noThread) {
+      // The caller finds the status late. A health check that throws would get the JVM restarted.
+      LOG.debug("there is no thread for the status of {}", cluster, noThread);
+    }
     return next;
   }
 }

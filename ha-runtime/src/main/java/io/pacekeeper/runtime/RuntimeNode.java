@@ -19,6 +19,7 @@ import io.pacekeeper.runtime.event.EventDispatcher;
 import io.pacekeeper.runtime.log.SafeLog;
 import io.pacekeeper.runtime.operation.ActiveResources;
 import io.pacekeeper.runtime.operation.Observers;
+import io.pacekeeper.runtime.thread.DetachedStage;
 import io.pacekeeper.runtime.thread.Persistent;
 import java.time.Duration;
 import java.util.Collection;
@@ -267,9 +268,8 @@ final class RuntimeNode implements HaNode {
     if (leaving == null) {
       return CompletableFuture.completedFuture(null);
     }
-    // Run dependent stages on another thread, so that they cannot block the node.
     leaving.leave("leave was called");
-    return leaving.whenEnded().thenRunAsync(() -> {});
+    return DetachedStage.of(leaving.whenEnded());
   }
 
   @Override
@@ -283,7 +283,7 @@ final class RuntimeNode implements HaNode {
 
   @Override
   public CompletionStage<Void> whenClosed() {
-    return closed.thenRunAsync(() -> {});
+    return DetachedStage.of(closed);
   }
 
   private ClusterView view() {

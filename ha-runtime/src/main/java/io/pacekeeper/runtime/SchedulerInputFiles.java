@@ -94,7 +94,12 @@ final class SchedulerInputFiles implements Consumer<SchedulerRun>, AutoCloseable
   /** Queues a run. Never blocks. */
   @Override
   public void accept(SchedulerRun run) {
-    writer.execute(() -> write(run));
+    try {
+      writer.execute(() -> write(run));
+    } catch (OutOfMemoryError noThread) {
+      // The caller is the controller, which must go on.
+      LOG.debug("cluster={} there is no thread to save a scheduler input", cluster, noThread);
+    }
   }
 
   private void makeRoom(Runnable task, ThreadPoolExecutor executor) {

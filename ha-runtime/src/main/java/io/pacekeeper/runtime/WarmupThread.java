@@ -26,19 +26,18 @@ final class WarmupThread {
   private final ControllerOptions options;
   private final ClusterLayer layer;
   private final LogContext log;
-  private final Thread thread;
   private volatile boolean closed;
 
   WarmupThread(String cluster, ControllerOptions options, ClusterLayer layer) {
     this.options = options;
     this.layer = layer;
     this.log = new LogContext(cluster, options.node());
-    this.thread = new Thread(this::run, "ha-" + cluster + "-warmup");
-    thread.setDaemon(true);
   }
 
   void begin() {
     try {
+      Thread thread = new Thread(this::run, "ha-" + log.cluster() + "-warmup");
+      thread.setDaemon(true);
       thread.start();
     } catch (OutOfMemoryError e) {
       LOG.warn("the failover code could not be warmed up; the first failover will be slower", e);

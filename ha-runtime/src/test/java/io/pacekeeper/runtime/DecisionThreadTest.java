@@ -35,6 +35,28 @@ class DecisionThreadTest {
   }
 
   @Test
+  void aPlanWhoseThreadIsMissingOrDiesIsMadeAtTheNextAttempt() {
+    AtomicBoolean dies = new AtomicBoolean(true);
+    BiFunction<Cib, Instant, Transition> scheduler =
+        (cib, now) -> {
+          if (dies.getAndSet(false)) {
+            throw new OutOfMemoryError("planted by a test");
+          }
+          return NOTHING;
+        };
+    try (DecisionThread thread = thread(scheduler, Duration.ofSeconds(30))) {
+      try (var shortage = new ThreadShortage(DecisionThread.class)) {
+        assertThatThrownBy(() -> thread.poll(CIB, Instant.EPOCH))
+            .isInstanceOf(IllegalStateException.class);
+      }
+
+      await()
+          .ignoreExceptionsInstanceOf(IllegalStateException.class)
+          .until(() -> thread.poll(CIB, Instant.EPOCH) != null);
+    }
+  }
+
+  @Test
   void theControllerWaitsOnlyForAWhile() {
     CompletableFuture<Transition> thinking = new CompletableFuture<>();
     try (DecisionThread thread = thread((cib, now) -> thinking.join(), Duration.ofMillis(50))) {

@@ -2,14 +2,22 @@ package io.pacekeeper.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.fencing.FencingDevice;
+import io.pacekeeper.api.fencing.FencingDeviceDefinition;
+import io.pacekeeper.api.fencing.FencingResult;
+import io.pacekeeper.api.fencing.FencingTarget;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.runtime.event.EventDispatcher;
 import io.pacekeeper.runtime.lease.LeaseGuard;
 import io.pacekeeper.runtime.log.LogContext;
 import io.pacekeeper.runtime.operation.OperationThreads;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -51,7 +59,9 @@ class FullHeapTest {
             "the controller has ended the node: true",
             "the guard has halted: true",
             "events are delivered: true",
-            "operations run: true");
+            "operations run: true",
+            "the end of a body is reported: true",
+            "the end of a fencing thread is reported: true");
   }
 
   static final class Hog {
@@ -66,6 +76,8 @@ class FullHeapTest {
       System.out.println("the guard has halted: " + soon(guard()));
       System.out.println("events are delivered: " + soon(events()));
       System.out.println("operations run: " + soon(operations()));
+      System.out.println("the end of a body is reported: " + soon(body()));
+      System.out.println("the end of a fencing thread is reported: " + soon(fencing()));
     }
 
     private static CountDownLatch controller() {
@@ -118,6 +130,54 @@ class FullHeapTest {
       return ran;
     }
 
+    private static CountDownLatch body() throws Exception {
+      CountDownLatch reported = new CountDownLatch(1);
+      CountDownLatch ready = new CountDownLatch(1);
+      InvocationHandler calls =
+          (proxy, method, arguments) ->
+              switch (method.getName()) {
+                case "withLogContext" -> arguments[0];
+                case "failed" -> countDown(reported);
+                default -> "ledger";
+              };
+      Object activation =
+          Proxy.newProxyInstance(
+              Hog.class.getClassLoader(), new Class<?>[] {Activation.class}, calls);
+      Resource.whileRunning("ledger", () -> fill(ready))
+          .build()
+          .newAgent()
+          .start((Activation) activation);
+      ready.countDown();
+      free();
+      return reported;
+    }
+
+    private static CountDownLatch fencing() {
+      CountDownLatch reported = new CountDownLatch(1);
+      CountDownLatch ready = new CountDownLatch(1);
+      FencingDevice device =
+          new FencingDevice() {
+            @Override
+            public FencingResult off(FencingTarget target) {
+              return FencingResult.succeeded();
+            }
+
+            @Override
+            public FencingResult monitor(Duration timeout) {
+              return FencingResult.failed(Long.toString(fill(ready)));
+            }
+          };
+      HaNode node =
+          FakeNodeBuilder.on(SilentLayer::new)
+              .node("node2")
+              .fencingDevice(FencingDeviceDefinition.builder("ipmi").hosts("node1").build(), device)
+              .start();
+      var unused = node.whenClosed().exceptionally(e -> countDown(reported));
+      ready.countDown();
+      free();
+      return reported;
+    }
+
     private static Void countDown(CountDownLatch latch) {
       latch.countDown();
       return null;
@@ -159,6 +219,18 @@ class FullHeapTest {
       full = false;
       held = null;
     }
+  }
+
+  /** Leaves the controller idle, so that it does not meet the full heap itself. */
+  private static final class SilentLayer implements ClusterLayer {
+    @Override
+    public void start(Consumer<? super Input.FromLayer> mailbox) {}
+
+    @Override
+    public void execute(Effect.ToLayer effect) {}
+
+    @Override
+    public void close() {}
   }
 
   private record FillingLayer(CountDownLatch ready) implements ClusterLayer {

@@ -1,6 +1,7 @@
 package io.pacekeeper.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -64,6 +65,24 @@ class RecentClusterStatusTest {
     awaitStatusOf(0, view(List.of(), true, 1));
 
     assertThat(reads).hasValue(0);
+  }
+
+  @Test
+  void aStatusWhoseThreadIsMissingOrDiesIsUnknownUntilTheNextOne() {
+    LocalView view = view(null, true, 1);
+    try (var shortage = new ThreadShortage(RecentClusterStatus.class)) {
+      assertThatCode(() -> assertThat(recent.get(view)).isEmpty()).doesNotThrowAnyException();
+    }
+    whileReading =
+        () -> {
+          throw new OutOfMemoryError("planted by a test");
+        };
+    await().pollDelay(Duration.ZERO).until(() -> recent.get(view).isEmpty() && reads.get() == 1);
+
+    whileReading = () -> {};
+    seconds = 10;
+
+    awaitStatusOf(10, view);
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.pacekeeper.runtime;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -85,6 +86,28 @@ class SchedulerInputFilesTest {
     }
 
     assertThat(files()).anyMatch(file -> file.endsWith("-input-0.json=1.1"));
+  }
+
+  @Test
+  void aRunWhoseThreadIsMissingOrDiesIsLostAndTheNextOneIsSaved() throws IOException {
+    Function<SavedInput, byte[]> format =
+        input -> {
+          if (input.run().order().equals("1.2")) {
+            // Otherwise Awaitility would hand the error to a test that runs at the same time.
+            Thread.currentThread().setUncaughtExceptionHandler((thread, e) -> {});
+            throw new OutOfMemoryError("planted by a test");
+          }
+          return order(input);
+        };
+    try (var series = new SchedulerInputFiles("shop", "node1", folder(), 10, format)) {
+      try (var shortage = new ThreadShortage(SchedulerInputFiles.class)) {
+        assertThatCode(() -> series.accept(run("1.1"))).doesNotThrowAnyException();
+      }
+      series.accept(run("1.2"));
+      series.accept(run("1.3"));
+    }
+
+    assertThat(files()).contains("shop-node1-input-0.json=1.3");
   }
 
   @Test

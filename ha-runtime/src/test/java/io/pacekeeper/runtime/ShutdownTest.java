@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -31,6 +32,15 @@ class ShutdownTest {
   @Test
   void aJvmThatShutsDownStopsItsResourcesFirstAndKeepsItsExitStatus() throws Exception {
     ChildJvm.Ended ended = ChildJvm.run(folder, Exiting.class, "hook");
+
+    assertThat(ended.status()).isEqualTo(3);
+    assertThat(ended.output()).contains("it starts", "it stops", "node1 left");
+  }
+
+  @Test
+  @Tag("thorough")
+  void aJvmThatShutsDownWithoutThreadsLeftStopsItsResourcesOnTheHook() throws Exception {
+    ChildJvm.Ended ended = ChildJvm.run(folder, Exiting.class, "no threads");
 
     assertThat(ended.status()).isEqualTo(3);
     assertThat(ended.output()).contains("it starts", "it stops", "node1 left");
@@ -105,6 +115,8 @@ class ShutdownTest {
       } else if (args.length > 1) {
         Runtime.getRuntime().addShutdownHook(new Thread(Exiting::hangWithLocks));
       }
+      ThreadShortage shortage = new ThreadShortage(RuntimeNode.class);
+      shortage.lasts(false);
       FakeNodeBuilder builder = FakeNodeBuilder.on(store::layer);
       HaNode node =
           (guarded ? builder.withCompanion() : builder)
@@ -126,6 +138,7 @@ class ShutdownTest {
         }
         new CountDownLatch(1).await();
       }
+      shortage.lasts(how.equals("no threads"));
       if (!node.name().isEmpty()) {
         System.exit(3);
       }

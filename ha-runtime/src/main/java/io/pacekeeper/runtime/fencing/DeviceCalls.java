@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 public final class DeviceCalls implements AutoCloseable {
   private static final SafeLog LOG = new SafeLog(DeviceCalls.class);
 
+  /** How soon a call tries again to get a thread that the JVM has refused. */
+  private static final Duration THREAD_AGAIN = Duration.ofMillis(100);
+
   private final String cluster;
   private final int limit;
   private final ThreadPoolExecutor threads;
@@ -44,6 +47,8 @@ public final class DeviceCalls implements AutoCloseable {
   private int hung;
 
   private boolean closed;
+
+  private volatile Consumer<Throwable> broken = e -> LOG.error("a fencing thread failed", e);
 
   public DeviceCalls(String cluster, int limit, Duration keepIdle) {
     this.cluster = cluster;
@@ -63,6 +68,14 @@ public final class DeviceCalls implements AutoCloseable {
     timer.setKeepAliveTime(keepIdle.toNanos(), TimeUnit.NANOSECONDS);
     timer.allowCoreThreadTimeOut(true);
     timer.setRemoveOnCancelPolicy(true);
+  }
+
+  /**
+   * Sets who hears of an error outside the code of a device. The result of a call or the next
+   * monitor may be lost then, so the node cannot go on.
+   */
+  public void whenBroken(Consumer<Throwable> listener) {
+    broken = listener;
   }
 
   /** A call of a device. */
@@ -139,8 +152,10 @@ public final class DeviceCalls implements AutoCloseable {
         () -> {
           try {
             action.run();
-          } catch (Throwable e) {
+          } catch (RuntimeException e) {
             LOG.error("cluster={} a timer for a fencing device failed", cluster, e);
+          } catch (Error e) {
+            broken.accept(e);
           }
         };
     return timer.schedule(told, delay.toNanos(), TimeUnit.NANOSECONDS);
@@ -149,9 +164,23 @@ public final class DeviceCalls implements AutoCloseable {
   /** Starts waiting calls up to the limit. The caller holds the lock. */
   private void beginNext() {
     while (!closed && running.size() < limit && !waiting.isEmpty()) {
-      Call next = waiting.remove();
-      running.add(next);
-      threads.execute(next::run);
+      Call next = waiting.element();
+      try {
+        threads.execute(next::run);
+      } catch (OutOfMemoryError noThread) {
+        after(THREAD_AGAIN, this::beginNextAgain);
+        return;
+      }
+      running.add(waiting.remove());
+    }
+  }
+
+  private void beginNextAgain() {
+    lock.lock();
+    try {
+      beginNext();
+    } finally {
+      lock.unlock();
     }
   }
 
@@ -282,6 +311,7 @@ public final class DeviceCalls implements AutoCloseable {
       super(work, name);
       this.owner = owner;
       setDaemon(true);
+      setUncaughtExceptionHandler((dying, e) -> owner.broken.accept(e));
     }
   }
 }

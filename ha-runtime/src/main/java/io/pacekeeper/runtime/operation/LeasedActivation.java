@@ -119,7 +119,12 @@ final class LeasedActivation implements Activation {
   public void failed(String reason) {
     Objects.requireNonNull(reason, "reason");
     if (!revoked.get() && failed.compareAndSet(false, true)) {
-      mailbox.accept(new Input.ServiceFailed(granting.resource(), token(), reason));
+      try {
+        mailbox.accept(new Input.ServiceFailed(granting.resource(), token(), reason));
+      } catch (OutOfMemoryError e) {
+        failed.set(false); // The report is lost, so the next one has to count.
+        throw e;
+      }
     }
   }
 

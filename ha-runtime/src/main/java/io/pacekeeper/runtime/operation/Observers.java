@@ -20,7 +20,9 @@ public final class Observers {
 
   private final List<NodeObserver> all = new CopyOnWriteArrayList<>();
   private final AtomicBoolean untold = new AtomicBoolean();
-  private volatile Map<String, Boolean> hosted = Map.of();
+
+  /** What the observers have heard of, or null if they have missed a change. */
+  private volatile @Nullable Map<String, Boolean> hosted = Map.of();
 
   public void add(NodeObserver observer) {
     all.add(Objects.requireNonNull(observer, "observer"));
@@ -74,19 +76,19 @@ public final class Observers {
     }
     hosted = resources;
     if (!all.isEmpty() && untold.compareAndSet(false, true)) {
-      Thread thread =
-          new Thread(
-              () -> {
-                untold.set(false);
-                resourcesChanged();
-              },
-              "ha-" + cluster + "-observers");
-      thread.setDaemon(true);
       try {
+        Thread thread =
+            new Thread(
+                () -> {
+                  untold.set(false);
+                  resourcesChanged();
+                },
+                "ha-" + cluster + "-observers");
+        thread.setDaemon(true);
         thread.start();
       } catch (OutOfMemoryError noThread) {
         // The caller is the controller, which must go on. The next call tries again.
-        hosted = Map.of();
+        hosted = null;
         untold.set(false);
       }
     }

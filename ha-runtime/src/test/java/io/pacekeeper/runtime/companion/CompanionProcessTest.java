@@ -3,6 +3,7 @@ package io.pacekeeper.runtime.companion;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pacekeeper.runtime.ThreadShortage;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -138,6 +139,21 @@ class CompanionProcessTest {
     companion.start();
 
     await().atMost(PATIENCE).until(() -> guards.get() == 2);
+  }
+
+  @Test
+  @Tag("thorough")
+  void aCompanionWhoseAnswersHaveNoThreadIsFollowedByAnother() {
+    try (var shortage = new ThreadShortage(CompanionProcess.class)) {
+      shortage.lasts(false);
+      companion = companion(SmallCompanion.class.getName(), PATIENCE);
+      shortage.lasts(true);
+
+      companion.start();
+      shortage.awaitRefusal();
+    }
+
+    await().atMost(PATIENCE).until(() -> guards.get() == 1);
   }
 
   /** It would write into the application's log files, or fill the pipe. */

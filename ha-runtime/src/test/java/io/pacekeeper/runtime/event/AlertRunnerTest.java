@@ -12,6 +12,7 @@ import io.pacekeeper.api.AlertScript.Kind;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.runtime.TestLoggers;
+import io.pacekeeper.runtime.ThreadShortage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,6 +126,19 @@ class AlertRunnerTest {
         .containsEntry("SMTP", "mail:25")
         .as("nothing of the JVM's environment")
         .doesNotContainKey("HOME");
+  }
+
+  @Test
+  void anAlertWithoutAThreadIsLostAndTheNextOneIsTold() throws IOException {
+    try (AlertRunner alerts = alerts(1, writing())) {
+      try (var shortage = new ThreadShortage(AlertRunner.class)) {
+        // The thread of the events logs what a listener throws.
+        assertThatThrownBy(() -> alerts.on(online(2))).isInstanceOf(OutOfMemoryError.class);
+      }
+      alerts.on(online(3));
+    }
+
+    assertThat(written(1).get(0)).containsEntry("CRM_alert_node", "node3");
   }
 
   @Test

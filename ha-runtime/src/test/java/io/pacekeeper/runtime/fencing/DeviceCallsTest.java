@@ -1,16 +1,19 @@
 package io.pacekeeper.runtime.fencing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.api.fencing.FencingResult.Outcome;
+import io.pacekeeper.runtime.ThreadShortage;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -72,6 +75,35 @@ class DeviceCallsTest {
     assertThat(answer()).isEqualTo(FencingResult.succeeded("done"));
     call(() -> FencingResult.failed("no"), LONG);
     assertThat(answer()).isEqualTo(FencingResult.failed("no"));
+  }
+
+  @Test
+  void aCallWaitsUntilThereIsAThread() throws Exception {
+    try (var shortage = new ThreadShortage(DeviceCalls.class)) {
+      shortage.lasts(false);
+      calls.after(LONG, () -> {}); // Keeps the timer's thread, as the monitors of devices do.
+      shortage.lasts(true);
+
+      assertThatCode(() -> call(FencingResult::succeeded, LONG)).doesNotThrowAnyException();
+      shortage.awaitRefusal();
+    }
+
+    assertThat(answer()).isEqualTo(FencingResult.succeeded());
+  }
+
+  @Test
+  void anErrorOfTheTimerIsNotLeftToTheLog() {
+    CompletableFuture<Throwable> broken = new CompletableFuture<>();
+    calls.whenBroken(broken::complete);
+    OutOfMemoryError planted = new OutOfMemoryError("planted by a test");
+
+    calls.after(
+        Duration.ZERO,
+        () -> {
+          throw planted;
+        });
+
+    assertThat(broken).succeedsWithin(Duration.ofSeconds(10)).isSameAs(planted);
   }
 
   @Test

@@ -1,11 +1,14 @@
 package io.pacekeeper.runtime.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.runtime.ThreadShortage;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,6 +41,25 @@ class ObserversTest extends OperationRunnerFixture {
             "two begins START ledger",
             "two ended SUCCESS",
             "one ended SUCCESS");
+  }
+
+  @Test
+  void aChangeThatNoThreadCouldTellIsToldAtTheNextCall() {
+    observers.hosts("shop", Map.of("vip", false));
+    observers.add(
+        new NodeObserver() {
+          @Override
+          public void resourcesChanged() {
+            seen.add("changed");
+          }
+        });
+    try (var shortage = new ThreadShortage(Observers.class)) {
+      assertThatCode(() -> observers.hosts("shop", Map.of())).doesNotThrowAnyException();
+    }
+
+    observers.hosts("shop", Map.of());
+
+    await().until(() -> seen.contains("changed"));
   }
 
   @Test

@@ -9,10 +9,14 @@ import io.pacekeeper.api.ActivationEndedException;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.runtime.log.LogContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class RevokedActivationTest extends OperationRunnerFixture {
@@ -31,6 +35,31 @@ class RevokedActivationTest extends OperationRunnerFixture {
     assertThatThrownBy(activation::requireValid)
         .isInstanceOf(ActivationEndedException.class)
         .hasMessage("ledger may not be active with token 7: its stop was ordered");
+  }
+
+  @Test
+  void aFailureThatCouldNotBeReportedCanBeReportedAgain() {
+    AtomicBoolean full = new AtomicBoolean(true);
+    Consumer<Input> failingOnce =
+        input -> {
+          if (full.getAndSet(false)) {
+            throw new OutOfMemoryError("planted by a test");
+          }
+          mailbox.add(input);
+        };
+    LeasedActivation activation =
+        new LeasedActivation(
+            new LogContext("shop", "node1"),
+            start("ledger", 7),
+            guard,
+            threads,
+            new AtomicInteger(),
+            failingOnce);
+    assertThatThrownBy(() -> activation.failed("gone")).isInstanceOf(OutOfMemoryError.class);
+
+    activation.failed("gone");
+
+    assertThat(mailbox).containsExactly(new Input.ServiceFailed("ledger", 7, "gone"));
   }
 
   @Test

@@ -33,6 +33,16 @@ class OutageReportTest {
   }
 
   @Test
+  void aTrialWhoseThreadHasDiedIsFollowedByAnother() {
+    trial = CompletableFuture.failedFuture(new OutOfMemoryError("planted by a test"));
+    pass(10);
+    trial = found("refused", false);
+    pass(1);
+
+    assertThat(warnings).containsExactly("refused (for 10 s now)");
+  }
+
+  @Test
   void theCauseStaysFreshBetweenWarnings() {
     pass(700);
     trial = found("no quorum", false);

@@ -1,6 +1,7 @@
 package io.pacekeeper.zookeeper.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.core.document.DocumentKey;
@@ -37,6 +38,18 @@ class SilentServerTest {
     assertThat(silences).hasValue(1);
     look(1);
     assertThat(silences).as("again, if it did not help").hasValue(2);
+  }
+
+  @Test
+  void anAttemptToLeaveThatHasNoThreadIsRepeated() {
+    Runnable noThread =
+        () -> {
+          throw new OutOfMemoryError("planted by a test");
+        };
+    new SilenceWatch(looks::add, noThread).asked();
+
+    assertThatThrownBy(() -> look(5)).isInstanceOf(OutOfMemoryError.class);
+    assertThatThrownBy(() -> look(5)).isInstanceOf(OutOfMemoryError.class);
   }
 
   @Test

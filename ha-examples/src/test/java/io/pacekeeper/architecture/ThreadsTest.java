@@ -1,0 +1,200 @@
+package io.pacekeeper.architecture;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.base.Splitter;
+import com.tngtech.archunit.core.domain.JavaCall;
+import com.tngtech.archunit.core.domain.JavaClass;
+import io.pacekeeper.api.Companion;
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.zookeeper.ZooKeeperNode;
+import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.Timer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Every thread in the JVM of a node has a test of its failure, and a line in the manual. */
+class ThreadsTest {
+  private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
+
+  /** The class that creates a thread, or - for none of its own; a part of its name; its test. */
+  private static final String TABLE =
+      """
+      NodeThread           -controller             FullHeapTest             everyThreadGoesOnOrEndsTheNode
+      LeaseGuard           -guard                  FullHeapTest             everyThreadGoesOnOrEndsTheNode
+      EventDispatcher      -events                 FullHeapTest             everyThreadGoesOnOrEndsTheNode
+      OperationThreads     -operation-             FullHeapTest             everyThreadGoesOnOrEndsTheNode
+      LeaseGuard           -halt                   ThreadFailureTest        theJvmIsHaltedWithoutAThreadThatSaysWhy
+      DecisionThread       -decisions              ThreadFailureTest        aDcWithoutAThreadForItsDecisionsStillDecides
+      DecisionThread       -planning               DecisionThreadTest       aPlanWhoseThreadIsMissingOrDies
+      WarmupThread         -warmup                 ThreadFailureTest        aNodeRunsItsServicesWithoutAWarmUp
+      RuntimeNode          -close                  ThreadFailureTest        aNodeClosesWithoutAThreadForThat
+      RuntimeNode          -shutdown               ShutdownTest             aJvmThatShutsDownWithoutThreads
+      DetachedStage        whenClosed              ThreadFailureTest        aNodeClosesWithoutAThreadForThat
+      RunningAgent         ha-resource-            ThreadFailureTest        aBodyWhoseThreadDies
+      DeviceCalls          -fencing-               ThreadFailureTest        aFencingThreadThatDiesOutsideTheDevice
+      DeviceCalls          -fencing-timer          DeviceCallsTest          anErrorOfTheTimer
+      AlertRunner          -alert-                 AlertRunnerTest          anAlertWithoutAThread
+      SchedulerInputFiles  -inputs                 SchedulerInputFilesTest  aRunWhoseThreadIsMissingOrDies
+      RecentClusterStatus  -status                 RecentClusterStatusTest  aStatusWhoseThreadIsMissingOrDies
+      Observers            -observers              ObserversTest            aChangeThatNoThreadCouldTell
+      CompanionProcess     -companion              CompanionProcessTest     anErrorOnItsThread
+      CompanionProcess     -companion-answers      CompanionProcessTest     aCompanionWhoseAnswersHaveNoThread
+      ZooKeeperConnection  ha-zookeeper-supervisor ZooKeeperConnectionTest  theSupervisorSurvivesAnError
+      -                    ha-zookeeper-leave      SilentServerTest         anAttemptToLeaveThatHasNoThread
+      ConnectionTrial      ha-zookeeper-trial      OutageReportTest         aTrialWhoseThreadHasDied
+      ZooKeeperLayer       ha-zookeeper-proof      ThreadFailureTest        aProofWithoutAThread
+      -                    SendThread              DeadClientTest           aStandbyStillTakesOver
+      -                    EventThread             DeadClientTest           aStandbyStillTakesOver
+      WorkerLife           pacekeeper-keep-alive   WorkerTest               itOutlivesItsMainMethod
+      """;
+
+  /** These run in the companion's process, which the node replaces as a whole, or in tools. */
+  private static final Set<String> NOT_IN_A_NODE =
+      Set.of(
+          "CompanionDeadline",
+          "CompanionLog",
+          "CompanionProgram",
+          "HostCleanup",
+          "KillNotice",
+          "PipeFeed",
+          "ZooKeeperDeathRecord",
+          "DedicatedSession",
+          "BlockingLayer",
+          "LocalNetwork");
+
+  /** The JDK shares these among all code in a JVM, and replaces them. */
+  private static final String OF_THE_JDK =
+      "process reaper.*|CompletableFutureDelayScheduler|ForkJoinPool.commonPool.*";
+
+  private record Known(String creator, String name, String testClass, String test) {}
+
+  private static final List<Known> KNOWN =
+      TABLE
+          .lines()
+          .map(Splitter.on(' ').omitEmptyStrings()::splitToList)
+          .map(words -> new Known(words.get(0), words.get(1), words.get(2), words.get(3)))
+          .toList();
+
+  @Test
+  void everyPlaceThatCreatesAThreadIsKnown() {
+    List<String> creators = new ArrayList<>();
+    for (JavaClass type :
+        ProductClasses.ALL.that(
+            resideInAnyPackage(
+                "io.pacekeeper.api..",
+                "io.pacekeeper.runtime..",
+                "io.pacekeeper.zookeeper..",
+                "io.pacekeeper.agents..",
+                "io.pacekeeper.micrometer..",
+                "io.pacekeeper.spring.."))) {
+      String outermost = type.getName().replaceAll(".*\\.|\\$.*", "");
+      if (!NOT_IN_A_NODE.contains(outermost) && !type.isAssignableTo(Thread.class)) {
+        type.getCodeUnitCallsFromSelf().stream()
+            .filter(ThreadsTest::needsAThread)
+            .forEach(call -> creators.add(outermost));
+      }
+    }
+
+    assertThat(creators)
+        .as("test what happens if a new thread dies or cannot be started, and add it to TABLE")
+        .containsExactlyInAnyOrderElementsOf(
+            KNOWN.stream().map(Known::creator).filter(name -> !name.equals("-")).toList());
+  }
+
+  private static boolean needsAThread(JavaCall<?> call) {
+    JavaClass owner = call.getTargetOwner();
+    String name = call.getName();
+    boolean isGivenThreads =
+        call.getTarget().getRawParameterTypes().stream()
+            .anyMatch(
+                type ->
+                    type.isEquivalentTo(ThreadFactory.class)
+                        || type.isEquivalentTo(Executor.class));
+    if (name.equals("<init>")) {
+      return owner.isAssignableTo(Thread.class)
+          || owner.isAssignableTo(Timer.class)
+          || (owner.isAssignableTo(ExecutorService.class) && !isGivenThreads);
+    }
+    boolean pooled =
+        owner.isEquivalentTo(Executors.class)
+            || owner.isEquivalentTo(ForkJoinPool.class)
+            || (owner.isAssignableFrom(CompletableFuture.class)
+                && name.matches(".*Async|defaultExecutor"));
+    return pooled && !isGivenThreads;
+  }
+
+  @Test
+  void everyKnownThreadHasItsTestAndItsLineInTheManual() throws IOException {
+    String manual = Files.readString(ROOT.resolve("docs/troubleshooting.md"));
+    String section = manual.replaceAll("(?s).*## When a thread fails(.*?)\n## .*", "$1");
+    List<Path> tests = new ArrayList<>();
+    for (String module :
+        List.of("ha-runtime", "ha-zookeeper", "integrations/ha-spring-boot-starter")) {
+      try (var files = Files.walk(ROOT.resolve(module).resolve("src/test/java"))) {
+        files.forEach(tests::add);
+      }
+    }
+
+    for (Known thread : KNOWN) {
+      assertThat(section).contains(thread.name());
+      assertThat(tests)
+          .filteredOn(file -> file.endsWith(thread.testClass() + ".java"))
+          .singleElement()
+          .satisfies(file -> assertThat(file).content().contains("void " + thread.test()));
+    }
+  }
+
+  /** This also finds the threads that libraries start. */
+  @Test
+  @Tag("thorough")
+  void aNodeThatRunsHasOnlyKnownThreads(@TempDir Path folder) throws Exception {
+    try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder)) {
+      server.start();
+      ThreadGroup group = new ThreadGroup("node");
+      FutureTask<HaNode> joining =
+          new FutureTask<>(
+              () ->
+                  ZooKeeperNode.builder(server.connectString())
+                      .cluster("threads")
+                      .node("node1")
+                      .companion(Companion.PREFERRED)
+                      .startupDelay(Duration.ZERO)
+                      .resource(
+                          Resource.whileRunning("ledger", unused -> new CountDownLatch(1).await())
+                              .build())
+                      .join());
+      Thread starter = new Thread(group, joining, "starter");
+      starter.start();
+
+      try (HaNode node = joining.get(60, TimeUnit.SECONDS)) {
+        assertThat(node.awaitActive("ledger", Duration.ofSeconds(60))).isTrue();
+        assertThat(Thread.getAllStackTraces().keySet())
+            .filteredOn(thread -> thread != starter && thread.getThreadGroup() == group)
+            .extracting(Thread::getName)
+            .contains("ha-threads-controller")
+            .filteredOn(name -> !name.matches(OF_THE_JDK))
+            .allMatch(name -> KNOWN.stream().anyMatch(known -> name.contains(known.name())));
+      }
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package io.pacekeeper.runtime.thread;
+
+import io.pacekeeper.api.ToolApi;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+
+/** Stages for the application, whose code must not block a thread of the node. */
+@ToolApi
+public final class DetachedStage {
+  private DetachedStage() {}
+
+  /** Returns a stage that follows a future, on another thread if there is one. */
+  public static CompletionStage<Void> of(CompletableFuture<Void> future) {
+    Executor elsewhere =
+        task -> {
+          try {
+            future.defaultExecutor().execute(task);
+          } catch (OutOfMemoryError noThread) {
+            task.run(); // Otherwise the stage would report a success as a failure.
+          }
+        };
+    return future.thenRunAsync(() -> {}, elsewhere);
+  }
+}
