@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.cib.Cib;
@@ -13,7 +14,6 @@ import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
-import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.OrderNumber;
@@ -31,6 +31,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -54,12 +55,13 @@ final class RestlessResources {
   private final BiFunction<Cib, Instant, Transition> scheduler;
   private final Map<Ending, Deque<Long>> endings = new HashMap<>();
   private final SortedSet<String> left = new TreeSet<>();
+  private final Incidents incidents = new Incidents();
   private @Nullable Circumstances circumstances;
 
   /** A stop or demotion of something on a node. */
   private record Ending(Operation operation, String name, String node) {}
 
-  /** Everything that is a reason to move if it changes. */
+  /** Everything that is a reason for all resources to move if it changes. */
   private record Circumstances(
       ConfigDocument config,
       DirectivesDocument directives,
@@ -72,8 +74,7 @@ final class RestlessResources {
       @Nullable NodeDocument settings,
       @Nullable String incarnation,
       Map<String, String> health,
-      Map<String, Failure> failures,
-      Map<String, Long> released) {
+      boolean standbyByFailure) {
     static NodeCircumstances of(NodeFacts facts) {
       MemberDocument member = facts.member();
       Map<String, String> health = new HashMap<>();
@@ -81,23 +82,15 @@ final class RestlessResources {
         health.putAll(member.attributes());
         health.keySet().removeIf(name -> !name.startsWith("#health"));
       }
-      Map<String, Failure> failures = new HashMap<>();
-      facts
-          .resources()
-          .forEach(
-              (name, state) -> {
-                if (state.failure() != null) {
-                  failures.put(name, state.failure());
-                }
-              });
       return new NodeCircumstances(
           facts.membership(),
           facts.leaving(),
           facts.node(),
           member == null ? null : member.incarnation(),
           health,
-          failures,
-          facts.released());
+          facts.resources().values().stream()
+              .map(ResourceState::failure)
+              .anyMatch(failure -> failure != null && failure.onFail() == OnFail.STANDBY));
     }
   }
 
@@ -134,17 +127,23 @@ final class RestlessResources {
     return new Decided(input, transition);
   }
 
-  /** Forgets everything if there is a new reason to move. */
+  /** Forgets the stops of the resources that have a new reason to move. */
   private void look(
       ConfigDocument config, EffectiveResources effective, SortedMap<String, NodeFacts> facts) {
     Map<String, NodeCircumstances> nodes = new HashMap<>();
     facts.forEach((node, each) -> nodes.put(node, NodeCircumstances.of(each)));
     Circumstances now = new Circumstances(config, self.directives(), effective, nodes);
+    Set<String> affected = incidents.look(effective, facts);
     if (!now.equals(circumstances)) {
       circumstances = now;
       endings.clear();
       left.clear();
       self.setRestless(left, null);
+    } else if (!affected.isEmpty()) {
+      endings.keySet().removeIf(ending -> affected.contains(InstanceName.resource(ending.name())));
+      if (left.removeAll(affected)) {
+        showLeft();
+      }
     }
   }
 
@@ -191,7 +190,9 @@ final class RestlessResources {
           for (OrderedAction action : document.actions()) {
             boolean ends =
                 action.operation() == Operation.STOP || action.operation() == Operation.DEMOTE;
-            if (ends && action.token() == number.token()) {
+            if (ends
+                && action.token() == number.token()
+                && !incidents.isRetried(action.resource(), node)) {
               endings
                   .computeIfAbsent(
                       new Ending(action.operation(), action.resource(), node),
@@ -203,16 +204,23 @@ final class RestlessResources {
   }
 
   private void tell() {
-    String names = String.join(", ", left);
-    String text =
-        "%s moved or restarted again and again although nothing had failed or changed, and %s left as %s until something changes: see pk resource explain %s"
-            .formatted(
-                names,
-                left.size() == 1 ? "is" : "are",
-                left.size() == 1 ? "it is" : "they are",
-                left.first());
-    self.setRestless(left, "this node is the DC, and found a problem: " + text);
-    self.out.publish(new ClusterEvent.Warned(self.node(), text, Warning.Kind.DECISION));
-    history.decision(text);
+    showLeft();
+    self.out.publish(new ClusterEvent.Warned(self.node(), describeLeft(), Warning.Kind.DECISION));
+    history.decision(describeLeft());
+  }
+
+  private void showLeft() {
+    self.setRestless(
+        left,
+        left.isEmpty() ? null : "this node is the DC, and found a problem: " + describeLeft());
+  }
+
+  private String describeLeft() {
+    return "%s moved or restarted again and again although nothing had failed or changed, and %s left as %s until something changes: see pk resource explain %s"
+        .formatted(
+            String.join(", ", left),
+            left.size() == 1 ? "is" : "are",
+            left.size() == 1 ? "it is" : "they are",
+            left.first());
   }
 }

@@ -147,6 +147,68 @@ class RestlessResourcesTest {
     assertThat(notice()).doesNotContain("again and again");
   }
 
+  /** Adds a service that fails on every node, by its start or else soon after it. */
+  private void addFailing(Resource.Builder service, boolean atStart) {
+    ResourceDefinition definition = service.build().definition();
+    for (String name : List.of("n4", "n5")) {
+      TinyCluster.Node node =
+          cluster.add(name, LeaseOptions.ofLength(Duration.ofMinutes(1)), definition);
+      Operation failing = atStart ? Operation.START : Operation.MONITOR;
+      node.service = run -> run.operation() == failing ? "connection refused" : null;
+      node.connect();
+    }
+    pass(5);
+  }
+
+  /** Has the resource prefer another node every 40 s, which is slower than the failures come. */
+  private void wander() {
+    prefer((node, now) -> node.name().equals(now.getEpochSecond() / 40 % 2 == 0 ? "n2" : "n3"));
+    for (int i = 0; i < 600 / 5; i++) {
+      cluster.nanos += 5_000_000_000L;
+      cluster.settle();
+    }
+  }
+
+  private static Resource.Builder outbox() {
+    return Resource.of("outbox", () -> null).monitor(Duration.ofSeconds(20), Duration.ofSeconds(5));
+  }
+
+  @Test
+  void theAttemptsToStartAnotherServiceDoNotHideIt() {
+    addFailing(outbox().colocate("a", 1), true);
+
+    wander();
+
+    assertThat(starts).isLessThanOrEqualTo(2 * LIMIT + 1);
+    assertThat(notice()).contains(": a moved or restarted");
+  }
+
+  @Test
+  void norDoTheFailuresOfAServiceThatHasNothingToDoWithIt() {
+    addFailing(outbox(), false);
+
+    wander();
+
+    assertThat(starts).isLessThanOrEqualTo(2 * LIMIT + 1);
+    assertThat(notice()).contains(": a moved or restarted");
+  }
+
+  @Test
+  void itMayRestartAsOftenAsWhatItNeedsFails() {
+    addFailing(outbox(), false);
+    cluster.write(
+        DocumentKey.CONFIG,
+        cluster
+            .read(DocumentKey.CONFIG, ConfigDocument.class)
+            .withOverrides(
+                ImmutableSortedMap.of("a", ImmutableSortedMap.of("constraint.o", "after outbox"))));
+
+    pass(200);
+
+    assertThat(starts).isGreaterThan(2 * LIMIT);
+    assertThat(warnings()).isEmpty();
+  }
+
   @Test
   void itMayMoveNowAndThen() {
     prefer((node, now) -> node.name().equals(now.getEpochSecond() / 1500 % 2 == 0 ? "n2" : "n3"));
