@@ -398,6 +398,7 @@ final class EngineInput {
     // The colocation of a member also places the rest of its group, so it cannot be left out.
     if (with != null
         && !with.equals(roster.engineTop(r))
+        && !history.stuck().staysWithout(r, colocation.with())
         && (counts || roster.groupOf(r) != null)) {
       constraints.add(
           new ColocationDefinition(
@@ -418,7 +419,9 @@ final class EngineInput {
 
   private void addOrder(int r, OrderConstraint order) {
     String first = roster.engineRef(order.first());
-    if (first != null && !first.equals(roster.engineTop(r))) {
+    if (first != null
+        && !first.equals(roster.engineTop(r))
+        && !history.stuck().staysWithout(r, order.first())) {
       constraints.add(
           new OrderDefinition(
               nextId("order"),

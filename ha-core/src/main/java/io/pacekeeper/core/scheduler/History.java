@@ -42,6 +42,7 @@ final class History {
   private final @Nullable String[] standbyBy;
   private final @Nullable Instant nextExpiry;
 
+  private final StuckResources stuck;
   private final BlockedResources blocked;
   private final SupposedPlaces supposed;
   private final Pins pins;
@@ -50,10 +51,12 @@ final class History {
       ResourceStatus[] statuses,
       @Nullable String[] standbyBy,
       @Nullable Instant nextExpiry,
+      StuckResources stuck,
       BlockedResources blocked,
       SupposedPlaces supposed,
       Pins pins) {
     this.pins = pins;
+    this.stuck = stuck;
     this.blocked = blocked;
     this.supposed = supposed;
     this.statuses = statuses;
@@ -76,6 +79,10 @@ final class History {
 
   ResourceStatus of(int resource) {
     return statuses[resource];
+  }
+
+  StuckResources stuck() {
+    return stuck;
   }
 
   BlockedResources blocked() {
@@ -142,12 +149,13 @@ final class History {
       for (int r = 0; r < notes.length; r++) {
         statuses[r] = status(r, notes[r]);
       }
-      StuckResources.hold(roster, statuses);
+      StuckResources stuck = StuckResources.hold(roster, statuses);
       BlockedResources blocked = BlockedResources.hold(roster, statuses, failedProbes);
       return new History(
           statuses,
           standbyBy,
           nextExpiry,
+          stuck,
           blocked,
           new SupposedPlaces(roster, statuses, unprobedOn, orderedOn),
           pins);

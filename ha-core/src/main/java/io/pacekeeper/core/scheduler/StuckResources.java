@@ -5,8 +5,11 @@ import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.OrderConstraint;
 import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.scheduler.ResourceStatus.Hold;
+import io.pacekeeper.core.scheduler.ResourceStatus.Place;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -17,12 +20,19 @@ import java.util.Map;
 
 /**
  * Leaves resources alone that cannot start in any order, because they start after each other. If
- * one of them is inactive, everything that needs it is left alone, too: otherwise healthy resources
- * would be stopped because of a mistake in the declaration of another one.
+ * one of them is inactive, what needs it is left alone, too: otherwise healthy resources would be
+ * stopped because of a mistake in the declaration of another one. What needs only such a running
+ * resource is managed as usual.
  */
 final class StuckResources {
   private final Roster roster;
   private final ResourceStatus[] statuses;
+
+  /** What is left alone, and is of no use to others. */
+  private final BitSet missing = new BitSet();
+
+  /** What is left alone and active, though it needs something that is missing. */
+  private final BitSet staying = new BitSet();
 
   private StuckResources(Roster roster, ResourceStatus[] statuses) {
     this.roster = roster;
@@ -30,14 +40,24 @@ final class StuckResources {
   }
 
   /** Adds to what is known of the resources which of them are left alone. */
-  static void hold(Roster roster, ResourceStatus[] statuses) {
+  static StuckResources hold(Roster roster, ResourceStatus[] statuses) {
+    StuckResources stuck = new StuckResources(roster, statuses);
     if (!roster.circles.isEmpty()) {
-      new StuckResources(roster, statuses).hold();
+      stuck.hold();
     }
+    return stuck;
+  }
+
+  /**
+   * Returns whether a resource stays active without another one. The engine must not see that
+   * constraint, or it would stop everything that needs the active one.
+   */
+  boolean staysWithout(int r, String needed) {
+    return staying.get(r) && roster.members(needed).stream().anyMatch(missing::get);
   }
 
   private void hold() {
-    Deque<Integer> missing = new ArrayDeque<>();
+    Deque<Integer> open = new ArrayDeque<>();
     roster.circles.forEach(
         (id, circle) -> {
           int r = roster.resource(id);
@@ -46,22 +66,37 @@ final class StuckResources {
               "starts after itself: " + circle,
               "remove one of the constraints that form the circle");
           if (statuses[r].active().isEmpty()) {
-            missing.add(r);
+            missing.set(r);
+            open.add(r);
           }
         });
     Map<Integer, List<Integer>> dependents = dependents();
-    BitSet seen = new BitSet();
-    while (!missing.isEmpty()) {
-      int needed = missing.remove();
+    while (!open.isEmpty()) {
+      int needed = open.remove();
       String id = roster.resources.get(needed).id();
       for (int r : dependents.getOrDefault(needed, List.of())) {
-        if (!seen.get(r)) {
-          seen.set(r);
-          missing.add(r);
+        boolean inactive = statuses[r].active().isEmpty();
+        if (!missing.get(r) && (inactive || isToStay(r))) {
           hold(r, "needs " + id + ", which is left alone", "see why " + id + " does not run");
+          // The order within a group cannot be hidden from the engine.
+          List<Integer> group = roster.groupOf(r);
+          if (inactive || (group != null && group.contains(needed))) {
+            missing.set(r);
+            open.add(r);
+          } else {
+            staying.set(r);
+          }
         }
       }
     }
+  }
+
+  /** What has failed or is disabled is stopped as usual. */
+  private boolean isToStay(int r) {
+    return statuses[r].hold() != null
+        || (roster.resources.get(r).targetRole() != TargetRole.STOPPED
+            && !roster.options.stopAllResources()
+            && statuses[r].active().stream().anyMatch(Pins::runsWell));
   }
 
   private void hold(int r, String reason, String remedy) {
@@ -83,7 +118,10 @@ final class StuckResources {
         }
       }
       for (ColocationConstraint colocation : definition.constraints().colocations()) {
-        if (colocation.score() >= Score.INFINITY) {
+        boolean binds =
+            colocation.role() != Role.PROMOTED
+                || statuses[r].active().stream().anyMatch(Place::isPromoted);
+        if (colocation.score() >= Score.INFINITY && binds) {
           add(roster.members(colocation.with()), r, dependents);
         }
       }
