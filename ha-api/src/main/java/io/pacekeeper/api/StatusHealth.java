@@ -71,7 +71,9 @@ record StatusHealth(Health health, List<String> ailments) {
       }
     }
     add(status.failures().size(), "failed action", degraded);
-    add(status.warnings().size(), "warning", degraded);
+    long warnings =
+        status.warningDetails().stream().filter(one -> one.kind() != Warning.Kind.ROLLOUT).count();
+    add((int) warnings, "warning", degraded);
     Health health =
         !failed.isEmpty() ? Health.FAILED : degraded.isEmpty() ? Health.HEALTHY : Health.DEGRADED;
     List<String> ailments = new ArrayList<>(failed);

@@ -40,7 +40,12 @@ public record Warning(Kind kind, @Nullable String node, String text) {
     /** The threads of a node do not respond. */
     THREADS,
     /** None of the other kinds. */
-    OTHER
+    OTHER,
+    /**
+     * The nodes of an application have different releases. This is the only kind of warning that a
+     * healthy cluster can have.
+     */
+    ROLLOUT
   }
 
   public Warning {

@@ -1,6 +1,8 @@
 package io.pacekeeper.core.status;
 
+import com.google.common.collect.Sets;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -11,6 +13,8 @@ import io.pacekeeper.core.node.Documents;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -58,6 +62,16 @@ final class DocumentSet implements Documents {
   /** Returns the names of the documents of one kind. */
   List<DocumentKey> keys(Kind kind) {
     return documents.keySet().stream().filter(key -> key.kind() == kind).toList();
+  }
+
+  /** Returns what the nodes have declared. Nodes of one release share one document. */
+  Collection<DeclaredDocument> declarations() {
+    Set<DeclaredDocument> distinct = Sets.newIdentityHashSet();
+    return keys(Kind.DECLARED).stream()
+        .map(key -> get(key, DeclaredDocument.class))
+        .filter(Objects::nonNull)
+        .filter(distinct::add)
+        .toList();
   }
 
   /** Describes every document that is unreadable, or is missing and should exist. */

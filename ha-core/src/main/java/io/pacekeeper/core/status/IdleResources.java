@@ -7,6 +7,8 @@ import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.DeclaredDocument;
+import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,20 +19,37 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The resources that are not active because no code is left for them. That is a warning, and no
- * failure.
+ * The resources that are not active because no node has their code.
  *
- * @param withoutCode the resources that no node has code for
+ * @param removed those that no node declares any more, so that they are not wanted
+ * @param withoutCode those that are wanted
  */
-record IdleResources(Set<String> withoutCode) {
-
-  static IdleResources of(Cib cib) {
+record IdleResources(Set<String> removed, Set<String> withoutCode) {
+  static IdleResources of(Cib cib, ConfigDocument config, DocumentSet documents) {
+    Set<String> removed = new TreeSet<>();
     Set<String> withoutCode = new TreeSet<>();
     // Another node may have the code, and then its absence is a failure.
     if (cib.nodes().values().stream().allMatch(IdleResources::isOnline)) {
-      inactive(cib).stream().filter(id -> !hasCode(cib, id)).forEach(withoutCode::add);
+      for (String id : inactive(cib)) {
+        if (!hasCode(cib, id)) {
+          (isDeclared(id, cib, config, documents) ? withoutCode : removed).add(id);
+        }
+      }
     }
-    return new IdleResources(withoutCode);
+    return new IdleResources(removed, withoutCode);
+  }
+
+  /** A node may declare an external agent that it cannot run, but a Java service is its code. */
+  private static boolean isDeclared(
+      String id, Cib cib, ConfigDocument config, DocumentSet documents) {
+    if (config.administered().resources().containsKey(id)) {
+      return true;
+    }
+    ResourceDefinition definition = cib.resources().get(id);
+    boolean external = definition != null && definition.agent() != null;
+    return cib.nodes().keySet().stream()
+        .map(node -> documents.get(DocumentKey.declared(node), DeclaredDocument.class))
+        .anyMatch(one -> one == null ? external : one.declarations().resources().containsKey(id));
   }
 
   /** Returns the resources that are enabled, and active nowhere. */
@@ -64,19 +83,20 @@ record IdleResources(Set<String> withoutCode) {
     return cib.nodes().values().stream().anyMatch(node -> node.agents().contains(resource));
   }
 
-  /** Returns a warning for each application with resources that no node has code for. */
+  /** Returns a warning for the wanted resources, and one for each application with removed ones. */
   Collection<String> warnings(ConfigDocument config) {
     List<String> warnings = new ArrayList<>();
-    Set<String> left = new TreeSet<>(withoutCode);
+    if (!withoutCode.isEmpty()) {
+      warnings.add(
+          "no node can run %s: install its agent and program on a host with pk host run, then run pk resource refresh"
+              .formatted(String.join(", ", withoutCode)));
+    }
+    Set<String> left = new TreeSet<>(removed);
     for (Map.Entry<String, Application> application : config.applications().entrySet()) {
       Set<String> ids = new TreeSet<>(left);
       ids.retainAll(application.getValue().resources().keySet());
       left.removeAll(ids);
-      if (!ids.isEmpty() && application.getKey().equals(ConfigDocument.ADMINISTRATOR)) {
-        warnings.add(
-            "no node can run %s: install its agent and program on a host with pk host run, then run pk resource refresh"
-                .formatted(String.join(", ", ids)));
-      } else if (!ids.isEmpty()) {
+      if (!ids.isEmpty()) {
         warnings.add(
             "no node has code for %s: if it is not needed any more, run pk resource forget %s, or raise the version of application %s"
                 .formatted(String.join(", ", ids), String.join(" ", ids), application.getKey()));

@@ -31,7 +31,6 @@ import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.HostDocument;
 import io.pacekeeper.core.document.MemberDocument;
-import io.pacekeeper.core.document.MemberDocument.LeftAlone;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ResourceState;
@@ -84,7 +83,7 @@ record StatusAssembly(
         now,
         orEmpty(documents.get(DocumentKey.DIRECTIVES, DirectivesDocument.class)),
         ActivationReasons.of(documents.get(DocumentKey.HISTORY, HistoryDocument.class)),
-        IdleResources.of(cib),
+        IdleResources.of(cib, config, documents),
         new HashMap<>(effective.definitions()));
   }
 
@@ -324,18 +323,6 @@ record StatusAssembly(
     return events;
   }
 
-  /** Adds the problems in the declarations of nodes. */
-  private void addNotices(Warnings warnings) {
-    for (DocumentKey key : documents.keys(DocumentKey.Kind.MEMBER)) {
-      MemberDocument member = documents.get(key, MemberDocument.class);
-      if (member != null && member.notice() != null) {
-        Kind kind =
-            member.leftAlone().equals(LeftAlone.NOTHING) ? Kind.CONFIGURATION : Kind.DECISION;
-        warnings.add(kind, key.node(), key.node() + ": " + member.notice());
-      }
-    }
-  }
-
   /** The status is needed most when the scheduler fails, so it must not fail with it. */
   private void addLackingCapacity(Warnings warnings) {
     try {
@@ -381,7 +368,7 @@ record StatusAssembly(
         Kind.FENCING_DEVICE, new DeviceWarnings(documents, cib.nodes().values()).of(config));
     LeaseWarnings.addTo(warnings, documents, now);
     LeftoverWarnings.addTo(warnings, documents, cib.nodes().values());
-    addNotices(warnings);
+    new NodeNotices(documents, config).addTo(warnings);
     addLackingCapacity(warnings);
     addHeldBack(warnings);
     warnings.addAll(Kind.RESOURCE, RetryWarning.of(cib, now));

@@ -187,7 +187,7 @@ public final class WantedInstances {
     if (isDisabled(definition)) {
       return cib.manages(definition) ? 0 : running;
     }
-    if (idle.withoutCode().contains(id)) {
+    if (idle.removed().contains(id)) {
       idleBecause.put(id, "no node has its code");
       return 0;
     }

@@ -5,23 +5,27 @@ import static io.pacekeeper.core.status.SampleDocuments.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument.State;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What is not active though nobody has stopped it, and is no failure. */
@@ -43,7 +47,7 @@ class IdleResourcesTest {
   }
 
   @Test
-  void whatNoNodeHasCodeForIsAWarningThatNamesTheWaysOut() {
+  void whatNoNodeDeclaresAnyMoreIsAWarningThatNamesTheWaysOut() {
     ClusterStatus status =
         SampleDocuments.of("ledger", "search")
             .withNode("node1", LEDGER_STARTED)
@@ -61,6 +65,47 @@ class IdleResourcesTest {
             "no node has code for search: if it is not needed any more, run pk resource forget"
                 + " search, or raise the version of application shop");
     assertThat(status.toText()).contains("* search  Stopped (no node has its code)\n");
+  }
+
+  private static final Application WITH_AGENT =
+      new Application(
+          1,
+          ImmutableSortedMap.of(
+              "vip",
+              Resource.of("vip", new AgentDefinition("ocf:test:Agent")).build().definition()));
+
+  private static SampleDocuments withAgentOf(String application) {
+    return SampleDocuments.of()
+        .with(
+            DocumentKey.CONFIG,
+            ConfigDocument.EMPTY.withApplications(ImmutableSortedMap.of(application, WITH_AGENT)))
+        .withNode("node1");
+  }
+
+  private static void expectOutage(SampleDocuments documents) {
+    ClusterStatus status = documents.view().status();
+    assertThat(status.health()).isEqualTo(Health.FAILED);
+    assertThat(status.instances()).extracting(InstanceCount::missing).containsExactly(1);
+    assertThat(status.warnings())
+        .singleElement()
+        .asString()
+        .startsWith("no node can run vip: install its agent");
+  }
+
+  @Test
+  void whatAnAdministratorHasMadeAndNoNodeCanRunHasFailed() {
+    expectOutage(withAgentOf(ConfigDocument.ADMINISTRATOR));
+  }
+
+  @Test
+  void whatANodeDeclaresAndNoNodeCanRunHasFailed() {
+    DocumentKey key = DocumentKey.declared("node1");
+    expectOutage(withAgentOf("shop").with(key, new DeclaredDocument("shop", WITH_AGENT)));
+    expectOutage(withAgentOf("shop").without(key));
+
+    DeclaredDocument removed = new DeclaredDocument("shop", WITH_AGENT.without(Set.of("vip")));
+    assertThat(withAgentOf("shop").with(key, removed).view().status().health())
+        .isEqualTo(Health.DEGRADED);
   }
 
   @Test

@@ -1,0 +1,82 @@
+package io.pacekeeper.core.status;
+
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.status.Warning.Kind;
+import io.pacekeeper.core.cib.Agreement;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.DeclaredDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.MemberDocument.LeftAlone;
+import io.pacekeeper.core.protocol.FeatureSet;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Makes warnings of what members say about their declarations and decisions. */
+final class NodeNotices {
+  private final DocumentSet documents;
+  private final ConfigDocument config;
+
+  /** Nodes of one release share one document, which has to be looked at only once. */
+  private final IdentityHashMap<DeclaredDocument, Kind> kinds = new IdentityHashMap<>();
+
+  private @Nullable Agreement agreement;
+
+  NodeNotices(DocumentSet documents, ConfigDocument config) {
+    this.documents = documents;
+    this.config = config;
+  }
+
+  void addTo(Warnings warnings) {
+    for (DocumentKey key : documents.keys(DocumentKey.Kind.MEMBER)) {
+      MemberDocument member = documents.get(key, MemberDocument.class);
+      if (member != null && member.notice() != null) {
+        warnings.add(kind(key.node(), member), key.node(), key.node() + ": " + member.notice());
+      }
+    }
+  }
+
+  private Kind kind(String node, MemberDocument member) {
+    if (!member.leftAlone().equals(LeftAlone.NOTHING)) {
+      return Kind.DECISION;
+    }
+    DeclaredDocument declared = documents.get(DocumentKey.declared(node), DeclaredDocument.class);
+    return declared == null || config.featureSet() < FeatureSet.UNATTENDED
+        ? Kind.CONFIGURATION
+        : kinds.computeIfAbsent(
+            declared, one -> isRollout(one) ? Kind.ROLLOUT : Kind.CONFIGURATION);
+  }
+
+  /** Returns whether only nodes with another release keep declarations from being in force. */
+  private boolean isRollout(DeclaredDocument declared) {
+    Application ours = declared.declarations();
+    Application agreed = agreement().applications().get(declared.application());
+    if (agreed == null || ours.version() != agreed.version()) {
+      return agreed != null && ours.version() < agreed.version();
+    }
+    for (ResourceDefinition one : ours.resources().values()) {
+      ResourceDefinition inForce = agreed.resources().get(one.id());
+      if ((inForce != null && Agreement.renumbers(inForce, one))
+          || Agreement.rival(config, declared.application(), one) != null) {
+        return false;
+      }
+    }
+    return !contains(agreed.resources(), ours.resources())
+        || !contains(agreed.fencing().devices(), ours.fencing().devices())
+        || !contains(agreed.topologies(), ours.topologies())
+        || !contains(agreed.properties(), ours.properties());
+  }
+
+  private static <T> boolean contains(Map<String, T> all, Map<String, T> some) {
+    return all.entrySet().containsAll(some.entrySet());
+  }
+
+  private Agreement agreement() {
+    if (agreement == null) {
+      agreement = Agreement.of(config, documents.declarations());
+    }
+    return agreement;
+  }
+}
