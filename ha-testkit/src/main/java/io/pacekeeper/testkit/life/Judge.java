@@ -129,10 +129,10 @@ record Judge(Model model, Witness witness) {
           .formatted(missing.isEmpty() ? "nothing" : missing.keySet(), said);
     }
     for (String name : missing.keySet()) {
-      // Neither a warning nor a longer name, such as node10 for node1, will do.
-      String ailments = status.ailments().toString();
-      if (!Pattern.compile("\\b" + name + "\\b").matcher(ailments).find()
-          && !SHORTENED.matcher(ailments).find()) {
+      // A warning will do only for a declaration that is not in force, and node10 is not node1.
+      String text = isOutdated(name) ? said : status.ailments().toString();
+      if (!Pattern.compile("\\b" + name + "\\b").matcher(text).find()
+          && !SHORTENED.matcher(text).find()) {
         return "Truth: %s is missing, but the status does not name it: %s".formatted(name, said);
       }
     }
@@ -155,11 +155,17 @@ record Judge(Model model, Witness witness) {
               && running.stream().noneMatch(one -> one.promoted);
       if (running.size() < model.wanted(service)) {
         missing.put(id, running.isEmpty() || isNumbered(service) ? Health.FAILED : Health.DEGRADED);
-      } else if (unpromoted || (model.hasOneRelease() && !model.isDeclared(service))) {
+      } else if (unpromoted || isOutdated(id)) {
         missing.put(id, Health.DEGRADED);
       }
     }
     return missing;
+  }
+
+  /** Returns whether all nodes declare a service in another way than it runs. */
+  private boolean isOutdated(String id) {
+    ResourceDefinition service = inForce(id);
+    return service != null && model.hasOneRelease() && !model.isDeclared(service);
   }
 
   /** Returns the services that have fewer instances in their highest role than users want. */
