@@ -42,7 +42,7 @@ class ClusterAtRestTest {
       assertThat(written(before, after)).as("written by a cluster at rest").isEmpty();
       int renewals = 0;
       for (String path : after.keySet()) {
-        if (path.startsWith(LEASES)) {
+        if (isLease(path)) {
           int renewed = after.get(path).getVersion() - before.get(path).getVersion();
           assertThat(renewed).as("renewals of " + path).isPositive();
           assertThat(after.get(path).getCzxid()).as(path).isEqualTo(before.get(path).getCzxid());
@@ -78,11 +78,14 @@ class ClusterAtRestTest {
   private static List<String> written(Map<String, Stat> before, Map<String, Stat> after) {
     Set<String> paths = new TreeSet<>(before.keySet());
     paths.addAll(after.keySet());
-    paths.removeIf(
-        path -> path.startsWith(LEASES) || Objects.equals(before.get(path), after.get(path)));
+    paths.removeIf(path -> isLease(path) || Objects.equals(before.get(path), after.get(path)));
     return paths.stream()
         .map(path -> path + ": " + version(before.get(path)) + " to " + version(after.get(path)))
         .toList();
+  }
+
+  private static boolean isLease(String path) {
+    return path.startsWith(LEASES) && path.indexOf('/', LEASES.length()) < 0;
   }
 
   private static String version(@Nullable Stat stat) {

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException.NoNodeException;
+import org.apache.zookeeper.ZKUtil;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -185,7 +186,7 @@ class DamagedDocumentTest {
     DocumentKey key = key(kind, whose);
     Map<String, Integer> logs = logs();
 
-    raw.client().delete(path(key), -1);
+    ZKUtil.deleteRecursive(raw.client(), path(key));
 
     awaitNamed(key, logs);
     if (kind == Kind.LEASE) {
@@ -207,7 +208,7 @@ class DamagedDocumentTest {
     Set<String> held = cluster.active().get(holder);
 
     cluster.signal(holder, "STOP");
-    raw.client().delete(path(key), -1);
+    ZKUtil.deleteRecursive(raw.client(), path(key));
     EvidenceCluster.pass(LEASE.dividedBy(4));
     Map<String, Set<String>> active = cluster.active();
     cluster.signal(holder, "CONT");

@@ -39,6 +39,14 @@ public interface ClusterLayer extends AutoCloseable {
   void execute(Effect.ToLayer effect);
 
   /**
+   * Returns whether commits compare their {@linkplain Transaction#leases leases}. If not, the
+   * cluster stays at a feature set in which no lease is deleted.
+   */
+  default boolean comparesLeases() {
+    return false;
+  }
+
+  /**
    * Prepares a write of this transaction without sending it, so that the JVM has loaded and
    * compiled the code before the first real one. May be called on any thread.
    */

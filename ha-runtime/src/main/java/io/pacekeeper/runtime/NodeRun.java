@@ -104,7 +104,8 @@ final class NodeRun {
 
   /** Creates a run; {@link #begin} starts it. */
   NodeRun(RuntimeSettings settings, List<Resource> resources, Callbacks callbacks) {
-    ControllerOptions options = settings.controllerOptions(resources);
+    this.layer = settings.layers().get();
+    ControllerOptions options = settings.controllerOptions(resources, layer);
     String cluster = settings.cluster();
     this.decisions =
         new DecisionThread(
@@ -115,7 +116,6 @@ final class NodeRun {
     Controller controller = new Controller(options, decisions);
     this.settings = settings;
     this.callbacks = callbacks;
-    this.layer = settings.layers().get();
     this.warmup = new WarmupThread(cluster, options, layer);
     this.companion = NodeCompanion.of(settings, this::post);
     this.guard =

@@ -3,7 +3,9 @@ package io.pacekeeper.runtime;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.controller.ControllerOptions;
+import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.NodeOptions;
+import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.runtime.companion.CompanionLaunch;
 import io.pacekeeper.runtime.external.AgentSettings;
 import io.pacekeeper.runtime.fencing.FencingSettings;
@@ -53,7 +55,9 @@ record RuntimeSettings(
     Supplier<? extends ClusterLayer> layers) {
 
   /** Returns the options of the controller for one run of the node. */
-  ControllerOptions controllerOptions(List<Resource> resources) {
+  ControllerOptions controllerOptions(List<Resource> resources, ClusterLayer layer) {
+    JoinOptions joining = options.joining();
+    int supported = layer.comparesLeases() ? FeatureSet.NEWEST : FeatureSet.DELETED_LEASES - 1;
     return new ControllerOptions(
         node,
         host(),
@@ -62,7 +66,11 @@ record RuntimeSettings(
         () -> UUID.randomUUID().toString(),
         resources.stream().map(Resource::definition).toList(),
         fencing.definition(),
-        options,
+        options.withJoining(
+            new JoinOptions(
+                joining.awaitsSetup(),
+                joining.oldestFeatureSet(),
+                Math.min(joining.newestFeatureSet(), supported))),
         agents.everything(),
         MachineFiles.read(Path.of("/")));
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.core.controller.Effect;
@@ -166,6 +167,26 @@ public abstract class ClusterLayerContract {
         assertEquals(List.of(first), a.readAll(), () -> "nothing is written by " + step);
       }
     }
+  }
+
+  @Test
+  void aTransactionThatRestsOnADeletedLeaseFailsAlthoughTheVersionMatches() throws Exception {
+    LayerProbe a = connected();
+    LayerProbe b = connected();
+    assumeTrue(a.layer().comparesLeases());
+    Transaction.Step take =
+        new Transaction.Create(DocumentKey.lease(NODE), SampleDocuments.lease());
+    Stored former = a.committed(take).get(0);
+    b.readAll();
+    b.committed(new Transaction.Delete(former.key(), 0));
+    Stored current = b.committed(take).get(0);
+
+    Transaction renewal =
+        Transaction.of(new Transaction.Set(former.key(), 0, SampleDocuments.lease()));
+    a.as(Input.Conflicted.class, a.commit(renewal.restingOn(former)));
+    assertEquals(List.of(current), a.readAll());
+    a.as(Input.Conflicted.class, a.commit(renewal.restingOn(former)));
+    a.as(Input.Committed.class, a.commit(renewal.restingOn(current)));
   }
 
   @Test

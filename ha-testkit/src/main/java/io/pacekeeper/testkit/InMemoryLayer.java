@@ -24,6 +24,11 @@ public final class InMemoryLayer implements ClusterLayer {
   }
 
   @Override
+  public boolean comparesLeases() {
+    return true;
+  }
+
+  @Override
   public void execute(Effect.ToLayer effect) {
     client.execute(effect);
   }

@@ -48,8 +48,9 @@ record ServerNote(Kind kind, long nanos, long number, String detail) {
     }
   }
 
+  /** The child of a lease is only checked. */
   private static final Pattern LEASE_PATH =
-      Pattern.compile(ParticipantOptions.CLUSTER + "/leases/([A-Za-z0-9.-]+)");
+      Pattern.compile(ParticipantOptions.CLUSTER + "/leases/([A-Za-z0-9.-]++)(?!/)");
 
   static ServerNote expiry(long nanos, long session) {
     return new ServerNote(Kind.EXPIRY, nanos, session, "-");
@@ -77,12 +78,13 @@ record ServerNote(Kind kind, long nanos, long number, String detail) {
     } else {
       writes.add(write(header.getType(), record));
     }
+    List<String> changes = writes.stream().filter(write -> !write.equals("check")).toList();
     Kind kind = Kind.TRANSACTION;
     if (header.getType() == OpCode.closeSession) {
       kind = Kind.CLOSING;
-    } else if (writes.size() == 1
-        && writes.get(0).startsWith("set:")
-        && LEASE_PATH.matcher(writes.get(0)).find()) {
+    } else if (changes.size() == 1
+        && changes.get(0).startsWith("set:")
+        && LEASE_PATH.matcher(changes.get(0)).find()) {
       kind = Kind.RENEWAL;
     }
     return new ServerNote(kind, nanos, header.getZxid(), String.join(",", writes));

@@ -127,10 +127,8 @@ final class ClusterDestroy implements Callable<Integer> {
       requireOver(snapshot);
       boolean done = true;
       for (String node : withTraces(snapshot)) {
-        List<Transaction.Step> steps = NodeRemoval.steps(snapshot, node);
-        boolean removed =
-            steps.isEmpty()
-                || client.commit(new Transaction(steps)) instanceof CommitResult.Written;
+        Transaction removal = NodeRemoval.transaction(snapshot, node);
+        boolean removed = removal == null || client.commit(removal) instanceof CommitResult.Written;
         done &= removed;
         if (removed) {
           out.println(node + ": removed");
@@ -157,7 +155,7 @@ final class ClusterDestroy implements Callable<Integer> {
       }
     }
     steps.add(new Transaction.Delete(config.key(), config.version()));
-    return new Transaction(steps);
+    return new Transaction(steps).restingOnLeases(snapshot::stored);
   }
 
   private static SortedSet<String> withTraces(ClusterSnapshot snapshot) {

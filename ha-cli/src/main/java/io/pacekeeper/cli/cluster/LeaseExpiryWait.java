@@ -109,10 +109,11 @@ final class LeaseExpiryWait {
     CommitResult result =
         client.commit(
             Transaction.of(
-                new Transaction.Set(
-                    DocumentKey.lease(node),
-                    lease.version(),
-                    ended.with(LeaseDocument.State.REVOKED))));
+                    new Transaction.Set(
+                        DocumentKey.lease(node),
+                        lease.version(),
+                        ended.with(LeaseDocument.State.REVOKED)))
+                .restingOn(lease));
     if (result instanceof CommitResult.Written) {
       out.println(node + ": its lease was not renewed, and has been revoked");
       untold.remove(node);

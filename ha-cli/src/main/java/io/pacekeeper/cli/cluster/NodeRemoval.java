@@ -17,11 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a node off the list and its traces away, when its lease is over. The lease stays, for ever:
- * it is what tells a later JVM of that name that nothing of an earlier one is active. And so does
- * in which terms it was DC, as a term that is used twice repeats its fencing tokens.
+ * Takes a node off the list and its traces away, when its lease is over. The lease and the election
+ * record are left to the DC, which knows when they can go.
  */
 final class NodeRemoval {
   private static final int MOST_ATTEMPTS = 10;
@@ -50,9 +50,8 @@ final class NodeRemoval {
     for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
       ClusterSnapshot snapshot = ClusterSnapshot.of(client);
       requireOver(snapshot, force);
-      List<Transaction.Step> steps = steps(snapshot, node);
-      if (steps.isEmpty()
-          || client.commit(new Transaction(steps)) instanceof CommitResult.Written) {
+      Transaction removal = transaction(snapshot, node);
+      if (removal == null || client.commit(removal) instanceof CommitResult.Written) {
         return;
       }
     }
@@ -117,10 +116,10 @@ final class NodeRemoval {
   }
 
   /**
-   * Returns what takes the traces of a node away if its lease has not moved meanwhile; nothing if
+   * Returns what takes the traces of a node away if its lease has not moved meanwhile; null if
    * there are none.
    */
-  static List<Transaction.Step> steps(ClusterSnapshot snapshot, String node) {
+  static @Nullable Transaction transaction(ClusterSnapshot snapshot, String node) {
     List<Transaction.Step> steps = new ArrayList<>();
     for (Kind kind : Kind.TRACES) {
       Stored trace = snapshot.stored(new DocumentKey(kind, node));
@@ -129,10 +128,13 @@ final class NodeRemoval {
       }
     }
     Stored lease = snapshot.stored(DocumentKey.lease(node));
-    if (!steps.isEmpty() && lease != null) {
+    if (steps.isEmpty()) {
+      return null;
+    }
+    if (lease != null) {
       steps.add(0, new Transaction.Check(lease.key(), lease.version()));
     }
-    return steps;
+    return new Transaction(steps).restingOn(lease);
   }
 
   /** Returns whether nothing of a lease's holder can be active any more. */

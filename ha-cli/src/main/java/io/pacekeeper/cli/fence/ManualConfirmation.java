@@ -74,7 +74,8 @@ public final class ManualConfirmation {
     if (member != null && shown != null && shown.incarnation().equals(lease.incarnation())) {
       steps.add(new Transaction.Delete(member.key(), member.version()));
     }
-    if (!(client.commit(new Transaction(steps)) instanceof CommitResult.Written)) {
+    if (!(client.commit(new Transaction(steps).restingOn(seen.stored()))
+        instanceof CommitResult.Written)) {
       throw new HaException(
           "nothing was confirmed: the data of "
               + node

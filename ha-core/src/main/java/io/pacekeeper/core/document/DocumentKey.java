@@ -47,7 +47,7 @@ public record DocumentKey(Kind kind, String node) implements Comparable<Document
     /** What a node has declared last. */
     DECLARED;
 
-    /** What is deleted when a node is removed or forgotten. Its lease and its terms stay. */
+    /** What is deleted when a node is removed or forgotten. Its lease and terms go later. */
     public static final List<Kind> TRACES =
         List.of(NODE, ORDERS, REPORT, FENCING, REQUESTS, ANSWERS, PLAN, DECLARED);
 

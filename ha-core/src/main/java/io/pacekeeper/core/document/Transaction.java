@@ -1,14 +1,21 @@
 package io.pacekeeper.core.document;
 
+import com.google.common.collect.ImmutableSortedMap;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Steps that are written together or not at all.
  *
  * @param steps what is checked and written, in order
+ * @param leases the leases that it rests on, each with the store's transaction that {@linkplain
+ *     Stored#created created} it. It fails if one of them was deleted since: the versions of a new
+ *     lease of that name begin again
  */
-public record Transaction(List<Step> steps) {
+public record Transaction(List<Step> steps, SortedMap<DocumentKey, Long> leases) {
 
   /** One step of a transaction. If one fails, nothing is written. */
   public sealed interface Step {
@@ -31,8 +38,14 @@ public record Transaction(List<Step> steps) {
   /** Deletes a document that exists with this version. */
   public record Delete(DocumentKey key, int version) implements Step {}
 
+  /** Creates one that compares only versions. */
+  public Transaction(List<Step> steps) {
+    this(steps, ImmutableSortedMap.of());
+  }
+
   public Transaction {
     steps = List.copyOf(steps);
+    leases = ImmutableSortedMap.copyOfSorted(leases);
     if (steps.isEmpty()) {
       throw new IllegalArgumentException("a transaction needs at least one step");
     }
@@ -49,5 +62,31 @@ public record Transaction(List<Step> steps) {
 
   public static Transaction of(Step... steps) {
     return new Transaction(List.of(steps));
+  }
+
+  /** Returns one that also fails if this lease has been deleted since it was read. */
+  public Transaction restingOn(@Nullable Stored lease) {
+    if (lease == null) {
+      return this;
+    }
+    SortedMap<DocumentKey, Long> more = new TreeMap<>(leases);
+    more.put(lease.key(), lease.created());
+    return new Transaction(steps, more);
+  }
+
+  /**
+   * Returns one that also rests on each lease whose version it compares.
+   *
+   * @param read returns a lease as it was read, or null if it was absent
+   */
+  public Transaction restingOnLeases(Function<DocumentKey, @Nullable Stored> read) {
+    SortedMap<DocumentKey, Long> more = new TreeMap<>(leases);
+    for (Step step : steps) {
+      if (step.key().kind() == DocumentKey.Kind.LEASE && !(step instanceof Create)) {
+        Stored lease = read.apply(step.key());
+        more.put(step.key(), lease == null ? 0 : lease.created());
+      }
+    }
+    return more.isEmpty() ? this : new Transaction(steps, more);
   }
 }

@@ -94,7 +94,12 @@ public final class DeathCertificate {
     }
     boolean known = isKnown(fencing);
     boolean ends = own != null && own.host() != Host.OFF && !own.equals(own.dead(host));
-    if (known && !ends) {
+    MemberDocument shown = member == null ? null : member.as(MemberDocument.class);
+    boolean isShown = shown != null && shown.incarnation().equals(incarnation);
+    // Evidence would bring back a document of a node that the cluster has forgotten.
+    boolean forgotten =
+        fencing == null && !isShown && (lease == null || (read != null && read.state().isOver()));
+    if ((known || forgotten) && !ends) {
       return null;
     }
     List<Transaction.Step> steps = new ArrayList<>();
@@ -106,11 +111,10 @@ public final class DeathCertificate {
     if (!known) {
       steps.add(evidence(fencing, now));
     }
-    MemberDocument shown = member == null ? null : member.as(MemberDocument.class);
-    if (member != null && shown != null && shown.incarnation().equals(incarnation)) {
+    if (member != null && isShown) {
       steps.add(new Transaction.Delete(member.key(), member.version()));
     }
-    return new Transaction(steps);
+    return new Transaction(steps).restingOn(lease);
   }
 
   /** Returns whether a transaction of {@link #write} ends the lease. */

@@ -30,6 +30,16 @@ public interface Documents {
     return get(key) != null;
   }
 
+  /** Returns whether the lease of a node is over, or was deleted with all that it has written. */
+  default boolean isGone(String node) {
+    Stored lease = get(DocumentKey.lease(node));
+    return lease != null
+        ? lease.document() instanceof LeaseDocument read && read.state().isOver()
+        : !has(DocumentKey.member(node))
+            && !has(DocumentKey.orders(node))
+            && !has(DocumentKey.report(node));
+  }
+
   /**
    * Returns the names of all nodes: those that the configuration lists, and those that have a
    * document of their own. Some documents outlive a node and do not count: a lease that is over,

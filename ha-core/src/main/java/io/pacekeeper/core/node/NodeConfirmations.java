@@ -97,8 +97,12 @@ public final class NodeConfirmations {
 
   private boolean isDone(String node, Reading reading) {
     LeaseDocument lease = reading.get(DocumentKey.lease(node), LeaseDocument.class);
-    if (lease == null || lease.state().isOver()) {
-      return lease != null;
+    if (lease == null) {
+      return TRACES.stream()
+          .noneMatch(kind -> reading.documents().containsKey(new DocumentKey(kind, node)));
+    }
+    if (lease.state().isOver()) {
+      return true;
     }
     ReportDocument report = reading.get(DocumentKey.report(node), ReportDocument.class);
     if (report == null || !report.incarnation().equals(lease.incarnation())) {

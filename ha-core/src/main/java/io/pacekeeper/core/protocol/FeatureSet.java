@@ -25,13 +25,15 @@ package io.pacekeeper.core.protocol;
  * <p>7: succession plans.
  *
  * <p>8: the rules by which services come back and deployments take effect without an administrator.
+ *
+ * <p>9: the leases of former nodes are deleted.
  */
 public final class FeatureSet {
   /** The oldest feature set that this version supports. */
   public static final int OLDEST = 1;
 
   /** The newest feature set that this version supports. */
-  public static final int NEWEST = 8;
+  public static final int NEWEST = 9;
 
   /** The first feature set with clones and promotions. */
   public static final int CLONES = 3;
@@ -59,6 +61,9 @@ public final class FeatureSet {
 
   /** The first feature set in which services and deployments need no administrator. */
   public static final int UNATTENDED = 8;
+
+  /** The first feature set in which every write tells a lease from an earlier one of its name. */
+  public static final int DELETED_LEASES = 9;
 
   private FeatureSet() {}
 }

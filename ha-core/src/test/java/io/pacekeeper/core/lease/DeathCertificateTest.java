@@ -57,6 +57,10 @@ class DeathCertificateTest {
     return new FencingDocument(List.of(confirmations));
   }
 
+  private static Transaction onLease(Transaction.Step... steps) {
+    return Transaction.of(steps).restingOn(stored(LEASE, 0, null));
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"HELD", "ENDING"})
   void theLeaseIsDeadTheEvidenceWrittenAndTheMemberNodeDeletedInOneTransaction(State state) {
@@ -68,7 +72,7 @@ class DeathCertificateTest {
                 member("i1"),
                 NOW))
         .isEqualTo(
-            Transaction.of(
+            onLease(
                 new Transaction.Set(LEASE, 5, lease(State.DEAD, "i1")),
                 new Transaction.Set(FENCING, 3, fencing(earlier, EVIDENCE)),
                 new Transaction.Delete(MEMBER, 0)));
@@ -88,7 +92,7 @@ class DeathCertificateTest {
             certificate.write(
                 stored(LEASE, 5, lease(State.HELD, "i1")), stored(FENCING, 3, asked), null, NOW))
         .isEqualTo(
-            Transaction.of(
+            onLease(
                 new Transaction.Set(LEASE, 5, lease(State.DEAD, "i1")),
                 new Transaction.Set(
                     FENCING, 3, new FencingDocument(null, List.of(attempt), List.of(EVIDENCE)))));
@@ -98,7 +102,7 @@ class DeathCertificateTest {
   void theFencingHistoryIsCreatedIfItIsMissing() {
     assertThat(certificate.write(stored(LEASE, 5, lease(State.HELD, "i1")), null, null, NOW))
         .isEqualTo(
-            Transaction.of(
+            onLease(
                 new Transaction.Set(LEASE, 5, lease(State.DEAD, "i1")),
                 new Transaction.Create(FENCING, fencing(EVIDENCE))));
   }
@@ -108,18 +112,26 @@ class DeathCertificateTest {
     assertThat(
             certificate.write(stored(LEASE, 5, lease(State.HELD, "i2")), null, member("i2"), NOW))
         .isEqualTo(
-            Transaction.of(
+            onLease(
                 new Transaction.Check(LEASE, 5),
                 new Transaction.Create(FENCING, fencing(EVIDENCE))));
   }
 
   @Test
   void aLeaseThatWasRevokedStaysSoAndTheEvidenceIsWritten() {
-    assertThat(certificate.write(stored(LEASE, 6, lease(State.REVOKED, "i1")), null, null, NOW))
+    Stored revoked = stored(LEASE, 6, lease(State.REVOKED, "i1"));
+    assertThat(certificate.write(revoked, stored(FENCING, 0, fencing()), null, NOW))
         .isEqualTo(
-            Transaction.of(
+            onLease(
                 new Transaction.Check(LEASE, 6),
-                new Transaction.Create(FENCING, fencing(EVIDENCE))));
+                new Transaction.Set(FENCING, 0, fencing(EVIDENCE))));
+  }
+
+  @Test
+  void nothingIsWrittenOfANodeThatTheClusterHasForgotten() {
+    Stored forgotten = stored(LEASE, 7, lease(State.REVOKED, "i1").forgotten("n2"));
+    assertThat(certificate.write(forgotten, null, null, NOW)).isNull();
+    assertThat(certificate.write(null, null, null, NOW)).isNull();
   }
 
   @Test
@@ -129,7 +141,7 @@ class DeathCertificateTest {
         .isEqualTo(Transaction.of(new Transaction.Set(FENCING, 2, fencing(EVIDENCE))));
     assertThat(certificate.write(stored(LEASE, 4, null), garbage, null, NOW))
         .isEqualTo(
-            Transaction.of(
+            onLease(
                 new Transaction.Check(LEASE, 4),
                 new Transaction.Set(FENCING, 2, fencing(EVIDENCE))));
   }
@@ -159,6 +171,6 @@ class DeathCertificateTest {
                 stored(FENCING, 1, fencing(EVIDENCE)),
                 null,
                 NOW))
-        .isEqualTo(Transaction.of(new Transaction.Set(LEASE, 6, lease(State.DEAD, "i1"))));
+        .isEqualTo(onLease(new Transaction.Set(LEASE, 6, lease(State.DEAD, "i1"))));
   }
 }

@@ -109,12 +109,15 @@ class DeathReportTest {
   void evidenceThatIsWrittenLateHasTheTimeOfTheFirstAttempt() {
     DeathReport<Transaction.Step> late =
         new DeathReport<>(certificate, Transaction::steps, 0, GIVE_UP);
-    late.read(Map.of(), NOW);
+    DocumentKey lease = certificate.keys().get(0);
+    Map<DocumentKey, Stored> damaged =
+        Map.of(lease, new Stored(lease, 0, 1, 0, 1, null, "garbage"));
+    late.read(damaged, NOW);
     late.failed("no answer", false, 0);
 
-    var send = (DeathReport.Send<Transaction.Step>) late.read(Map.of(), NOW.plusSeconds(2));
+    var send = (DeathReport.Send<Transaction.Step>) late.read(damaged, NOW.plusSeconds(2));
 
-    var evidence = (FencingDocument) ((Transaction.Create) send.operations().get(0)).document();
+    var evidence = (FencingDocument) ((Transaction.Create) send.operations().get(1)).document();
     assertThat(evidence.confirmations().get(0).at()).isEqualTo(NOW);
   }
 

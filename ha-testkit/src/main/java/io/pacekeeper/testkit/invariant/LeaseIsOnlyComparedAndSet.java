@@ -13,13 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A lease has one life cycle: an incarnation takes it, renews it only over its own last write, and
- * ends it for good. Nobody deletes it, and its length never changes. Another node may revoke it
- * only after it has run out.
+ * ends it for good. It is deleted only when it is over, and its length never changes. Another node
+ * may revoke it only after it has run out.
  */
 public final class LeaseIsOnlyComparedAndSet implements Invariant {
   private final Set<String> begun = new HashSet<>();
   private final Set<String> over = new HashSet<>();
-  private final Map<String, Long> documents = new HashMap<>();
   private final Map<DocumentKey, String> holders = new HashMap<>();
 
   @Override
@@ -36,8 +35,10 @@ public final class LeaseIsOnlyComparedAndSet implements Invariant {
   private void check(Happening.Change change, String process, World world) {
     LeaseDocument before = lease(change.before());
     LeaseDocument after = lease(change.after());
-    require(after != null, process + " deletes " + change.key());
     if (after == null) {
+      require(
+          change.after() == null && before != null && before.state().isOver(),
+          process + " deletes " + change.key() + ", which is " + before);
       return;
     }
     Stored former = change.before();
@@ -51,9 +52,7 @@ public final class LeaseIsOnlyComparedAndSet implements Invariant {
       begin(change, after, process, who, world);
     } else if (after.state() == State.HELD) {
       require(world.processOf(incarnation).equals(process), who + ": not its own");
-      require(
-          after.equals(before) || !isDocumentOf(incarnation, change),
-          who + ": renewed over what it did not write itself");
+      require(after.equals(before), who + ": renewed over what it did not write itself");
     } else if (after.state() == State.ENDING && after.isOfNobody()) {
       require(change.before() == null, who + ": it was not absent");
     } else if (after.state() == State.ENDING) {
@@ -75,21 +74,6 @@ public final class LeaseIsOnlyComparedAndSet implements Invariant {
       over.add(former);
     }
     begun.add(after.incarnation());
-    documents.put(after.incarnation(), created(change));
-  }
-
-  /**
-   * Returns whether it is the document still that the incarnation took. In one that an
-   * administrator deleted and somebody made anew the versions begin again, so that the store lets a
-   * renewal through; its holder sees that in the answer, and must not count on it.
-   */
-  private boolean isDocumentOf(String incarnation, Happening.Change change) {
-    return documents.getOrDefault(incarnation, 0L) == created(change);
-  }
-
-  private static long created(Happening.Change change) {
-    Stored after = change.after();
-    return after == null ? 0 : after.created();
   }
 
   private void end(

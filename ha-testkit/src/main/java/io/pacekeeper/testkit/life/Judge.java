@@ -29,10 +29,8 @@ record Judge(Model model, Witness witness) {
   /** How the ailments say that they name only the first services. */
   private static final Pattern SHORTENED = Pattern.compile("and [0-9]+ more|more resources lack");
 
-  /**
-   * What the store keeps of a forgotten node, so that no late write matches and no term repeats.
-   */
-  static final Set<DocumentKey.Kind> KEPT =
+  /** What the store keeps of the nodes that it has forgotten last. */
+  private static final Set<DocumentKey.Kind> KEPT =
       Set.of(DocumentKey.Kind.LEASE, DocumentKey.Kind.ELECTED);
 
   /** Everything that could run does, as it is declared, and nothing else. */

@@ -3,6 +3,7 @@ package io.pacekeeper.testkit.simulation;
 import com.google.common.collect.Maps;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument.Host;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
@@ -14,7 +15,11 @@ import io.pacekeeper.testkit.store.StoreClient;
 import io.pacekeeper.testkit.time.SkewedClock;
 import io.pacekeeper.testkit.time.Timeline;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,12 +37,12 @@ final class SimulatedDeathRecord implements DeathRecord {
   private final SkewedClock clock;
   private final Voice voice;
   private final Runnable finished;
-  private @Nullable DeathReport<Transaction.Step> report;
+  private @Nullable DeathReport<Transaction> report;
   private long giveUpAtNanos;
   private long request;
 
   /** What the companion has heard of its node so far, which may be outdated. */
-  private PreparedDeath<Transaction.Step> prepared;
+  private PreparedDeath<Transaction> prepared;
 
   /** The incarnation whose host is still to be cleaned up, or null. */
   private @Nullable String toCleanUp;
@@ -62,7 +67,7 @@ final class SimulatedDeathRecord implements DeathRecord {
     this.clock = clock;
     this.voice = voice;
     this.finished = finished;
-    this.prepared = PreparedDeath.of(node, Transaction::steps);
+    this.prepared = PreparedDeath.of(node, List::of);
   }
 
   @Override
@@ -89,9 +94,9 @@ final class SimulatedDeathRecord implements DeathRecord {
     return report != null;
   }
 
-  private DeathReport<Transaction.Step> newReport(String incarnation, Host host) {
+  private DeathReport<Transaction> newReport(String incarnation, Host host) {
     DeathCertificate certificate = new DeathCertificate(node, incarnation, host);
-    report = new DeathReport<>(certificate, Transaction::steps, clock.now().nanos(), giveUpAtNanos);
+    report = new DeathReport<>(certificate, List::of, clock.now().nanos(), giveUpAtNanos);
     return report;
   }
 
@@ -106,16 +111,26 @@ final class SimulatedDeathRecord implements DeathRecord {
     }
   }
 
-  private void carryOut(DeathReport.Step<Transaction.Step> step) {
+  private void carryOut(DeathReport.Step<Transaction> step) {
     request++;
-    if (step instanceof DeathReport.Send<Transaction.Step> send) {
-      ask(new Effect.Commit(request, new Transaction(send.operations())));
-    } else if (step instanceof DeathReport.Read<Transaction.Step> read) {
+    if (step instanceof DeathReport.Send<Transaction> send) {
+      ask(new Effect.Commit(request, together(send.operations())));
+    } else if (step instanceof DeathReport.Read<Transaction> read) {
       timeline.after(
           read.afterNanos(), () -> ask(new Effect.Read(request, new Effect.Interest(node, false))));
-    } else if (step instanceof DeathReport.Done<Transaction.Step> done) {
+    } else if (step instanceof DeathReport.Done<Transaction> done) {
       finish(done.result());
     }
+  }
+
+  private static Transaction together(List<Transaction> parts) {
+    List<Transaction.Step> steps = new ArrayList<>();
+    SortedMap<DocumentKey, Long> leases = new TreeMap<>();
+    for (Transaction part : parts) {
+      steps.addAll(part.steps());
+      leases.putAll(part.leases());
+    }
+    return new Transaction(steps, leases);
   }
 
   private void ask(Effect.ToLayer effect) {
@@ -131,7 +146,7 @@ final class SimulatedDeathRecord implements DeathRecord {
   }
 
   private void hear(Input.FromLayer input) {
-    DeathReport<Transaction.Step> open = report;
+    DeathReport<Transaction> open = report;
     long now = clock.now().nanos();
     if (open == null) {
       follow(input);

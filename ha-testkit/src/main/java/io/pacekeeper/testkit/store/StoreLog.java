@@ -44,6 +44,12 @@ public final class StoreLog {
     long next = zxid + 1;
     Map<DocumentKey, @Nullable Stored> after = new HashMap<>();
     List<Stored> written = new ArrayList<>();
+    for (Map.Entry<DocumentKey, Long> lease : transaction.leases().entrySet()) {
+      Stored current = documents.get(lease.getKey());
+      if (current == null || current.created() != lease.getValue()) {
+        return new Outcome(next, null, List.of(), lease.getKey());
+      }
+    }
     for (Transaction.Step step : transaction.steps()) {
       DocumentKey key = step.key();
       Stored current = after.containsKey(key) ? after.get(key) : documents.get(key);

@@ -2,8 +2,6 @@ package io.pacekeeper.testkit.life;
 
 import com.google.common.collect.Multimap;
 import com.google.common.collect.Table;
-import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.document.Stored;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
@@ -61,15 +59,8 @@ final class Footprint {
     } else if (value instanceof Object[] all) {
       count(held.field(), Arrays.asList(all));
     } else if (value instanceof Map<?, ?> map) {
-      List<Object> values = new ArrayList<>();
-      map.forEach(
-          (key, one) -> {
-            if (!isKept(key)) {
-              reach(held.field(), key);
-              values.add(one);
-            }
-          });
-      count(held.field(), values);
+      map.keySet().forEach(key -> reach(held.field(), key));
+      count(held.field(), map.values());
     } else if (value instanceof Multimap<?, ?> map) {
       reach(held.field(), map.asMap());
     } else if (value instanceof Table<?, ?, ?> table) {
@@ -85,18 +76,8 @@ final class Footprint {
   }
 
   private void count(String field, Collection<?> elements) {
-    for (Object element : elements) {
-      if (!isKept(element)) {
-        sizes.merge(field, 1, Integer::sum);
-        reach(field, element);
-      }
-    }
-  }
-
-  /** The store keeps these for each name that has ever joined, and nodes read them. */
-  private static boolean isKept(@Nullable Object value) {
-    return (value instanceof Stored stored ? stored.key() : value) instanceof DocumentKey key
-        && Judge.KEPT.contains(key.kind());
+    sizes.merge(field, elements.size(), Integer::sum);
+    elements.forEach(element -> reach(field, element));
   }
 
   /** The simulator remembers everything, and is left out. */

@@ -15,6 +15,7 @@ import io.pacekeeper.zookeeper.json.DocumentFormat;
 import io.pacekeeper.zookeeper.json.JsonReader;
 import io.pacekeeper.zookeeper.json.UnknownFields;
 import io.pacekeeper.zookeeper.store.LastReadings;
+import io.pacekeeper.zookeeper.store.LeaseMarks;
 import io.pacekeeper.zookeeper.store.MultiRequest;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,6 +47,9 @@ final class PlanFollower {
   private final Function<Transaction, List<Op>> encoder;
   private final DocumentKey planKey;
 
+  /** What a write has to know of the lease. */
+  private final LastReadings lease = new LastReadings();
+
   /** The znodes that have not changed since they were read. */
   private final Set<String> current = ConcurrentHashMap.newKeySet();
 
@@ -56,8 +60,7 @@ final class PlanFollower {
 
   PlanFollower(String node, ZnodePaths paths, AccessTracker access) {
     this.paths = paths;
-    this.encoder =
-        steps -> new MultiRequest(paths, new LastReadings(), access.get(), steps).operations();
+    this.encoder = steps -> new MultiRequest(paths, lease, access.get(), steps).operations();
     this.planKey = DocumentKey.plan(node);
     this.prepared = PreparedDeath.of(node, encoder);
   }
@@ -116,8 +119,11 @@ final class PlanFollower {
 
   private @Nullable Stored read(ZooKeeper zooKeeper, DocumentKey key)
       throws KeeperException, InterruptedException {
+    boolean isLease = key.kind() == DocumentKey.Kind.LEASE;
     Stat stat = zooKeeper.exists(paths.of(key), watcher);
-    if (stat == null || stat.getDataLength() > MOST_BYTES || stat.getNumChildren() > 0) {
+    if (stat == null
+        || stat.getDataLength() > MOST_BYTES
+        || stat.getNumChildren() > (isLease ? 1 : 0)) {
       return null;
     }
     byte[] bytes = zooKeeper.getData(paths.of(key), false, stat);
@@ -130,7 +136,9 @@ final class PlanFollower {
     Document document = DocumentFormat.read(key.kind(), fields);
     // What a later version has added must not be lost. The member document is only deleted.
     boolean understood =
-        key.kind() == DocumentKey.Kind.MEMBER || fields.extras().equals(UnknownFields.NONE);
+        isLease
+            ? LeaseMarks.note(lease, key, stat, fields.extras())
+            : key.kind() == DocumentKey.Kind.MEMBER || fields.extras().equals(UnknownFields.NONE);
     return understood
         ? new Stored(
             key,

@@ -23,6 +23,9 @@ public final class ZnodePaths {
   public static final List<Kind> KINDS_BY_NODE =
       Arrays.stream(Kind.values()).filter(kind -> !kind.isSingle()).toList();
 
+  /** How the name of the child begins that tells a lease from an earlier one. */
+  public static final String MARK = "mark-";
+
   private static final String CODE = "code";
 
   private final String root;
@@ -96,7 +99,8 @@ public final class ZnodePaths {
     }
     List<String> names = List.of(path.substring(root.length() + 1).split("/"));
     int length = names.size();
-    if (length > 1 && DocumentParts.isPartOrChunk(names.get(length - 1))) {
+    String last = names.get(length - 1);
+    if (length > 1 && (DocumentParts.isPartOrChunk(last) || last.startsWith(MARK))) {
       DocumentKey whole = keyOf(names.subList(0, length - 1));
       if (whole != null) {
         return whole;

@@ -90,6 +90,7 @@ public final class DocumentReader {
     /** The names of all that are there. */
     private Set<String> present = Set.of();
 
+    private @Nullable String mark;
     private Stat stat = new Stat();
     private byte[] own = new byte[0];
     private int failures;
@@ -112,7 +113,7 @@ public final class DocumentReader {
             }
             take(read, data, List.of());
             StoredForm last = lastForm();
-            if (stat.getNumChildren() == 0) {
+            if (stat.getNumChildren() == 0 || takeKnownMark()) {
               finish();
             } else {
               readWithParts(
@@ -124,6 +125,15 @@ public final class DocumentReader {
           null);
     }
 
+    /** The mark of a lease stays the same, so a renewal is read with one request. */
+    private boolean takeKnownMark() {
+      LastReadings.Reading last = lastReadings.newest(key);
+      if (last != null && last.created() == stat.getCzxid() && stat.getPzxid() == stat.getCzxid()) {
+        mark = last.mark();
+      }
+      return mark != null;
+    }
+
     private void take(Stat read, byte @Nullable [] data, List<String> names) {
       if (read.getMzxid() != stat.getMzxid()) {
         failures = Math.min(failures, 1); // It was written meanwhile, which is no damage.
@@ -131,6 +141,7 @@ public final class DocumentReader {
       stat = read;
       own = data == null ? new byte[0] : data;
       children.clear();
+      mark = key.kind() == DocumentKey.Kind.LEASE ? LeaseMarks.find(names) : null;
       present =
           names.isEmpty()
               ? Set.of()
@@ -248,7 +259,11 @@ public final class DocumentReader {
           return;
         }
       }
-      addCode(form, extras);
+      if (mark != null && !mark.equals(LeaseMarks.named(extras))) {
+        unreadable("it was written for an earlier lease of that name", false);
+      } else {
+        addCode(form, extras);
+      }
     }
 
     private ObjectNode joined() {
@@ -309,8 +324,7 @@ public final class DocumentReader {
     }
 
     private void found(@Nullable StoredForm form, UnknownFields extras, @Nullable String problem) {
-      lastReadings.note(
-          key, new LastReadings.Reading(stat.getVersion(), stat.getMzxid(), present, extras, form));
+      lastReadings.note(key, new LastReadings.Reading(stat, mark, present, extras, form));
       answer.found(
           new Stored(
               key,

@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,8 @@ public final class LastReadings {
    *
    * @param version the version that was read
    * @param modified the transaction that wrote it
+   * @param created the transaction that created it
+   * @param mark the {@linkplain LeaseMarks mark} of a lease, or null
    * @param parts which parts are there, needed by the document or not
    * @param extras what this version does not know
    * @param form how it is stored; null if it is unreadable, or may have been damaged since
@@ -39,11 +42,22 @@ public final class LastReadings {
   record Reading(
       int version,
       long modified,
+      long created,
+      @Nullable String mark,
       Set<String> parts,
       UnknownFields extras,
       @Nullable StoredForm form) {
     Reading {
       parts = Set.copyOf(parts);
+    }
+
+    Reading(
+        Stat stat,
+        @Nullable String mark,
+        Set<String> parts,
+        UnknownFields extras,
+        @Nullable StoredForm form) {
+      this(stat.getVersion(), stat.getMzxid(), stat.getCzxid(), mark, parts, extras, form);
     }
   }
 
@@ -80,7 +94,15 @@ public final class LastReadings {
   void distrust(DocumentKey key) {
     readings.computeIfPresent(
         key,
-        (same, old) -> new Reading(old.version(), old.modified(), old.parts(), old.extras(), null));
+        (same, old) ->
+            new Reading(
+                old.version(),
+                old.modified(),
+                old.created(),
+                old.mark(),
+                old.parts(),
+                old.extras(),
+                null));
   }
 
   /** The same for all documents, after a time in which damage would not have been heard of. */
@@ -98,6 +120,11 @@ public final class LastReadings {
         !readings.containsKey(DocumentKey.CONFIG) && !readings.containsKey(DocumentKey.TERM);
     return (first && written instanceof MemberDocument member ? member.featureSet() : featureSet)
         >= FeatureSet.COMPRESSION;
+  }
+
+  /** Returns whether a new lease gets a mark. Older versions have no use for it. */
+  boolean marksLeases() {
+    return featureSet >= FeatureSet.DELETED_LEASES || !readings.containsKey(DocumentKey.CONFIG);
   }
 
   /** Notes that a document is not there. */

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,10 +47,14 @@ public final class MultiRequest {
   private final ZnodePaths paths;
   private final LastReadings lastReadings;
   private final AccessLists access;
+  private final Map<DocumentKey, Long> leases;
   private final List<Op> operations = new ArrayList<>();
   private final List<DocumentKey> keys = new ArrayList<>();
   private final List<Written> written = new ArrayList<>();
   private final List<DocumentKey> listing = new ArrayList<>();
+
+  /** The marks that are checked. The last reading of a lease can change meanwhile. */
+  private final Map<DocumentKey, @Nullable String> marks = new HashMap<>();
 
   /**
    * A plan stays in one znode, and so do the orders copied from it: the copier does not know which
@@ -64,7 +69,12 @@ public final class MultiRequest {
    *
    * @param operation which operation writes the document's own znode
    */
-  private record Written(DocumentKey key, StoredForm form, int operation, UnknownFields extras) {}
+  private record Written(
+      DocumentKey key,
+      StoredForm form,
+      int operation,
+      UnknownFields extras,
+      @Nullable String mark) {}
 
   /**
    * Makes the multi.
@@ -83,6 +93,8 @@ public final class MultiRequest {
     this.access = access.lists();
     this.withPlan =
         transaction.steps().stream().anyMatch(step -> step.key().kind() == DocumentKey.Kind.PLAN);
+    this.leases = transaction.leases();
+    leases.forEach(this::restOn);
     transaction.steps().forEach(this::add);
     boolean itself =
         transaction.steps().stream().anyMatch(step -> step.key().equals(DocumentKey.ACCESS));
@@ -130,23 +142,20 @@ public final class MultiRequest {
 
   /**
    * Returns how the documents read now, and remembers it; null if the server does not tell, as
-   * older ones do not of what was created, 3.6 for one.
+   * older ones do not of what was created, 3.6 for one. Also null if a lease without a mark has
+   * turned out to be a later one.
    */
   @Nullable List<Stored> stored(List<OpResult> results) {
     List<Stored> stored = new ArrayList<>();
     for (Written one : written) {
       Stat stat = statOf(results.get(one.operation()));
-      if (stat == null) {
+      if (stat == null || leases.getOrDefault(one.key(), stat.getCzxid()) != stat.getCzxid()) {
         return null;
       }
       lastReadings.note(
           one.key(),
           new LastReadings.Reading(
-              stat.getVersion(),
-              stat.getMzxid(),
-              one.form().children().keySet(),
-              one.extras(),
-              one.form()));
+              stat, one.mark(), one.form().children().keySet(), one.extras(), one.form()));
       stored.add(
           new Stored(
               one.key(),
@@ -174,23 +183,55 @@ public final class MultiRequest {
     } else if (step instanceof Transaction.Set set) {
       set(key, set);
     } else if (step instanceof Transaction.Create create) {
-      StoredForm form = form(key, create.document(), UnknownFields.NONE, null);
-      written.add(new Written(key, form, operations.size(), UnknownFields.NONE));
-      create(key, paths.of(key), form.own());
-      form.children().forEach((name, content) -> create(key, partPath(key, name), content));
+      create(key, create.document());
     } else if (step instanceof Transaction.Delete delete) {
       present(key, delete.version()).forEach(name -> add(key, Op.delete(partPath(key, name), -1)));
+      String mark = mark(key);
+      if (mark != null) {
+        add(key, Op.delete(partPath(key, mark), -1));
+      }
       add(key, Op.delete(paths.of(key), delete.version()));
+    }
+  }
+
+  /** Adds what fails if a lease is not the one that this transaction has created. */
+  private void restOn(DocumentKey lease, long created) {
+    LastReadings.Reading reading = lastReadings.newest(lease);
+    String mark =
+        reading == null || reading.created() != created ? LeaseMarks.OUTDATED : reading.mark();
+    marks.put(lease, mark);
+    add(lease, Op.check(mark == null ? paths.of(lease) : partPath(lease, mark), -1));
+  }
+
+  private @Nullable String mark(DocumentKey key) {
+    LastReadings.Reading reading = lastReadings.newest(key);
+    return marks.containsKey(key) || reading == null ? marks.get(key) : reading.mark();
+  }
+
+  private void create(DocumentKey key, Document document) {
+    String mark =
+        key.kind() == DocumentKey.Kind.LEASE && lastReadings.marksLeases()
+            ? LeaseMarks.draw()
+            : null;
+    UnknownFields extras = LeaseMarks.naming(mark, UnknownFields.NONE);
+    StoredForm form = form(key, document, extras, null);
+    written.add(new Written(key, form, operations.size(), extras, mark));
+    create(key, paths.of(key), form.own());
+    form.children().forEach((name, content) -> create(key, partPath(key, name), content));
+    if (mark != null) {
+      create(key, partPath(key, mark), new byte[0]);
     }
   }
 
   private void set(DocumentKey key, Transaction.Set set) {
     LastReadings.Reading reading = lastReadings.of(key, set.version());
-    UnknownFields extras = reading == null ? UnknownFields.NONE : reading.extras();
+    String mark = mark(key);
+    UnknownFields extras =
+        LeaseMarks.naming(mark, reading == null ? UnknownFields.NONE : reading.extras());
     StoredForm before = reading == null ? null : reading.form();
     StoredForm form = form(key, set.document(), extras, before);
     Set<String> present = new HashSet<>(present(key, set.version()));
-    written.add(new Written(key, form, operations.size(), extras));
+    written.add(new Written(key, form, operations.size(), extras, mark));
     add(key, Op.setData(paths.of(key), form.own(), set.version()));
     form.children()
         .forEach(

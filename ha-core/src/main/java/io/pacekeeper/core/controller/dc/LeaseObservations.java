@@ -5,7 +5,6 @@ import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.lease.LeaseObservation;
 import java.time.Duration;
 import java.util.SortedMap;
@@ -43,8 +42,7 @@ public final class LeaseObservations {
   }
 
   private boolean isForgotten(String node) {
-    LeaseDocument lease = self.documents.get(DocumentKey.lease(node), LeaseDocument.class);
-    return lease != null && lease.state().isOver() && !self.documents.has(DocumentKey.report(node));
+    return self.documents.isGone(node) && !self.documents.has(DocumentKey.report(node));
   }
 
   /** Returns the last observation, or null. */

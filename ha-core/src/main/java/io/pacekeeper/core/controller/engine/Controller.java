@@ -31,7 +31,6 @@ import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
-import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.Stored;
@@ -61,7 +60,7 @@ public final class Controller {
   private static final long RETRY_REFUSED = Duration.ofSeconds(1).toNanos();
 
   private final BiFunction<Cib, Instant, Transition> scheduler;
-  private final Outbox out = new Outbox();
+  private final Outbox out;
   private final DocumentCache documents = new DocumentCache();
   private final NodeContext self;
   private final Services services;
@@ -115,6 +114,7 @@ public final class Controller {
       BiFunction<Cib, Instant, Transition> scheduler,
       int warmupDecisions) {
     this.scheduler = scheduler;
+    out = new Outbox(options.node(), documents);
     self = new NodeContext(options, out, documents);
     services =
         new Services(
@@ -341,12 +341,11 @@ public final class Controller {
 
   /** Returns whether a missing document should exist. Documents of former nodes may be missing. */
   private boolean isMissed(DocumentKey key) {
-    LeaseDocument lease = documents.get(DocumentKey.lease(key.node()), LeaseDocument.class);
     return !key.kind().isEphemeral()
         && key.kind() != Kind.PLAN
         && (key.kind() != Kind.REPORT || self.observes() || key.equals(self.reportKey))
         && self.takesPart()
-        && (key.kind() == Kind.LEASE || lease == null || !lease.state().isOver());
+        && (key.kind().isSingle() || !documents.isGone(key.node()));
   }
 
   private void advance(Moment now) {

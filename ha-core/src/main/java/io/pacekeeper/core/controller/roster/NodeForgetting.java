@@ -72,8 +72,18 @@ public final class NodeForgetting {
     this.self = self;
   }
 
-  /** Returns who is to be forgotten now, given the nodes that the cluster lists. */
+  /** Returns what is to be forgotten now, given the nodes that the cluster lists. */
   public Forgotten advance(SortedMap<String, NodeFacts> nodes, Moment now) {
+    Forgotten forgotten = nodesToForget(nodes, now);
+    ConfigDocument config = self.config();
+    return forgotten.steps().isEmpty()
+            && config != null
+            && config.featureSet() >= FeatureSet.DELETED_LEASES
+        ? new Forgotten(FormerLeases.deletions(self.documents, nodes.keySet()), new TreeMap<>())
+        : forgotten;
+  }
+
+  private Forgotten nodesToForget(SortedMap<String, NodeFacts> nodes, Moment now) {
     wakeAtNanos = Long.MAX_VALUE;
     List<KnownNode> absent = absent(nodes, now);
     ConfigDocument config = self.documents.get(DocumentKey.CONFIG, ConfigDocument.class);

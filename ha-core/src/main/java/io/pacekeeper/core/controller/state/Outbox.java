@@ -6,6 +6,7 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.node.Documents;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,13 +50,26 @@ public final class Outbox {
 
   private List<Effect> effects = new ArrayList<>();
   private final Map<Long, Consumer<Answer>> waiting = new HashMap<>();
+  private final Documents documents;
+  private final DocumentKey ownLease;
   private long lastRequest;
 
-  /** Sends a transaction; a later step calls the handler with the answer. */
+  /** Creates the outbox of a node that decides from these documents. */
+  public Outbox(String node, Documents documents) {
+    this.documents = documents;
+    this.ownLease = DocumentKey.lease(node);
+  }
+
+  /**
+   * Sends a transaction; a later step calls the handler with the answer. However late it arrives,
+   * it cannot change the documents of a later node with the same name.
+   */
   public void commit(List<Transaction.Step> steps, Consumer<Answer> handler) {
     long request = ++lastRequest;
     waiting.put(request, handler);
-    effects.add(new Effect.Commit(request, new Transaction(steps)));
+    Transaction transaction =
+        new Transaction(steps).restingOn(documents.get(ownLease)).restingOnLeases(documents::get);
+    effects.add(new Effect.Commit(request, transaction));
   }
 
   /** Requests a read, and returns the number of the request. */

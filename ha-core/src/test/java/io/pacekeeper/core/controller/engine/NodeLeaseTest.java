@@ -90,15 +90,14 @@ class NodeLeaseTest {
   void itRenewsByComparingAndCountsFromTheSending() {
     node.pass(700);
     Effect.Commit renewal = commit(node.tick());
-    assertThat(renewal.transaction())
-        .isEqualTo(Transaction.of(new Transaction.Set(LEASE, 0, held)));
+    assertThat(renewal.transaction().steps()).containsExactly(new Transaction.Set(LEASE, 0, held));
     long sent = node.nanos;
     node.pass(400);
     assertThat(only(Effect.Guard.class, node.committed(renewal, 1)))
         .containsExactly(guard(until(sent), false));
     node.pass(600);
-    assertThat(commit(node.tick()).transaction())
-        .isEqualTo(Transaction.of(new Transaction.Set(LEASE, 1, held)));
+    assertThat(commit(node.tick()).transaction().steps())
+        .containsExactly(new Transaction.Set(LEASE, 1, held));
   }
 
   @Test
@@ -118,8 +117,8 @@ class NodeLeaseTest {
     assertThat(effects).contains(new Effect.Refresh(Set.of(LEASE)));
     node.pass(1000);
     assertThat(only(Effect.Commit.class, node.tick())).isEmpty();
-    assertThat(commit(node.tell(new Input.Changed(node.put(LEASE, 4, held)))).transaction())
-        .isEqualTo(Transaction.of(new Transaction.Set(LEASE, 4, held)));
+    assertThat(commit(node.tell(new Input.Changed(node.put(LEASE, 4, held)))).transaction().steps())
+        .containsExactly(new Transaction.Set(LEASE, 4, held));
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +77,13 @@ final class TinyStore {
 
   /** Carries out a transaction of a node. */
   Result commit(String node, long session, Transaction transaction) {
+    for (Map.Entry<DocumentKey, Long> lease : transaction.leases().entrySet()) {
+      Stored current = stored.get(lease.getKey());
+      if (current == null || current.created() != lease.getValue()) {
+        conflicts++;
+        return new Result(List.of(), lease.getKey());
+      }
+    }
     SortedMap<DocumentKey, Stored> backup = new TreeMap<>(stored);
     List<Stored> written = new ArrayList<>();
     zxid++;

@@ -12,6 +12,7 @@ import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.TimingOptions;
+import io.pacekeeper.core.controller.state.DocumentCache;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrderedAction;
@@ -32,7 +33,7 @@ public final class ServicesBench {
   static final String NODE = "n1";
   static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
-  final Outbox out = new Outbox();
+  final Outbox out = new Outbox("node1", new DocumentCache());
   final Services services;
   final Map<String, ResourceDefinition> definitions = new TreeMap<>();
   final Set<String> leftAlone = new HashSet<>();

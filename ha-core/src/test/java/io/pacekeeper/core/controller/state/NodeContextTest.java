@@ -30,7 +30,7 @@ class NodeContextTest {
     DocumentCache documents = new DocumentCache();
     put(documents, DocumentKey.CONFIG, config());
     put(documents, DocumentKey.DIRECTIVES, banUntil(END));
-    NodeContext self = new NodeContext(options(), new Outbox(), documents);
+    NodeContext self = new NodeContext(options(), new Outbox("node1", documents), documents);
 
     self.setWall(END.plusSeconds(1));
     assertThat(locations(self)).isEmpty();

@@ -1,0 +1,75 @@
+package io.pacekeeper.core.controller.roster;
+
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.ElectedDocument;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.node.Documents;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Finds what the DC can delete of nodes that were forgotten or removed: their leases and their
+ * election records. The safety argument is in {@code docs/decisions/0003-lease.md}.
+ */
+final class FormerLeases {
+  /** The newest ones stay, because they tell {@link Replacements} who has come and gone. */
+  private static final int KEPT = 32;
+
+  /** The rest is left to the next transaction. */
+  private static final int MOST_STEPS = 500;
+
+  private FormerLeases() {}
+
+  /**
+   * Returns the steps that delete them.
+   *
+   * @param listed the nodes that the cluster lists
+   */
+  static List<Transaction.Step> deletions(Documents documents, Set<String> listed) {
+    List<Stored> former = new ArrayList<>(documents.all(Kind.LEASE));
+    former.removeIf(lease -> !isAllThatIsLeft(documents, lease, listed));
+    former.sort(Comparator.comparingLong(Stored::modified));
+    List<Stored> needless = new ArrayList<>(former.subList(0, Math.max(0, former.size() - KEPT)));
+
+    // These follow their lease. So does a declaration that a late write has brought back.
+    for (Kind kind : List.of(Kind.ELECTED, Kind.DECLARED)) {
+      for (Stored stored : documents.all(kind)) {
+        String node = stored.key().node();
+        if (!listed.contains(node)
+            && !documents.has(DocumentKey.lease(node))
+            && !hasHighestTerm(documents, stored)) {
+          needless.add(stored);
+        }
+      }
+    }
+    return needless.stream()
+        .limit(MOST_STEPS)
+        .<Transaction.Step>map(stored -> new Transaction.Delete(stored.key(), stored.version()))
+        .toList();
+  }
+
+  private static boolean isAllThatIsLeft(Documents documents, Stored stored, Set<String> listed) {
+    String node = stored.key().node();
+    LeaseDocument lease = stored.as(LeaseDocument.class);
+    return lease != null
+        && lease.state().isOver()
+        && !listed.contains(node)
+        && !documents.has(DocumentKey.host(node))
+        && Kind.TRACES.stream().noneMatch(kind -> documents.has(new DocumentKey(kind, node)))
+        // Otherwise its replacement could replace a second node.
+        && (lease.replacedBy() == null || !listed.contains(lease.replacedBy()));
+  }
+
+  /** The DC's own record keeps its term. A higher one is left from a term that was deleted. */
+  private static boolean hasHighestTerm(Documents documents, Stored stored) {
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
+    return stored.document() instanceof ElectedDocument elected
+        && (term == null || elected.term() > term.term());
+  }
+}
