@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param margin how much longer an observer waits, because clocks run at different rates
  * @param host what is known, once the lease is over, of the resources that outlive the JVM
  * @param replacedBy the node that has taken the place of this one, if it was forgotten for that
+ * @param renewed the store's transaction that wrote a revoked lease last before that, or 0
  */
 public record LeaseDocument(
     State state,
@@ -22,7 +23,8 @@ public record LeaseDocument(
     Duration length,
     Duration margin,
     Host host,
-    @Nullable String replacedBy)
+    @Nullable String replacedBy,
+    long renewed)
     implements Document {
   /** The holder of a lease that replaces a missing one. */
   private static final String NOBODY = "unknown";
@@ -72,6 +74,17 @@ public record LeaseDocument(
     this(state, incarnation, length, margin, host, null);
   }
 
+  /** Creates a lease that does not say when it was renewed. */
+  public LeaseDocument(
+      State state,
+      String incarnation,
+      Duration length,
+      Duration margin,
+      Host host,
+      @Nullable String replacedBy) {
+    this(state, incarnation, length, margin, host, replacedBy, 0);
+  }
+
   public LeaseDocument {
     length = Durations.atMostTenYears(length);
     margin = Durations.atMostTenYears(margin);
@@ -107,10 +120,21 @@ public record LeaseDocument(
     return new LeaseDocument(next, incarnation, length, margin, host);
   }
 
+  /** Returns the same lease revoked, given the transaction that wrote it last. */
+  public LeaseDocument revoked(long lastWritten) {
+    return new LeaseDocument(State.REVOKED, incarnation, length, margin, host, null, lastWritten);
+  }
+
   /** Returns the lease of an incarnation whose process is gone, with what is known of its host. */
   public LeaseDocument dead(Host known) {
     return new LeaseDocument(
-        state.isOver() ? state : State.DEAD, incarnation, length, margin, known, replacedBy);
+        state.isOver() ? state : State.DEAD,
+        incarnation,
+        length,
+        margin,
+        known,
+        replacedBy,
+        renewed);
   }
 
   /**

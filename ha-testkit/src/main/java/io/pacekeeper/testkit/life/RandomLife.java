@@ -171,10 +171,6 @@ final class RandomLife {
       // Without these jobs, it would be one more node of the other kind.
       lostJobs.forEach(job -> life.add(successor, job));
     }
-    if (newNames && withHost) {
-      // The loss is dated by its confirmation, which an outage of the store would put off.
-      life.rest();
-    }
     return true;
   }
 

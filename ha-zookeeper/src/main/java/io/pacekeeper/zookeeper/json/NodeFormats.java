@@ -128,7 +128,8 @@ final class NodeFormats {
         .text("length", lease.length())
         .text("margin", lease.margin())
         .word("host", lease.host(), LeaseDocument.Host.UNKNOWN)
-        .text("replacedBy", lease.replacedBy());
+        .text("replacedBy", lease.replacedBy())
+        .number("renewed", lease.renewed(), 0);
   }
 
   static LeaseDocument lease(JsonReader fields) {
@@ -138,7 +139,8 @@ final class NodeFormats {
         fields.duration("length"),
         fields.duration("margin"),
         fields.word("host", LeaseDocument.Host.class, LeaseDocument.Host.UNKNOWN),
-        fields.textOrNull("replacedBy"));
+        fields.textOrNull("replacedBy"),
+        fields.number("renewed", 0));
   }
 
   static void write(JsonWriter out, TermDocument term) {

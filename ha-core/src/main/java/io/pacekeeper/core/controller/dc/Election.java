@@ -313,7 +313,7 @@ public final class Election {
     DocumentKey fencing = DocumentKey.fencing(node);
     Stored history = self.documents.get(fencing);
     return List.of(
-        Transaction.write(key, stored, ended.with(LeaseDocument.State.REVOKED)),
+        Transaction.write(key, stored, ended.revoked(stored == null ? 0 : stored.modified())),
         Transaction.write(
             fencing,
             history,

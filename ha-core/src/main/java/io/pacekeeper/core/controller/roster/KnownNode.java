@@ -58,6 +58,11 @@ record KnownNode(
     return stored.created() > absent.stored.modified();
   }
 
+  /** Returns whether its name first joined after a lost node had renewed its lease last. */
+  boolean cameAfterTheLastRenewalOf(KnownNode lost) {
+    return lost.lease.renewed() != 0 && stored.created() > lost.lease.renewed();
+  }
+
   /** Returns when its name first joined, or null if it is not in that session any more. */
   @Nullable Instant arrival() {
     Stored member = documents.get(DocumentKey.member(name));

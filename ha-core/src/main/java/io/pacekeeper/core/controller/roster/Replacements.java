@@ -99,6 +99,10 @@ final class Replacements {
   }
 
   private boolean cameInTime(KnownNode other, KnownNode absent) {
+    // The time of a revocation says little if the store was away, or nobody was there to watch.
+    if (other.cameAfterTheLastRenewalOf(absent) && absent.age().compareTo(TOGETHER) >= 0) {
+      return true;
+    }
     if (!isAround(other, absent)) {
       return false;
     }
@@ -108,15 +112,7 @@ final class Replacements {
         || other.cameAfterTheEndOf(absent)
         // It came first, so there must be a sign that it was not meant to stand by the other.
         || (!absent.hasCrashed() && startedApart(other, absent, other.stored().created()))
-        || other.isOfAnotherReleaseThan(absent)
-        || hasFoundDead(overlap, absent);
-  }
-
-  /** The end of a node that nobody watched is dated by the arrival of the one that found it. */
-  private static boolean hasFoundDead(Duration overlap, KnownNode absent) {
-    return absent.lease().state() == LeaseDocument.State.REVOKED
-        && overlap.compareTo(absent.lease().length().dividedBy(4)) <= 0
-        && absent.age().compareTo(TOGETHER) >= 0;
+        || other.isOfAnotherReleaseThan(absent);
   }
 
   /** Returns whether a name is newer, and came after the end of the other or shortly before. */

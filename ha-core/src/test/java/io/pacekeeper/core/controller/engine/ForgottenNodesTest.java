@@ -132,6 +132,37 @@ class ForgottenNodesTest {
   }
 
   @Test
+  void aLostHostIsReplacedAlthoughAnOutageOfTheStorePutsOffItsRevocation() {
+    shop.start(OLD, "old");
+    shop.pass(70);
+    shop.crash("old");
+    shop.start(OLD, "new");
+
+    shop.cluster.node("new").disconnect();
+    shop.pass(20);
+    shop.cluster.node("new").connect();
+    shop.pass(15);
+
+    assertThat(shop.known()).containsExactly("new");
+  }
+
+  @Test
+  void ofTheNamesThatLeftBeforeTheUpgradeOneIsEnoughToKeepAService() {
+    shop.start(OLD, "old1", "old2", "old3");
+    shop.start(NEW, "new1");
+    for (String node : List.of("old1", "old2", "old3")) {
+      shop.leave(node);
+      shop.cluster.delete(DocumentKey.declared(node));
+    }
+    shop.pass(35);
+    assertThat(shop.known()).containsExactly("new1", "old3");
+    assertThat(shop.inForce()).contains(service("legacy"));
+
+    shop.start(NEW, "new2");
+    assertThat(shop.inForce()).isEqualTo(NEW.resources());
+  }
+
+  @Test
   void aCanaryOfAnotherReleaseNeedsNoReplacement() {
     shop.start(OLD, "n1");
     shop.start(new Release("shop", 2, NEW.resources()), "canary");
