@@ -1,5 +1,6 @@
 package io.pacekeeper.core.status;
 
+import com.google.common.collect.Sets;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.status.Warning.Kind;
 import io.pacekeeper.core.cib.Agreement;
@@ -12,9 +13,12 @@ import io.pacekeeper.core.document.MemberDocument.LeftAlone;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Makes warnings of what members say about their declarations and decisions. */
+/** Makes warnings of what nodes declare, and of what members say about that and their decisions. */
 final class NodeNotices {
   private final DocumentSet documents;
   private final ConfigDocument config;
@@ -36,13 +40,46 @@ final class NodeNotices {
         warnings.add(kind(key.node(), member), key.node(), key.node() + ": " + member.notice());
       }
     }
+    if (config.featureSet() >= FeatureSet.UNATTENDED) {
+      addAbsent(warnings);
+    }
+  }
+
+  /** Names the nodes that are down and hold up a deployment, or that alone have a service. */
+  private void addAbsent(Warnings warnings) {
+    Set<DeclaredDocument> running = Sets.newIdentityHashSet();
+    for (DocumentKey key : documents.keys(DocumentKey.Kind.MEMBER)) {
+      Optional.ofNullable(declared(key.node())).ifPresent(running::add);
+    }
+    for (DocumentKey key : documents.keys(DocumentKey.Kind.REPORT)) {
+      String node = key.node();
+      DeclaredDocument declared = declared(node);
+      if (running.isEmpty()
+          || !documents.isGone(node)
+          || running.stream().anyMatch(one -> Objects.equals(one, declared))) {
+        continue;
+      }
+      String effect =
+          declared == null
+              ? "its declarations are unknown, so the cluster changes and drops none"
+              : "the cluster keeps what it has declared, though no running node declares the same";
+      warnings.add(
+          Kind.MEMBERSHIP,
+          node,
+          "%s is down, and %s: start it, or run pk cluster node delete %s if it is gone for good"
+              .formatted(node, effect, node));
+    }
+  }
+
+  private @Nullable DeclaredDocument declared(String node) {
+    return documents.get(DocumentKey.declared(node), DeclaredDocument.class);
   }
 
   private Kind kind(String node, MemberDocument member) {
     if (!member.leftAlone().equals(LeftAlone.NOTHING)) {
       return Kind.DECISION;
     }
-    DeclaredDocument declared = documents.get(DocumentKey.declared(node), DeclaredDocument.class);
+    DeclaredDocument declared = declared(node);
     return declared == null || config.featureSet() < FeatureSet.UNATTENDED
         ? Kind.CONFIGURATION
         : kinds.computeIfAbsent(
