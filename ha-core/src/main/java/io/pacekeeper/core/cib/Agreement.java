@@ -47,12 +47,14 @@ public record Agreement(
                       .map(DeclaredDocument::declarations)
                       .toList();
               long highest = all.stream().mapToLong(Application::version).max().orElse(0);
-              // A node with a higher version replaces the declarations itself.
-              if (!name.equals(ConfigDocument.ADMINISTRATOR) && highest <= inForce.version()) {
-                applications.put(
-                    name,
-                    new Release(inForce, all, highest, one -> rival(config, name, one) == null)
-                        .agreed());
+              if (!name.equals(ConfigDocument.ADMINISTRATOR)) {
+                // A node with a higher version replaces the declarations itself.
+                if (highest <= inForce.version()) {
+                  applications.put(
+                      name,
+                      new Release(inForce, all, highest, one -> rival(config, name, one) == null)
+                          .agreed());
+                }
                 Set<String> ids = new TreeSet<>(inForce.resources().keySet());
                 all.forEach(one -> ids.removeIf(one.resources().keySet()::contains));
                 undeclared.put(name, ids);

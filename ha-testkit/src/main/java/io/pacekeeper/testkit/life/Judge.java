@@ -50,7 +50,7 @@ record Judge(Model model, Witness witness) {
   }
 
   private boolean isDropped(String id) {
-    return model.isSuperseded(id) && witness.running(id).isEmpty();
+    return model.isSuperseded(id) && !model.isOfNewestLiving(id) && witness.running(id).isEmpty();
   }
 
   private @Nullable ResourceDefinition inForce(String id) {

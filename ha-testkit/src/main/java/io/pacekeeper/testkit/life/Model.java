@@ -206,6 +206,13 @@ final class Model {
     return newest(id).isEmpty();
   }
 
+  /** Returns whether a living node declares a service, and none that is newer lives. */
+  boolean isOfNewestLiving(String id) {
+    return living().stream()
+        .anyMatch(
+            node -> node.declared.containsKey(id) && living().stream().noneMatch(node::isBehind));
+  }
+
   /** Returns the nodes that may run a service. */
   List<String> hosts(String id) {
     return living().stream()

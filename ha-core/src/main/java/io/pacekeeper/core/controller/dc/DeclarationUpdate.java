@@ -7,6 +7,7 @@ import io.pacekeeper.core.cib.Agreement;
 import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.roster.AbandonedReleases;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ChangeNote;
@@ -42,6 +43,7 @@ final class DeclarationUpdate {
   private static final long GRACE = Duration.ofSeconds(30).toNanos();
 
   private final NodeContext self;
+  private final AbandonedReleases abandoned = new AbandonedReleases();
 
   /** The transactions that wrote the documents from which the agreement was made. */
   private List<Long> basis = List.of();
@@ -65,6 +67,15 @@ final class DeclarationUpdate {
     ConfigDocument config = stored == null ? null : stored.as(ConfigDocument.class);
     if (stored == null || config == null || config.featureSet() < FeatureSet.UNATTENDED) {
       return List.of();
+    }
+    SortedMap<String, Application> lowered = abandoned.advance(self.documents, config, now);
+    wakeAtNanos = abandoned.wakeAtNanos();
+    if (!lowered.isEmpty()) {
+      String what =
+          "runs the services of an older version of %s again, because all newer nodes are down"
+              .formatted(String.join(", ", lowered.keySet()));
+      config.applications().forEach(lowered::putIfAbsent);
+      return List.of(write(stored, config, lowered, what, now));
     }
     List<Stored> declared = declarations(nodes);
     if (declared == null) {
@@ -97,14 +108,19 @@ final class DeclarationUpdate {
     }
     List<Transaction.Step> steps = new ArrayList<>();
     declared.forEach(one -> steps.add(new Transaction.Check(one.key(), one.version())));
-    ChangeNote note =
-        new ChangeNote(self.node(), "the DC", now.wall(), self.node(), describe(config, next));
-    steps.add(
-        new Transaction.Set(
-            DocumentKey.CONFIG,
-            stored.version(),
-            DeclaredProperties.apply(config, next).with(note)));
+    steps.add(write(stored, config, next, describe(config, next), now));
     return steps;
+  }
+
+  private Transaction.Step write(
+      Stored stored,
+      ConfigDocument config,
+      SortedMap<String, Application> next,
+      String what,
+      Moment now) {
+    ChangeNote note = new ChangeNote(self.node(), "the DC", now.wall(), self.node(), what);
+    return new Transaction.Set(
+        DocumentKey.CONFIG, stored.version(), DeclaredProperties.apply(config, next).with(note));
   }
 
   /** Returns what each node that has ever joined declares, or null if that is unknown for one. */

@@ -15,7 +15,9 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.protocol.FeatureSet;
+import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
+import java.util.List;
 import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
 
@@ -85,6 +87,47 @@ class AgreedDeclarationsTest {
 
     shop.start(release(NEW_LEDGER), "n2");
     assertThat(shop.inForce()).containsExactly(NEW_LEDGER);
+  }
+
+  @Test
+  void theServicesOfTheOlderVersionRunWhileAllNewerNodesAreDown() {
+    Release canary = new Release("shop", 2, NEW_LEDGER, SEARCH);
+    shop.start(release(LEDGER, LEGACY), "n1");
+    shop.start(canary, "canary");
+    shop.crash("canary");
+
+    shop.pass(30);
+    assertThat(shop.active()).as("it may be restarting").containsExactly("ledger");
+    shop.pass(12);
+    assertThat(shop.active()).containsExactly("ledger", "legacy");
+    assertThat(shop.inForce()).containsExactly(NEW_LEDGER, LEGACY, SEARCH);
+    assertThat(warnings())
+        .contains(
+            "canary is down, and the cluster keeps what it has declared, though no running node"
+                + " declares the same: start it, or run pk cluster node delete canary if it is gone"
+                + " for good");
+
+    shop.start(canary, "canary");
+    assertThat(shop.active()).containsExactly("ledger", "search");
+  }
+
+  @Test
+  void theStatusNamesANodeWhoseDeclarationsAreUnknownAndNoneThatIsLikeItsPeers() {
+    shop.start(release(LEDGER), "n1", "n2", "n3");
+    shop.crash("n2");
+    shop.crash("n3");
+    shop.cluster.delete(DocumentKey.declared("n2"));
+    shop.pass(10);
+    assertThat(warnings())
+        .singleElement()
+        .asString()
+        .startsWith("n2 is down, and its declarations are unknown");
+  }
+
+  private List<String> warnings() {
+    return ClusterView.of(shop.cluster.store.values(), shop.cluster.now().wall())
+        .status()
+        .warnings();
   }
 
   @Test
