@@ -77,6 +77,13 @@ record Chronicle(Witness witness, Instant origin) {
     return null;
   }
 
+  /** Returns whether the history says that the companion of a node has killed it since then. */
+  boolean explainsKill(ClusterHistory history, String node, Instant since) {
+    return history.events().stream()
+        .filter(event -> node.equals(event.node()) && event.at().isAfter(since))
+        .anyMatch(event -> event.text().contains("companion has killed"));
+  }
+
   private long nanos(Instant time) {
     return Duration.between(origin, time).toNanos();
   }

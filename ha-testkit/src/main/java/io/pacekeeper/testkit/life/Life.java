@@ -145,6 +145,30 @@ final class Life {
     } else {
       cluster.node(node).kill();
     }
+    crashed(node);
+  }
+
+  /** Returns whether a node runs what may run only once, so that it must not pause for long. */
+  boolean isBusy(String node) {
+    return witness.running().stream()
+        .filter(one -> one.node.equals(node))
+        .anyMatch(one -> !Feature.resource(one.id()).definition().isAnonymousClone());
+  }
+
+  /** Stops the JVM of a busy node at a breakpoint, until its companion has killed it. */
+  void debug(String node) {
+    note(node + " stops at a breakpoint");
+    Instant begin = cluster.wall();
+    cluster.happen(new Happening.Fault(node + " pauses"));
+    cluster.node(node).pause(RESTS_WITHIN.toNanos(), false);
+    await(node + " is not killed", () -> cluster.node(node).process() == null);
+    if (!cluster.runUntil(LOOK, () -> chronicle.explainsKill(history(), node, begin))) {
+      throw new AssertionError("Past: the history does not say why " + node + " was killed");
+    }
+    crashed(node);
+  }
+
+  private void crashed(String node) {
     model.ended(node, State.CRASHED);
     stoppedWithoutStore.remove(node); // It may not have reported that yet.
   }
@@ -312,7 +336,7 @@ final class Life {
             judge.truth(status, failuresCount),
             judge.locates(asker(), process(asker()).located()),
             chronicle.timeline(new ServiceTimeline(view), cluster.wall()),
-            chronicle.history(ClusterHistory.of(cluster.store().readAll()), stoppedWithoutStore),
+            chronicle.history(history(), stoppedWithoutStore),
             judge.bounded(status, cluster.store().log().documents().keySet()))
         .filter(Objects::nonNull)
         .findFirst()
@@ -321,6 +345,10 @@ final class Life {
 
   ClusterStatus status() {
     return view().status();
+  }
+
+  private ClusterHistory history() {
+    return ClusterHistory.of(cluster.store().readAll());
   }
 
   private ClusterView view() {

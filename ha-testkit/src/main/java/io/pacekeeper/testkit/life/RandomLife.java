@@ -156,7 +156,11 @@ final class RandomLife {
     life.tell("a crash");
     String node = random.pick(living());
     Model.Node crashed = model.node(node);
-    life.crash(node, withHost);
+    if (!withHost && life.isBusy(node) && random.chance(0.3)) {
+      life.debug(node);
+    } else {
+      life.crash(node, withHost);
+    }
     if (living().isEmpty()) {
       pause();
     } else {

@@ -40,6 +40,7 @@ final class SimulatedDeathRecord implements DeathRecord {
   private @Nullable DeathReport<Transaction> report;
   private long giveUpAtNanos;
   private long request;
+  private String killedFor = "";
 
   /** What the companion has heard of its node so far, which may be outdated. */
   private PreparedDeath<Transaction> prepared;
@@ -85,6 +86,11 @@ final class SimulatedDeathRecord implements DeathRecord {
   }
 
   @Override
+  public void killed(String why) {
+    killedFor = why;
+  }
+
+  @Override
   public void close() {
     layer.close();
   }
@@ -95,7 +101,7 @@ final class SimulatedDeathRecord implements DeathRecord {
   }
 
   private DeathReport<Transaction> newReport(String incarnation, Host host) {
-    DeathCertificate certificate = new DeathCertificate(node, incarnation, host);
+    DeathCertificate certificate = new DeathCertificate(node, incarnation, host, killedFor);
     report = new DeathReport<>(certificate, List::of, clock.now().nanos(), giveUpAtNanos);
     return report;
   }
