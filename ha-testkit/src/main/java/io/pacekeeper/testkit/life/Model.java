@@ -104,12 +104,21 @@ final class Model {
         (id, definitions) -> {
           Set<ResourceDefinition> declared = new LinkedHashSet<>();
           newest(id).forEach(node -> declared.add(node.declared.get(id)));
+          // A node that is down brings its definition back if it is the last of its application.
+          newest(id).stream()
+              .filter(this::isLastOfItsApplication)
+              .forEach(node -> definitions.add(node.declared.get(id)));
           if (declared.size() == 1
               && (!renumbers(definitions) || isRaised(newest(id).get(0).release))) {
             definitions.clear();
             definitions.addAll(declared);
           }
         });
+  }
+
+  private boolean isLastOfItsApplication(Node node) {
+    return living().stream()
+        .noneMatch(other -> other.release.application().equals(node.release.application()));
   }
 
   /** Agreement does not change the number of shards. Only a higher version does. */
