@@ -1,9 +1,12 @@
 package io.pacekeeper.runtime.event;
 
+import com.google.common.base.CharMatcher;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ClusterListener;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.runtime.log.LogContext;
+import io.pacekeeper.runtime.log.RepeatedFailures;
 import io.pacekeeper.runtime.log.SafeLog;
 import io.pacekeeper.runtime.thread.Persistent;
 import java.time.Duration;
@@ -37,6 +40,7 @@ public final class EventDispatcher implements Consumer<ClusterEvent>, AutoClosea
   private final Thread thread;
   private final List<ClusterListener> listeners = new CopyOnWriteArrayList<>();
 
+  private final RepeatedFailures failedStarts = new RepeatedFailures(System::nanoTime);
   private final BlockingQueue<Item> queue = new ArrayBlockingQueue<>(CAPACITY);
 
   /** Tells the listeners of single resources what is new. Called after each item. */
@@ -181,10 +185,32 @@ public final class EventDispatcher implements Consumer<ClusterEvent>, AutoClosea
   }
 
   private void write(ClusterEvent event) {
-    if (isBad(event)) {
+    if (event instanceof ClusterEvent.ResourceStarted started) {
+      failedStarts.succeeded(started.resource());
+    }
+    if (event instanceof ClusterEvent.OperationFailed failed
+        && failed.operation() == Operation.START) {
+      writeFailedStart(failed);
+    } else if (event instanceof ClusterEvent.ResourceStopped stopped
+        && failedStarts.repeats(stopped.resource())) {
+      LOG.debug("cluster={} {}", cluster, event.describe());
+    } else if (isBad(event)) {
       LOG.warn("cluster={} {}", cluster, event.describe());
     } else if (LOG.isInfoEnabled()) {
       LOG.info("cluster={} {}", cluster, event.describe());
+    }
+  }
+
+  private void writeFailedStart(ClusterEvent.OperationFailed failed) {
+    // Ports, times and counts differ between attempts.
+    String cause = CharMatcher.inRange('0', '9').removeFrom(failed.reason());
+    RepeatedFailures.Verdict verdict = failedStarts.failed(failed.resource(), cause);
+    if (verdict.news()) {
+      LOG.warn("cluster={} {}", cluster, failed.describe());
+    } else if (verdict.repeats() > 0) {
+      LOG.warn("cluster={} {}; repeats: {}", cluster, failed.describe(), verdict.repeats());
+    } else {
+      LOG.debug("cluster={} {}", cluster, failed.describe());
     }
   }
 

@@ -37,6 +37,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
   private final TaskThreads threads;
   private final ActiveResources shown;
   private final Observers observers;
+  private final FailureTraces traces;
 
   /** The resources that this node has code for, by id. */
   private final Map<String, Resource> resources = new ConcurrentHashMap<>();
@@ -87,6 +88,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
     this.threads = threads;
     this.shown = shown;
     this.observers = observers;
+    this.traces = new FailureTraces(LOG, log.cluster());
     OperationAnswers.load();
   }
 
@@ -204,6 +206,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
     Throwable thrown = null;
     try {
       answer = perform(call);
+      traces.returned(operation);
     } catch (AgentFailure e) {
       thrown = e;
       answer =
@@ -211,14 +214,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
               operation.id(), OperationAnswers.shortened(e.reason()), null, e.result());
     } catch (Throwable e) {
       thrown = e;
-      LOG.warn(
-          "cluster={} resource={} {} failed",
-          log.cluster(),
-          operation.resource(),
-          callback != null
-              ? callback.name()
-              : operation.operation().name().toLowerCase(Locale.ROOT),
-          e);
+      traces.threw(operation, e);
       answer =
           new Input.OperationReturned(operation.id(), OperationAnswers.shortened(e.toString()));
     }

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.runtime.TestLoggers;
 import io.pacekeeper.runtime.log.LogContext;
 import java.time.Duration;
@@ -144,6 +145,28 @@ class EventDispatcherTest {
         .containsExactly(
             "INFO cluster=shop node1 is online",
             "WARN cluster=shop node2 is unclean: its lease was not renewed");
+  }
+
+  @Test
+  void theRepeatsOfAFailedStartAreToldButNotLogged() {
+    events.add(heard::add);
+    events.start();
+
+    for (int attempt = 0; attempt < 3; attempt++) {
+      String reason = "java.io.IOException: no answer on port " + attempt;
+      events.accept(new ClusterEvent.OperationFailed("node1", "mail", Operation.START, 1, reason));
+      events.accept(new ClusterEvent.ResourceStopped("node1", "mail", Duration.ZERO));
+    }
+    events.accept(new ClusterEvent.ResourceStarted("node1", "mail", 7, Duration.ZERO));
+    events.accept(new ClusterEvent.ResourceStopped("node1", "mail", Duration.ZERO));
+
+    await().until(() -> heard.size() == 8);
+    assertThat(lines.text)
+        .containsExactly(
+            "WARN cluster=shop " + heard.get(0).describe(),
+            "INFO cluster=shop " + heard.get(1).describe(),
+            "INFO cluster=shop " + heard.get(6).describe(),
+            "INFO cluster=shop " + heard.get(7).describe());
   }
 
   @Test

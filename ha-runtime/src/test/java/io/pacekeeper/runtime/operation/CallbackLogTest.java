@@ -2,14 +2,24 @@ package io.pacekeeper.runtime.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.runtime.TestLoggers;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -17,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.MDC;
 
-/** What SLF4J's MDC has inside the callbacks of resources. */
+/** What SLF4J's MDC has inside the callbacks of resources, and what is logged when they fail. */
 @Timeout(30)
 class CallbackLogTest extends OperationRunnerFixture {
   private static final Map<String, String> ALL =
@@ -122,6 +132,46 @@ class CallbackLogTest extends OperationRunnerFixture {
 
     assertThat(next()).containsAllEntriesOf(ALL).containsEntry("request", "12");
     assertThat(MDC.getCopyOfContextMap()).isEqualTo(own);
+  }
+
+  @Test
+  void aFailureThatRepeatsHasItsStackTraceLoggedOnceUntilItEnds() throws Exception {
+    Logger logger = TestLoggers.of(ThreadedOperationRunner.class);
+    List<String> traces = new CopyOnWriteArrayList<>();
+    AppenderBase<ILoggingEvent> appender =
+        new AppenderBase<>() {
+          @Override
+          protected void append(ILoggingEvent line) {
+            if (line.getLevel() == Level.WARN && line.getFormattedMessage().contains("=outbox ")) {
+              traces.add(line.getThrowableProxy().getMessage());
+            }
+          }
+        };
+    appender.start();
+    logger.addAppender(appender);
+    Deque<String> outcomes = new ArrayDeque<>(List.of("first", "again", "", "anew"));
+    script(
+        "outbox",
+        new ScriptedAgent() {
+          @Override
+          void starting() throws IOException {
+            String outcome = outcomes.remove();
+            if (!outcome.isEmpty()) {
+              throw new IOException(outcome);
+            }
+          }
+        });
+
+    try {
+      for (int token = 1; token <= 4; token++) {
+        result(start("outbox", token));
+        result(stop("outbox", token));
+      }
+    } finally {
+      logger.detachAppender(appender);
+    }
+
+    assertThat(traces).containsExactly("first", "anew");
   }
 
   private Map<String, String> next() throws InterruptedException {

@@ -236,7 +236,9 @@ public final class DesignatedController {
     SortedMap<String, OrdersDocument> orders = orders(config, effective, nodes, next, now);
     orders.forEach((node, document) -> steps.add(write(node, document)));
     if (!orders.isEmpty()) {
-      events.add(TransitionNotes.event(next, orders, ""));
+      if (!history.onlyRepeats(next, orders)) {
+        events.add(TransitionNotes.event(next, orders, ""));
+      }
       steps.addAll(StopOnlyClaims.steps(self, nodes, events));
     }
     if (steps.isEmpty()) {

@@ -45,7 +45,8 @@ final class HistoryWriter {
   private static final int MOST_WAITING = 100;
 
   private final NodeContext self;
-  private final ReportComparison reported = new ReportComparison();
+  private final RepeatedStarts repeats;
+  private final ReportComparison reported;
   private final MoveReasons reasons;
 
   /** The transaction that wrote the configuration whose resources are remembered. */
@@ -88,6 +89,8 @@ final class HistoryWriter {
   /** Creates the writer of a DC; its election is the first entry. */
   HistoryWriter(NodeContext self, TermDocument term) {
     this.self = self;
+    this.repeats = new RepeatedStarts(self.out::publish);
+    this.reported = new ReportComparison(repeats);
     this.reasons = new MoveReasons(self);
     String text = new ClusterEvent.DcElected(term.node(), term.term()).describe();
     add(List.of(new Note(self.wall(), Kind.ELECTION, term.node(), null, 0, text)));
@@ -165,9 +168,21 @@ final class HistoryWriter {
     events.forEach(event -> notes.addAll(notes(event)));
     TransitionNotes transition =
         TransitionNotes.of(number, orders, this::home, reasons, self.wall());
-    notes.addAll(transition.notes());
+    List<ClusterEvent> told = transition.moves();
+    if (onlyRepeats(number, orders)) {
+      told.add(0, TransitionNotes.event(number, orders, ""));
+      repeats.withhold(number, orders, transition.notes(), told);
+      told = List.of();
+    } else {
+      notes.addAll(transition.notes());
+    }
     proposed = notes;
-    return transition.moves();
+    return told;
+  }
+
+  /** Returns whether a transition only repeats failed starts. It is told if one succeeds. */
+  boolean onlyRepeats(OrderNumber number, SortedMap<String, OrdersDocument> orders) {
+    return repeats.areAll(number, orders);
   }
 
   /** Adds the orders of a node's succession plan, and returns the events that tell of the moves. */

@@ -26,14 +26,20 @@ import org.jspecify.annotations.Nullable;
 final class ReportComparison {
   private final Map<String, ReportDocument> seen = new HashMap<>();
   private final Map<String, Home> homes = new HashMap<>();
+  private final RepeatedStarts repeats;
   private boolean begun;
 
   /** The node where a resource was active, and the token of its start. */
   private record Home(String node, long token) {}
 
-  /** Reads all reports, and returns the failures that are new. */
+  ReportComparison(RepeatedStarts repeats) {
+    this.repeats = repeats;
+  }
+
+  /** Reads all reports, and returns what is to be told of failures and of their ends. */
   List<Note> look(Collection<Stored> reports, Instant at) {
     List<Note> failures = new ArrayList<>();
+    repeats.expire(at, failures);
     for (Stored stored : reports) {
       ReportDocument report = stored.as(ReportDocument.class);
       String node = stored.key().node();
@@ -68,11 +74,14 @@ final class ReportComparison {
                     resource,
                     new Home(node, state.token()),
                     (known, one) -> known.token() > one.token() ? known : one);
+                repeats.started(resource, node, state.token(), at, failures);
               }
               ResourceState then =
                   before == null || !same ? null : before.resources().get(resource);
               Failure failure = state.failure();
-              if (failure != null && !isKnown(failure, then)) {
+              if (failure != null
+                  && !isKnown(failure, then)
+                  && !repeats.failed(resource, node, state, failure, at, failures)) {
                 failures.add(failed(node, resource, failure, state.failcount(), at));
               }
             });

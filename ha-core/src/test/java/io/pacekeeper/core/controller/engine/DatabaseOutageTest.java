@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
@@ -120,6 +121,65 @@ class DatabaseOutageTest {
     assertThat(attempts).isEmpty();
   }
 
+  private List<HistoryDocument.Entry> history() {
+    return cluster.read(DocumentKey.HISTORY, HistoryDocument.class).entries();
+  }
+
+  @Test
+  void repeatedAttemptsAreSummedUpInTheHistoryAtGrowingIntervals() {
+    start(outbox());
+    pass(60);
+    int before = history().size();
+    NODES.forEach(node -> cluster.node(node).events.clear());
+
+    pass(1000);
+
+    assertThat(history().subList(before, history().size()))
+        .extracting(HistoryDocument.Entry::text)
+        .hasSize(2)
+        .allMatch(
+            text ->
+                text.matches(
+                    "start of outbox failed \\d+ more times, last on n.: connection refused"));
+    assertThat(NODES.stream().flatMap(node -> cluster.node(node).events.stream()))
+        .as("the events, of which the log leaves out the repeats")
+        .hasOnlyElementsOfTypes(
+            ClusterEvent.OperationFailed.class, ClusterEvent.ResourceStopped.class);
+  }
+
+  @Test
+  void theAttemptThatSucceedsIsInTheHistoryWithAllFailuresBeforeIt() {
+    start(outbox());
+    pass(100);
+
+    endOutage();
+
+    List<String> texts = history().stream().map(HistoryDocument.Entry::text).toList();
+    String reason = view().status().resources().get(0).active().get(0).reason();
+    assertThat(reason).contains("start outbox on " + cluster.home("outbox").name);
+    assertThat(texts).last().isEqualTo(reason);
+    assertThat(texts.get(texts.size() - 2))
+        .contains("failed %s more times".formatted(attempts.size() - NODES.size() - 1));
+  }
+
+  @Test
+  void theNextOutageIsInTheHistoryFromItsFirstFailure() {
+    start(outbox());
+    pass(20);
+    endOutage();
+    int before = history().size();
+
+    cutOff.addAll(NODES);
+    Node home = cluster.home("outbox");
+    home.tell(new Input.ServiceFailed("outbox", home.active.get("outbox"), "it broke"));
+    pass(60);
+
+    assertThat(history().subList(before, history().size()))
+        .filteredOn(entry -> entry.text().startsWith("start of outbox failed on"))
+        .extracting(HistoryDocument.Entry::node)
+        .containsExactlyInAnyOrderElementsOf(NODES);
+  }
+
   @Test
   void theNodesTakeTurnsAfterDelaysThatGrowToHalfAMinute() {
     start(outbox());
@@ -142,12 +202,12 @@ class DatabaseOutageTest {
   }
 
   @Test
-  void theHistoryHasEachFailureOnce() {
+  void theHistoryHasTheFirstFailureOnEachNode() {
     start(outbox());
     pass(12);
     assertThat(cluster.read(DocumentKey.HISTORY, HistoryDocument.class).entries())
         .filteredOn(entry -> entry.text().contains("connection refused"))
-        .hasSameSizeAs(attempts);
+        .hasSameSizeAs(NODES);
   }
 
   @Test
