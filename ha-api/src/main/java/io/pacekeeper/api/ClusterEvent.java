@@ -261,10 +261,41 @@ public sealed interface ClusterEvent {
     }
   }
 
-  /** An operation of a resource failed on this node. */
+  /**
+   * An operation of a resource failed on this node.
+   *
+   * @param timedOut whether it has failed by taking longer than its timeout
+   */
   record OperationFailed(
-      String node, String resource, Operation operation, int failcount, String reason)
+      String node,
+      String resource,
+      Operation operation,
+      int failcount,
+      String reason,
+      boolean timedOut)
       implements ClusterEvent {
+    /** Creates a failure that is no timeout. */
+    public OperationFailed(
+        String node, String resource, Operation operation, int failcount, String reason) {
+      this(node, resource, operation, failcount, reason, false);
+    }
+
+    /** Ignores {@link #timedOut}, so that a failure that a test creates need not have it. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof OperationFailed that
+          && node.equals(that.node)
+          && resource.equals(that.resource)
+          && operation == that.operation
+          && failcount == that.failcount
+          && reason.equals(that.reason);
+    }
+
+    @Override
+    public int hashCode() {
+      return Objects.hash(node, resource, operation, failcount, reason);
+    }
+
     @Override
     public String describe() {
       return resource

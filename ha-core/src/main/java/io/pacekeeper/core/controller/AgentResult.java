@@ -5,10 +5,16 @@ package io.pacekeeper.core.controller;
  *
  * @param found the state that a probe or a reload has found
  * @param recovery where the resource can run after this failure
+ * @param timedOut whether the agent was ended because it took too long
  */
-public record AgentResult(Found found, Recovery recovery) {
+public record AgentResult(Found found, Recovery recovery, boolean timedOut) {
   /** Nothing more is known. */
   public static final AgentResult NONE = new AgentResult(Found.UNKNOWN, Recovery.HERE);
+
+  /** Creates the result of an agent that has returned in time. */
+  public AgentResult(Found found, Recovery recovery) {
+    this(found, recovery, false);
+  }
 
   /** The state of a resource on a host. */
   public enum Found {

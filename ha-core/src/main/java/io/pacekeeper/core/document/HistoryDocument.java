@@ -55,6 +55,7 @@ public record HistoryDocument(List<Entry> entries, List<DepartedNode> departed)
    * @param token the token of the order, 0 for none; resources that it started have it as their
    *     fencing token
    * @param text what happened, as a sentence without its end
+   * @param goodNews whether it cancels an earlier entry of the same kind and node
    */
   public record Entry(
       long number,
@@ -64,9 +65,32 @@ public record HistoryDocument(List<Entry> entries, List<DepartedNode> departed)
       @Nullable String node,
       @Nullable String resource,
       long token,
-      String text) {
+      String text,
+      boolean goodNews) {
     public Entry {
       text = text.length() > LONGEST_TEXT ? text.substring(0, LONGEST_TEXT) + " ..." : text;
+    }
+
+    /** Makes one as versions have stored it that mark good news only by their text. */
+    public Entry(
+        long number,
+        Instant at,
+        Kind kind,
+        String dc,
+        @Nullable String node,
+        @Nullable String resource,
+        long token,
+        String text) {
+      this(
+          number,
+          at,
+          kind,
+          dc,
+          node,
+          resource,
+          token,
+          text,
+          node != null && text.equals(renewsAgain(node)));
     }
 
     /** Makes one that no order is about. */
@@ -92,14 +116,17 @@ public record HistoryDocument(List<Entry> entries, List<DepartedNode> departed)
     this(entries, List.of());
   }
 
-  /** Returns the text of a {@link Kind#LEASE} entry for a node that renews its lease again. */
+  /**
+   * Returns the text of a {@link Kind#LEASE} entry for a node that renews its lease again. Older
+   * versions go by these words, so they must stay.
+   */
   public static String renewsAgain(String node) {
     return node + " renews its lease again";
   }
 
   /** Returns whether an entry cancels an earlier one of the same kind and node. */
   public static boolean isGoodNews(Entry entry) {
-    return entry.node() != null && entry.text().equals(renewsAgain(entry.node()));
+    return entry.goodNews();
   }
 
   /** Returns for each node the time of the last entry that says that it came, went or was DC. */

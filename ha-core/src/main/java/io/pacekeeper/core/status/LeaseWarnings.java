@@ -39,7 +39,7 @@ final class LeaseWarnings {
           if (lease != null
               && lease.state() == LeaseDocument.State.HELD
               && documents.has(DocumentKey.member(node))
-              && !HistoryDocument.isGoodNews(entry)
+              && !entry.goodNews()
               && now.isBefore(entry.at().plus(lease.length()).plus(SLACK))) {
             warnings.add(
                 Warning.Kind.LEASE,

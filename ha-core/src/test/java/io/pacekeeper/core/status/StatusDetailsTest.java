@@ -220,6 +220,11 @@ class StatusDetailsTest {
     assertThat(ClusterView.of(documents.all(), NOW.plusSeconds(60)).status().warnings()).isEmpty();
     documents.with(DocumentKey.HISTORY, HistoryDocument.EMPTY.with(List.of(silent, again), 9));
     assertThat(documents.view().status().warnings()).isEmpty();
+    HistoryDocument.Entry reworded =
+        new HistoryDocument.Entry(
+            2, NOW, HistoryDocument.Kind.LEASE, "node1", "node1", null, 0, "it is back", true);
+    documents.with(DocumentKey.HISTORY, HistoryDocument.EMPTY.with(List.of(silent, reworded), 9));
+    assertThat(documents.view().status().warnings()).isEmpty();
   }
 
   private static NodeStatus node(SampleDocuments documents, String name) {

@@ -99,7 +99,7 @@ record AlertMessage(Kind kind, Map<String, String> variables) {
       String task = failed.operation().name().toLowerCase(Locale.ROOT);
       AlertMessage alert = resource(failed.node(), failed.resource(), task, failed.reason());
       alert.put("rc", "1");
-      alert.put("status", failed.reason().startsWith("timed out") ? TIMED_OUT : ERROR);
+      alert.put("status", failed.timedOut() ? TIMED_OUT : ERROR);
       return alert;
     }
 

@@ -10,6 +10,7 @@ public final class AgentFailure extends Exception {
 
   private final Found found;
   private final Recovery recovery;
+  private final boolean timedOut;
 
   /** Creates a failure after which the resource may be active. */
   public AgentFailure(String reason, Recovery recovery) {
@@ -18,14 +19,20 @@ public final class AgentFailure extends Exception {
 
   /** Creates a failure after which the state of the resource is known. */
   public AgentFailure(String reason, Recovery recovery, Found found) {
+    this(reason, recovery, found, false);
+  }
+
+  /** Creates a failure that may be a timeout. */
+  public AgentFailure(String reason, Recovery recovery, Found found, boolean timedOut) {
     super(reason, null, false, false);
+    this.timedOut = timedOut;
     this.found = found;
     this.recovery = recovery;
   }
 
   /** Returns what the controller has to know besides the reason. */
   public AgentResult result() {
-    return new AgentResult(found, recovery);
+    return new AgentResult(found, recovery, timedOut);
   }
 
   /** Returns the reason. */

@@ -106,14 +106,14 @@ class AlertRunnerTest {
         alerts(1, writing().recipient("root@example.org").variable("SMTP", "mail:25"))) {
       alerts.on(
           new ClusterEvent.OperationFailed(
-              "node1", "ledger", Operation.MONITOR, 2, "timed out after 20 ms"));
+              "node1", "ledger", Operation.MONITOR, 2, "no answer in 20 ms", true));
     }
     assertThat(written(1).get(0))
         .containsEntry("CRM_alert_kind", "resource")
         .containsEntry("CRM_alert_node", "node1")
         .containsEntry("CRM_alert_rsc", "ledger")
         .containsEntry("CRM_alert_task", "monitor")
-        .containsEntry("CRM_alert_desc", "timed out after 20 ms")
+        .containsEntry("CRM_alert_desc", "no answer in 20 ms")
         .containsEntry("CRM_alert_rc", "1")
         .containsEntry("CRM_alert_target_rc", "0")
         .containsEntry("CRM_alert_status", "2")

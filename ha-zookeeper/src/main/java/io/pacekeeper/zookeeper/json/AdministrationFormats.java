@@ -152,19 +152,32 @@ final class AdministrationFormats {
         .text("node", entry.node())
         .text("resource", entry.resource())
         .number("token", entry.token(), 0)
-        .text("text", entry.text());
+        .text("text", entry.text())
+        .flag("goodNews", entry.goodNews(), false);
   }
 
   private static HistoryDocument.Entry entry(JsonReader fields) {
+    // An older DC writes no flag, and drops it from the entries that it keeps.
+    HistoryDocument.Entry plain =
+        new HistoryDocument.Entry(
+            fields.number("number"),
+            fields.instant("at"),
+            fields.word("kind", HistoryDocument.Kind.class),
+            fields.text("dc"),
+            fields.textOrNull("node"),
+            fields.textOrNull("resource"),
+            fields.number("token", 0),
+            fields.text("text"));
     return new HistoryDocument.Entry(
-        fields.number("number"),
-        fields.instant("at"),
-        fields.word("kind", HistoryDocument.Kind.class),
-        fields.text("dc"),
-        fields.textOrNull("node"),
-        fields.textOrNull("resource"),
-        fields.number("token", 0),
-        fields.text("text"));
+        plain.number(),
+        plain.at(),
+        plain.kind(),
+        plain.dc(),
+        plain.node(),
+        plain.resource(),
+        plain.token(),
+        plain.text(),
+        fields.flag("goodNews", plain.goodNews()));
   }
 
   static void claim(JsonWriter out, Claim claim) {

@@ -15,6 +15,7 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ReportDocument.Confirmed;
 import io.pacekeeper.core.document.ReportDocument.Probes;
@@ -85,6 +86,19 @@ class DocumentFormatTest {
     assertThat(own.machine().hardware()).isEqualTo("board");
     assertThat(own.leftRunning()).containsExactly("a");
     assertThat(kept).isEqualTo(new Probes("h", false, own.results()));
+  }
+
+  @Test
+  void theGoodNewsOfAnOlderVersionIsKnownByItsText() {
+    String entry =
+        "{'number':1,'at':'2026-01-01T00:00:00Z','kind':'lease','dc':'n1','node':'n2','text':'n2 %s'}";
+    String history =
+        "{'type':'history','format':1,'entries':[%s,%s]}"
+            .formatted(entry.formatted("is silent"), entry.formatted("renews its lease again"));
+
+    assertThat(((HistoryDocument) read(Kind.HISTORY, history)).entries())
+        .extracting(HistoryDocument.Entry::goodNews)
+        .containsExactly(false, true);
   }
 
   private static Confirmed confirmed(String report) {

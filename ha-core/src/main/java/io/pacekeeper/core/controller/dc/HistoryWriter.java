@@ -76,7 +76,18 @@ final class HistoryWriter {
       @Nullable String node,
       @Nullable String resource,
       long token,
-      String text) {}
+      String text,
+      boolean goodNews) {
+    Note(
+        Instant at,
+        Kind kind,
+        @Nullable String node,
+        @Nullable String resource,
+        long token,
+        String text) {
+      this(at, kind, node, resource, token, text, false);
+    }
+  }
 
   /**
    * What is added to a transaction.
@@ -121,7 +132,13 @@ final class HistoryWriter {
     add(List.of(new Note(self.wall(), Kind.NODE, node, null, 0, text)));
   }
 
-  /** Adds a warning about the lease of a node, or its end. */
+  /** Adds that a node renews its lease again. */
+  void renewed(String node) {
+    String text = HistoryDocument.renewsAgain(node);
+    add(List.of(new Note(self.wall(), Kind.LEASE, node, null, 0, text, true)));
+  }
+
+  /** Adds a warning about the lease of a node. */
   void lease(String node, String text) {
     add(List.of(new Note(self.wall(), Kind.LEASE, node, null, 0, text)));
   }
@@ -236,7 +253,8 @@ final class HistoryWriter {
               note.node(),
               note.resource(),
               note.token(),
-              note.text()));
+              note.text(),
+              note.goodNews()));
     }
     HistoryDocument next =
         Departures.addTo(before.with(entries, limit()), before, notes, self.documents);

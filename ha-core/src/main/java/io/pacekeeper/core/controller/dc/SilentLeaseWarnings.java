@@ -7,7 +7,6 @@ import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
-import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.lease.LeaseObservation;
@@ -59,7 +58,7 @@ final class SilentLeaseWarnings {
     Long last = told.get(node);
     if (last != null && last != since) {
       told.remove(node);
-      history.lease(node, HistoryDocument.renewsAgain(node));
+      history.renewed(node);
       last = null;
     }
     long at = since + lease.length().toNanos() / 2;

@@ -259,19 +259,26 @@ public final class ExternalResources {
       Service service,
       Callback.Probe probe,
       AgentResult result,
-      @Nullable String failure,
+      @Nullable FailureReason failure,
       Moment now,
       Conditions given) {
     ResourceDefinition definition = Objects.requireNonNull(service.external, "definition");
     Found found = result.found();
     service.probed = definition.agent();
     if (found == Found.MISSING && leftRunning.contains(service.id)) {
-      String reason = "not installed, but an earlier JVM may have left it running";
+      FailureReason reason =
+          FailureReason.of("not installed, but an earlier JVM may have left it running");
       couldNotTell(service, probe, reason, false, now, given);
     } else if (found == Found.UNKNOWN) {
       // An agent that rejects its parameters or lacks a right cannot be trusted with a stop.
       boolean broken = failure != null && result.recovery() == Recovery.HERE;
-      couldNotTell(service, probe, failure == null ? "interrupted" : failure, broken, now, given);
+      couldNotTell(
+          service,
+          probe,
+          failure == null ? FailureReason.of("interrupted") : failure,
+          broken,
+          now,
+          given);
     } else {
       Failure stopped = probe.stops() ? service.failure : null;
       if (found.isPossiblyActive() || probe.stops()) {
@@ -288,7 +295,7 @@ public final class ExternalResources {
   private void couldNotTell(
       Service service,
       Callback.Probe probe,
-      String reason,
+      FailureReason reason,
       boolean broken,
       Moment now,
       Conditions given) {
@@ -299,9 +306,9 @@ public final class ExternalResources {
             now.nanos() + PROBE_AGAIN.toNanos(),
             tried ? Stop.TRIED : broken ? Stop.DUE : Stop.UNTRIED);
     Failure last = before == null ? null : service.failure;
-    if (last == null || !(probe.stops() || last.reason().equals(reason + IN_PROBE))) {
+    if (last == null || !(probe.stops() || last.reason().equals(reason.text() + IN_PROBE))) {
       forgetFailures(service);
-      failures.failed(service, Operation.MONITOR, OnFail.BLOCK, reason + IN_PROBE, now, given);
+      failures.failed(service, Operation.MONITOR, OnFail.BLOCK, reason.plus(IN_PROBE), now, given);
     }
   }
 
@@ -327,7 +334,7 @@ public final class ExternalResources {
       Service service,
       ResourceDefinition definition,
       Found found,
-      @Nullable String failure,
+      @Nullable FailureReason failure,
       Moment now,
       Conditions given) {
     table.changed();
@@ -339,7 +346,8 @@ public final class ExternalResources {
       service.lockedSince = null;
     }
     if (failure != null) {
-      failures.failed(service, Operation.MONITOR, OnFail.RESTART, failure + IN_PROBE, now, given);
+      failures.failed(
+          service, Operation.MONITOR, OnFail.RESTART, failure.plus(IN_PROBE), now, given);
     } else if (service.phase == Phase.STARTED) {
       service.since = now.wall();
       table.runs.started(service, now.wall());
@@ -354,7 +362,7 @@ public final class ExternalResources {
 
   /** A reload has returned. Unless it has succeeded, the cluster restarts the resource. */
   void reloaded(
-      Service service, Found found, @Nullable String failure, Moment now, Conditions given) {
+      Service service, Found found, @Nullable FailureReason failure, Moment now, Conditions given) {
     if (failure == null && found == Found.STARTED) {
       service.probed = Objects.requireNonNull(service.external, "definition").agent();
       return;
@@ -365,7 +373,7 @@ public final class ExternalResources {
       failures.endedByItself(service, now);
     } else {
       failures.failed(
-          service, Operation.MONITOR, OnFail.RESTART, failure + " (in its reload)", now, given);
+          service, Operation.MONITOR, OnFail.RESTART, failure.plus(" (in its reload)"), now, given);
     }
   }
 

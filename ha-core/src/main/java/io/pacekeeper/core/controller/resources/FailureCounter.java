@@ -64,7 +64,7 @@ final class FailureCounter {
       Service service,
       Operation operation,
       OnFail onFail,
-      String reason,
+      FailureReason reason,
       Moment now,
       Conditions given) {
     if (isForgettable(service, now, given)) {
@@ -75,25 +75,24 @@ final class FailureCounter {
       countStart(service, given);
     }
     service.failcount = fatal ? Score.INFINITY : Score.add(service.failcount, 1);
-    String description = reason;
+    String description = reason.text();
     if (operation != Operation.STOP && onFail != OnFail.IGNORE) {
       long delay = delay(service, now);
       if (delay > 0 && !fatal) {
         description =
             "%s (%s times in a row, so it is started again after %s ms)"
-                .formatted(reason, service.soonFailed, Duration.ofNanos(delay).toMillis());
+                .formatted(reason.text(), service.soonFailed, Duration.ofNanos(delay).toMillis());
       }
     }
     service.outdated = false;
     service.failedNanos = now.nanos();
-    service.failure =
-        new Failure(operation, onFail, reason.startsWith("timed out"), description, now.wall());
+    service.failure = new Failure(operation, onFail, reason.timedOut(), description, now.wall());
     failed.put(service.id, service);
     planRetry(service, now, given);
     table.changed();
     table.out.publish(
         new ClusterEvent.OperationFailed(
-            table.node, service.id, operation, service.failcount, description));
+            table.node, service.id, operation, service.failcount, description, reason.timedOut()));
   }
 
   /**

@@ -73,15 +73,16 @@ final class Handovers {
   void answered(
       Service service,
       @Nullable String state,
-      @Nullable String failure,
+      @Nullable FailureReason failure,
       Moment now,
       Conditions given) {
     OrderedAction stop = Objects.requireNonNull(asking.remove(service.id), "stop");
-    String problem = failure;
+    FailureReason problem = failure;
     if (state != null && problem == null && service.phase == Phase.STARTED) {
       if (state.length() + kept.values().stream().mapToInt(one -> one.state().length()).sum()
           > MOST_KEPT) {
-        problem = "the node already holds 256 KiB of states; lower migration-limit";
+        problem =
+            FailureReason.of("the node already holds 256 KiB of states; lower migration-limit");
       } else {
         kept.put(service.id, new Handover(stop.token(), state));
         forgetUnwanted();
@@ -92,7 +93,7 @@ final class Handovers {
           service,
           Operation.STOP,
           OnFail.RESTART,
-          problem + " (in migrateTo, so it moves without its state)",
+          problem.plus(" (in migrateTo, so it moves without its state)"),
           now,
           given);
     }

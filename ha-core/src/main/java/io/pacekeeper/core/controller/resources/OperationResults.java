@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles the results of operations, and failures. */
 final class OperationResults {
+  private static final FailureReason NOT_STARTED = FailureReason.of("was not started");
+
   private final ServiceTable table;
   private final FailureCounter failures;
   private final ReleasedResources releases;
@@ -58,7 +60,7 @@ final class OperationResults {
     boolean interrupted = service.stopBlockedSince != null && !overdue;
     service.run = null;
     service.stopBlockedSince = null;
-    String failure = overdue ? "timed out" : result.failure();
+    FailureReason failure = overdue ? new FailureReason("timed out", true) : failureOf(result);
     service.overdue = false;
     table.busy.put(service.id, service);
     if (service.phase == Phase.BLOCKED) {
@@ -76,7 +78,7 @@ final class OperationResults {
           started(service, run, failure, refused, now, given);
         }
       }
-      case STOP -> stopped(service, run, refused ? "was not started" : failure, now, given);
+      case STOP -> stopped(service, run, refused ? NOT_STARTED : failure, now, given);
       case PROMOTE -> {
         if (failure != null && interrupted) {
           // The same: its demotion or its stop is still to come.
@@ -85,7 +87,7 @@ final class OperationResults {
           promoted(service, run, failure, refused, now, given);
         }
       }
-      case DEMOTE -> demoted(service, run, refused ? "was not started" : failure, now, given);
+      case DEMOTE -> demoted(service, run, refused ? NOT_STARTED : failure, now, given);
       case MONITOR -> {
         if (run.callback() instanceof Callback.Probe probe) {
           if (!refused) {
@@ -101,11 +103,12 @@ final class OperationResults {
           handovers.answered(service, result.state(), interrupted ? null : failure, now, given);
         } else if (run.callback() instanceof Callback.Notify) {
           if (!refused) {
-            notifier.told(service, interrupted ? null : failure);
+            notifier.told(service, interrupted || failure == null ? null : failure.text());
           }
         } else if (run.monitor() == Service.BY_HAND) {
+          String problem = failure == null ? null : failure.text();
           String outcome =
-              refused ? "it was not started, because the lease is about to end" : failure;
+              refused ? "it was not started, because the lease is about to end" : problem;
           manualOperations.ended(
               service, Operation.MONITOR, outcome, now.nanos() - run.begunNanos());
         } else {
@@ -121,10 +124,15 @@ final class OperationResults {
     table.count(service, wasActive);
   }
 
+  private static @Nullable FailureReason failureOf(Input.OperationReturned result) {
+    String failure = result.failure();
+    return failure == null ? null : new FailureReason(failure, result.agent().timedOut());
+  }
+
   private void started(
       Service service,
       Service.Run run,
-      @Nullable String failure,
+      @Nullable FailureReason failure,
       boolean refused,
       Moment now,
       Conditions given) {
@@ -139,7 +147,7 @@ final class OperationResults {
           service,
           Operation.START,
           OnFail.RESTART,
-          failure + " (in migrateFrom, so it starts without its state)",
+          failure.plus(" (in migrateFrom, so it starts without its state)"),
           now,
           given.withStartsThatMayFail());
     } else if (failure != null) {
@@ -159,7 +167,11 @@ final class OperationResults {
   }
 
   private void stopped(
-      Service service, Service.Run run, @Nullable String failure, Moment now, Conditions given) {
+      Service service,
+      Service.Run run,
+      @Nullable FailureReason failure,
+      Moment now,
+      Conditions given) {
     if (failure != null) {
       stopFailed(service, failure, now, given);
       return;
@@ -175,7 +187,7 @@ final class OperationResults {
   private void promoted(
       Service service,
       Service.Run run,
-      @Nullable String failure,
+      @Nullable FailureReason failure,
       boolean refused,
       Moment now,
       Conditions given) {
@@ -200,7 +212,11 @@ final class OperationResults {
    * stopped.
    */
   private void demoted(
-      Service service, Service.Run run, @Nullable String failure, Moment now, Conditions given) {
+      Service service,
+      Service.Run run,
+      @Nullable FailureReason failure,
+      Moment now,
+      Conditions given) {
     table.changed();
     if (failure == null) {
       service.promoted = false;
@@ -234,7 +250,11 @@ final class OperationResults {
   }
 
   private void monitored(
-      Service service, Service.Run run, @Nullable String failure, Moment now, Conditions given) {
+      Service service,
+      Service.Run run,
+      @Nullable FailureReason failure,
+      Moment now,
+      Conditions given) {
     if (service.phase != Phase.STARTED) {
       return;
     }
@@ -253,7 +273,11 @@ final class OperationResults {
 
   /** A monitor has failed or timed out. */
   void monitorFailed(
-      Service service, MonitorDefinition monitor, String failure, Moment now, Conditions given) {
+      Service service,
+      MonitorDefinition monitor,
+      FailureReason failure,
+      Moment now,
+      Conditions given) {
     if (monitor.onFail() != OnFail.IGNORE) {
       service.phase = Phase.FAILED;
     }
@@ -295,23 +319,23 @@ final class OperationResults {
       table.runs.ended(service, now.wall());
     }
     OnFail onFail = demotes ? OnFail.DEMOTE : OnFail.RESTART;
-    failures.failed(service, Operation.MONITOR, onFail, reason, now, given);
+    failures.failed(service, Operation.MONITOR, onFail, FailureReason.of(reason), now, given);
   }
 
   /** A stop has failed, or an operation that blocks a stop does not return. */
-  void stopFailed(Service service, String reason, Moment now, Conditions given) {
+  void stopFailed(Service service, FailureReason reason, Moment now, Conditions given) {
     OnFail onFail = given.definition(service).stop().onFail();
     failures.failed(service, Operation.STOP, onFail, reason, now, given);
     service.phase = Phase.BLOCKED;
     table.runs.ended(service, now.wall());
     service.stopHasFailed = true;
-    manualOperations.ended(service, Operation.STOP, reason, 0);
+    manualOperations.ended(service, Operation.STOP, reason.text(), 0);
     service.failcount = Score.INFINITY;
     service.drop();
     service.stopReason = null;
     service.demoteReason = null;
     if (onFail == OnFail.FENCE) {
-      String why = "the stop of " + service.id + " failed: " + reason;
+      String why = "the stop of " + service.id + " failed: " + reason.text();
       table.out.publish(new ClusterEvent.Halting(table.node, why));
       table.out.add(new Effect.Halt(why));
     }

@@ -69,8 +69,7 @@ final class OperationStarter {
     if (run.operation() == Operation.STOP) {
       if (late) {
         table.out.add(new Effect.InterruptOperation(run.id()));
-        results.stopFailed(
-            service, "timed out after " + stopTimeout.toMillis() + " ms", now, given);
+        results.stopFailed(service, FailureReason.timeout(stopTimeout), now, given);
       }
       return;
     }
@@ -89,7 +88,11 @@ final class OperationStarter {
       Callback callback = run.callback();
       String name =
           callback != null ? callback.name() : run.operation().name().toLowerCase(Locale.ROOT);
-      results.stopFailed(service, "its " + name + " did not return when interrupted", now, given);
+      results.stopFailed(
+          service,
+          FailureReason.of("its " + name + " did not return when interrupted"),
+          now,
+          given);
     }
   }
 
@@ -100,8 +103,7 @@ final class OperationStarter {
         && !service.isToEnd()
         && run.monitor() < defined.size()) {
       MonitorDefinition monitor = defined.get(run.monitor());
-      String reason = "timed out after " + monitor.timeout().toMillis() + " ms";
-      results.monitorFailed(service, monitor, reason, now, given);
+      results.monitorFailed(service, monitor, FailureReason.timeout(monitor.timeout()), now, given);
     }
   }
 

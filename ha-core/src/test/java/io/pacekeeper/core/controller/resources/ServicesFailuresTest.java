@@ -72,7 +72,12 @@ class ServicesFailuresTest {
     assertThat(bench.state("a").phase()).isEqualTo(Phase.STARTING);
     assertThat(bench.pass(2999)).isEmpty();
     assertThat(bench.returned(1))
-        .containsExactly(failed("a", Operation.START, Score.INFINITY, "timed out"));
+        .containsExactly(failed("a", Operation.START, Score.INFINITY, "timed out"))
+        .allMatch(
+            effect ->
+                effect instanceof Effect.Publish told
+                    && told.event() instanceof ClusterEvent.OperationFailed failed
+                    && failed.timedOut());
     assertThat(bench.state("a").phase()).isEqualTo(Phase.FAILED);
     assertThat(bench.state("a").failure())
         .isEqualTo(failure(Operation.START, OnFail.RESTART, true, "timed out"));
@@ -88,6 +93,15 @@ class ServicesFailuresTest {
     assertThat(effects.subList(1, 3)).isEqualTo(halt("the stop of a failed: " + SLOW_START));
     assertThat(effects).hasSize(3);
     assertThat(bench.state("a").phase()).isEqualTo(Phase.BLOCKED);
+  }
+
+  @Test
+  void aFailureIsNoTimeoutBecauseItsReasonSaysSo() {
+    bench.isStarted(1, "a", 1);
+
+    bench.serviceFailed("a", 1, "timed out waiting for the broker");
+
+    assertThat(bench.state("a").failure().timedOut()).isFalse();
   }
 
   @Test

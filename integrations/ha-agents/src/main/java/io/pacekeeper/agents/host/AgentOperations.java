@@ -112,7 +112,8 @@ final class AgentOperations {
       // An earlier JVM has started it with other parameters, which the probe would not see.
       stop(known);
     } catch (AgentFailure e) {
-      throw new AgentFailure(e.reason(), e.result().recovery(), Found.FAILED);
+      throw new AgentFailure(
+          e.reason(), e.result().recovery(), Found.FAILED, e.result().timedOut());
     }
     return probeUnlisted(wanted, timeout);
   }
@@ -124,7 +125,7 @@ final class AgentOperations {
       return status.isSuccess() ? Found.STARTED : Found.PROMOTED;
     }
     if (status.code() != OcfStatus.NOT_RUNNING) {
-      throw new AgentFailure(status.describe(), status.recovery(), otherwise);
+      throw status.failure(otherwise);
     }
     active.remove(instance.name());
     return Found.STOPPED;

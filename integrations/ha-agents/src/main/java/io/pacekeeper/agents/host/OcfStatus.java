@@ -1,5 +1,6 @@
 package io.pacekeeper.agents.host;
 
+import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.AgentResult.Recovery;
 import io.pacekeeper.runtime.external.AgentFailure;
 
@@ -39,7 +40,11 @@ record OcfStatus(int code, String reason) {
   }
 
   AgentFailure failure() {
-    return new AgentFailure(describe(), recovery());
+    return failure(Found.UNKNOWN);
+  }
+
+  AgentFailure failure(Found found) {
+    return new AgentFailure(describe(), recovery(), found, code == ProgramRun.Result.TIMED_OUT);
   }
 
   String describe() {

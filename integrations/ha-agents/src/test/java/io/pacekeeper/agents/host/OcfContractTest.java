@@ -243,7 +243,9 @@ class OcfContractTest {
     assertThatThrownBy(
             () ->
                 host.run(web("trap '' TERM; (sleep 600 & echo $! >child); yes"), Operation.MONITOR))
-        .hasMessage("timed out");
+        .hasMessage("timed out")
+        .isInstanceOfSatisfying(
+            AgentFailure.class, failure -> assertThat(failure.result().timedOut()).isTrue());
 
     await().until(this::isChildGone);
   }
