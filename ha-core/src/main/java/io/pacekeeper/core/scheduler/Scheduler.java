@@ -52,7 +52,7 @@ public final class Scheduler {
     return TransitionBuilder.of(decided, reasons(decided, now, releases));
   }
 
-  /** Returns what would be done without the guard against endless moves, to check that guard. */
+  /** Returns what would be done without the guard against endless moves, to see what it costs. */
   public static Transition scheduleUnguarded(Cib cib, Instant now) {
     List<ResourceLocation> releases = Releases.of(cib, now);
     Deliberation decided =

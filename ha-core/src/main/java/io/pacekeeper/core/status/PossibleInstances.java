@@ -18,8 +18,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How many instances the scheduler would run if nothing had failed and nothing were left alone. It
- * is asked on first use, so the status of a cluster in which nothing is missing costs no decision.
+ * How many instances the scheduler would run if nothing had failed and nothing were left alone, not
+ * even by the guard against endless moves. It is asked on first use, so the status of a cluster in
+ * which nothing is missing costs no decision.
  */
 final class PossibleInstances {
   /** A promotion follows in the decision after the start, and so does what waits for it. */
@@ -51,7 +52,7 @@ final class PossibleInstances {
     try {
       Cib supposed = sound(cib);
       for (int i = 0; i < MOST_DECISIONS; i++) {
-        Transition transition = Scheduler.schedule(supposed, now);
+        Transition transition = Scheduler.scheduleUnguarded(supposed, now);
         supposed = PlayedCib.of(supposed, transition, now).cib();
         count(supposed).forEach((key, count) -> counts.merge(key, count, Math::max));
         if (!changesPromotable(transition)) {

@@ -41,6 +41,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the status of random clusters at rest misses. {@code -Dstatus.clusters=N} tries more. */
 class RandomStatusTest {
@@ -56,6 +58,16 @@ class RandomStatusTest {
   void whatNeedsADisabledResourceIsNotMissed() {
     LongStream.concat(LongStream.of(FOUND_BEFORE), LongStream.rangeClosed(1, CLUSTERS))
         .forEach(RandomStatusTest::disableEach);
+  }
+
+  /** The first has a clone with a number of instances, the second one that runs on every node. */
+  @ParameterizedTest
+  @CsvSource({"6657, p2.notify", "8981, c7"})
+  void whatCouldStartIfAnotherResourceMovedIsMissed(long seed, String resource) {
+    Cib cib = atRest(RandomCluster.sound(seed).cib());
+
+    assertThat(Scheduler.scheduleUnguarded(cib, NOW).actions()).isNotEmpty();
+    assertThat(missing(cib)).containsExactly(resource);
   }
 
   private static void disableEach(long seed) {
