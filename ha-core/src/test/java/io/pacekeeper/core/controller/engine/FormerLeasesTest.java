@@ -86,6 +86,7 @@ class FormerLeasesTest {
     shop.pass(10);
     shop.start(RELEASE, "n4");
     namesPass(KEPT + 1);
+    shop.configure(config -> config); // So that the DC looks again.
     shop.pass(35);
     assertThat(shop.known()).hasSize(3);
   }
