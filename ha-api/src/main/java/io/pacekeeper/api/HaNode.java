@@ -132,6 +132,12 @@ public interface HaNode extends AutoCloseable {
    * at most as long as the read timeout of the node. The answer can be a moment old, so ask again
    * when a connection fails. Returns nothing if the resource is not active. The instance may not
    * have published anything yet, and is an unpromoted one while none is promoted.
+   *
+   * <p>It also returns nothing if this node cannot know, although the resource may be active
+   * elsewhere. That is so while the node is not started or has left, and from the moment at which a
+   * node that cannot renew its lease stops its own services, until it has renewed the lease and
+   * read the store again. Through a shorter disconnect it returns what it knew last. {@link
+   * #localStatus} tells whether the node is a connected member.
    */
   default Optional<ActiveInstance> locate(String resource) {
     return locateAll(resource).stream().findFirst();

@@ -62,7 +62,7 @@ final class NodeRun {
   private final DecisionThread decisions;
   private final NodeThread thread;
   private final NodeLoop loop;
-  private final ServiceLocator locator = new ServiceLocator();
+  private final ServiceLocator locator;
   private final ClusterReader reader;
 
   /** The thread that ends this run. */
@@ -145,6 +145,12 @@ final class NodeRun {
     ThreadedFencer fencer =
         new ThreadedFencer(fencing, deviceCalls, deviceMonitors, guard::mayBegin);
     fencer.runAgentsOn(agents);
+    this.locator =
+        new ServiceLocator(
+            settings.node(),
+            callbacks.active(),
+            settings.options().lease().riddenOut(),
+            () -> settings.clock().now().nanos());
     this.thread = new NodeThread(cluster, settings.clock(), guard, this::loopEnded);
     this.loop =
         new NodeLoop(

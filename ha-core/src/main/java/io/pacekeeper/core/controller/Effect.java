@@ -223,14 +223,28 @@ public sealed interface Effect {
    * @param reports the reports of the members, by node, which have all others; null until they are
    *     {@linkplain Input.LocationsWanted wanted} and have been read
    * @param definitions the resources of the cluster, by id
+   * @param followed whether the node is connected and has read the documents, so that it learns of
+   *     changes
+   * @param untilNanos when the node's right to act ends, by the last renewal while it followed the
+   *     documents; null if it had no lease then. From that moment on, this is too old to be told
    */
   record Located(
       List<ActiveInstance> instances,
       @Nullable Map<String, ReportDocument> reports,
-      Map<String, ResourceDefinition> definitions)
+      Map<String, ResourceDefinition> definitions,
+      boolean followed,
+      @Nullable Long untilNanos)
       implements Effect {
     public Located {
       instances = List.copyOf(instances);
+    }
+
+    /** Creates one of a node that has not read the documents yet. */
+    public Located(
+        List<ActiveInstance> instances,
+        @Nullable Map<String, ReportDocument> reports,
+        Map<String, ResourceDefinition> definitions) {
+      this(instances, reports, definitions, false, null);
     }
 
     /** Creates one that has only what was published. */

@@ -84,6 +84,12 @@ public final class ActiveResources {
     return Optional.ofNullable(found);
   }
 
+  /** Returns whether an instance is active; its number is 0 unless it is a numbered one. */
+  public boolean has(String resource, int instance) {
+    return instances(resource).keySet().stream()
+        .anyMatch(name -> InstanceName.instance(name) == instance);
+  }
+
   /** Waits until a resource is active, and returns whether it is. */
   public boolean await(String resource, Duration timeout) throws InterruptedException {
     long until = System.nanoTime() + Durations.atMostTenYears(timeout).toNanos();

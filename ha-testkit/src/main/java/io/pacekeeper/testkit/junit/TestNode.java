@@ -12,12 +12,11 @@ import io.pacekeeper.api.LocalStatus;
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceListener;
-import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.controller.membership.ServiceDirectory;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.runtime.LocalView;
 import io.pacekeeper.runtime.NodeSetup;
+import io.pacekeeper.runtime.ServiceLocator;
 import io.pacekeeper.runtime.annotation.AnnotatedResource;
 import io.pacekeeper.runtime.operation.ActiveResources;
 import io.pacekeeper.runtime.operation.Observers;
@@ -64,7 +63,7 @@ final class TestNode implements HaNode {
   /** Whether there is anybody to tell, which costs a change of threads. */
   private volatile boolean listened;
 
-  private volatile Effect.Located located = new Effect.Located(List.of());
+  private volatile @Nullable ServiceLocator locator;
   private volatile @Nullable LocalView view;
   private volatile @Nullable NodeLife life;
 
@@ -116,6 +115,13 @@ final class TestNode implements HaNode {
         () -> {
           requireOpen();
           if (life() == null) {
+            ServiceLocator locating =
+                new ServiceLocator(
+                    name(),
+                    active,
+                    setup.options().lease().riddenOut(),
+                    () -> world.clock().now().nanos());
+            locator = locating;
             NodeLife next =
                 new NodeLife(
                     world,
@@ -125,11 +131,7 @@ final class TestNode implements HaNode {
                     numbers.getAsInt(),
                     threads,
                     new NodeLife.Application(
-                        active,
-                        observers,
-                        this::heard,
-                        found -> located = found,
-                        known -> view = known));
+                        active, observers, this::heard, locating::update, known -> view = known));
             life = next;
             attributes.forEach((name, value) -> next.post(new Input.AttributeSet(name, value)));
             // The first call of locate cannot wait for the reports on virtual time.
@@ -231,7 +233,8 @@ final class TestNode implements HaNode {
 
   @Override
   public List<ActiveInstance> locateAll(String resource) {
-    return ServiceDirectory.find(located, resource);
+    ServiceLocator current = locator;
+    return current == null || life() == null ? List.of() : current.find(resource);
   }
 
   @Override

@@ -64,6 +64,39 @@ class TestClusterTest {
   }
 
   @Test
+  void nodesThatAreCutOffLocateAServiceUntilItStops(TestCluster cluster) {
+    String home = cluster.awaitActive("ledger");
+    cluster.advance(Duration.ofSeconds(30));
+    cluster.nodes().forEach(cluster::cutOff);
+
+    cluster.advance(Duration.ofSeconds(5));
+    assertThat(locating(cluster)).as("after a short time").isEqualTo(cluster.nodes());
+
+    cluster.await(() -> cluster.activeOn("ledger").isEmpty());
+    assertThat(locating(cluster)).as("when it has stopped").doesNotContain(home);
+    cluster.advance(Duration.ofSeconds(2));
+    assertThat(locating(cluster)).as("when all have lost their right").isEmpty();
+
+    cluster.nodes().forEach(cluster::reconnect);
+    cluster.await(() -> locating(cluster).equals(cluster.nodes()));
+  }
+
+  @Test
+  void aNodeThatHasLeftLocatesNothing(TestCluster cluster) {
+    String home = cluster.awaitActive("ledger");
+    String other = cluster.nodes().stream().filter(node -> !node.equals(home)).findAny().get();
+    cluster.advance(Duration.ofSeconds(1));
+    cluster.node(other).leave();
+    assertThat(locating(cluster)).hasSize(2).doesNotContain(other);
+  }
+
+  private static List<String> locating(TestCluster cluster) {
+    return cluster.nodes().stream()
+        .filter(node -> cluster.node(node).locate("ledger").isPresent())
+        .toList();
+  }
+
+  @Test
   void anotherNodeTakesOverFromOneThatWasKilled(TestCluster cluster) {
     String first = cluster.awaitActive("ledger");
     cluster.crash(first);

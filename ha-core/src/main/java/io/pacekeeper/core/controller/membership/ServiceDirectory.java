@@ -19,7 +19,9 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the application where the services of the cluster are active.
@@ -42,7 +44,7 @@ public final class ServiceDirectory {
   /** Whether the last read included the reports of all nodes. */
   private boolean hasReports;
 
-  private List<ActiveInstance> told = List.of();
+  private Effect.Located told = new Effect.Located(List.of());
 
   public ServiceDirectory(NodeContext self) {
     this.self = self;
@@ -71,10 +73,27 @@ public final class ServiceDirectory {
   }
 
   public void advance() {
-    if (!changed) {
-      return;
-    }
+    Effect.Located news = changed ? look() : null;
     changed = false;
+    boolean followed = self.hasRead();
+    // A renewal says nothing about documents that have not been read since a gap.
+    Long until = followed ? rightEnds() : told.untilNanos();
+    if (news != null || followed != told.followed() || !Objects.equals(until, told.untilNanos())) {
+      Effect.Located known = news == null ? told : news;
+      told =
+          new Effect.Located(
+              known.instances(), known.reports(), known.definitions(), followed, until);
+      self.out.add(told);
+    }
+  }
+
+  /** Returns when this node begins to stop its services, or null if it holds no lease. */
+  private @Nullable Long rightEnds() {
+    return self.takesPart() && self.lease() != null ? self.beginUntilNanos() : null;
+  }
+
+  /** Returns what the documents say, or null if that has been told. */
+  private Effect.@Nullable Located look() {
     List<ActiveInstance> found = new ArrayList<>();
     for (Stored stored : self.documents.all(Kind.MEMBER)) {
       MemberDocument member = stored.as(MemberDocument.class);
@@ -86,14 +105,10 @@ public final class ServiceDirectory {
       }
     }
     found.sort(ORDER);
-    boolean complete = hasReports && self.documents.wantsAllReports();
-    if (complete || !found.equals(told)) {
-      told = found;
-      self.out.add(
-          complete
-              ? new Effect.Located(found, reports(), self.effective().definitions())
-              : new Effect.Located(found));
+    if (hasReports && self.documents.wantsAllReports()) {
+      return new Effect.Located(found, reports(), self.effective().definitions());
     }
+    return found.equals(told.instances()) ? null : new Effect.Located(found);
   }
 
   /** Returns the reports of the members. A report outlives its incarnation. */

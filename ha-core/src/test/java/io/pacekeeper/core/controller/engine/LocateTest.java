@@ -90,6 +90,23 @@ class LocateTest {
   }
 
   @Test
+  void whatANodeKnowsHoldsUntilItsRightEndsAndAgainWhenItIsBack() {
+    Node client = start(LEADER);
+    pass(30_000);
+    assertThat(client.directory.untilNanos()).isEqualTo(client.guard.beginUntilNanos());
+
+    client.disconnect();
+    pass(15_000);
+    assertThat(client.directory.followed()).isFalse();
+    assertThat(client.directory.untilNanos()).isLessThan(cluster.now().nanos());
+
+    client.connect();
+    pass(500);
+    assertThat(client.directory.followed()).isTrue();
+    assertThat(client.directory.untilNanos()).isGreaterThan(cluster.now().nanos());
+  }
+
+  @Test
   void instancesAreFoundWithTheirNumbersAndRoles() {
     Node client =
         start(
