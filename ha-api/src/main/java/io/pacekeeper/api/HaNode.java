@@ -169,6 +169,15 @@ public interface HaNode extends AutoCloseable {
   }
 
   /**
+   * Returns why this node has not joined, as a sentence for people: what it waits for, or why it is
+   * refused. Returns nothing if it is a member, is not started, or has met no obstacle yet. Answers
+   * from memory.
+   */
+  default Optional<String> joinProblem() {
+    return Optional.empty();
+  }
+
+  /**
    * Returns a recent {@linkplain #status status} of the cluster, for meters and health checks.
    * Returns nothing if this node is not a connected member, or does not know it yet. Waits a
    * quarter of a second at most.

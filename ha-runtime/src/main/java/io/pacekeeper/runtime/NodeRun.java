@@ -75,6 +75,7 @@ final class NodeRun {
   private final CompletableFuture<Void> exiting = new CompletableFuture<>();
 
   private volatile String lastWord = NO_CONNECTION;
+  private volatile @Nullable String joinProblem;
   private volatile boolean leaving;
 
   /** Why the controller has finished, or null if it has not. */
@@ -243,6 +244,10 @@ final class NodeRun {
     return layer.connectionProblem();
   }
 
+  @Nullable String joinProblem() {
+    return joinProblem;
+  }
+
   boolean isLeaving() {
     return leaving || ending.get() != null;
   }
@@ -341,13 +346,16 @@ final class NodeRun {
 
   private void heard(ClusterEvent event) {
     if (event instanceof ClusterEvent.Joined) {
+      joinProblem = null;
       if (joined.complete(null)) {
         warmup.begin();
       }
     } else if (event instanceof ClusterEvent.JoinDelayed delayed) {
       lastWord = delayed.reason();
+      joinProblem = event.describe();
     } else if (event instanceof ClusterEvent.JoinRefused refused) {
       lastWord = refused.reason();
+      joinProblem = event.describe();
     }
     callbacks.events().accept(event);
     if (event instanceof ClusterEvent.Exiting) {

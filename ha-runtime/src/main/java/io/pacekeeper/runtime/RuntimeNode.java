@@ -216,6 +216,11 @@ final class RuntimeNode implements HaNode {
   }
 
   @Override
+  public Optional<String> joinProblem() {
+    return Optional.ofNullable(run).map(NodeRun::joinProblem);
+  }
+
+  @Override
   public void addObserver(NodeObserver observer) {
     observers.add(observer);
   }

@@ -77,6 +77,7 @@ final class NodeLife {
   private volatile boolean joined;
   private volatile boolean over;
   private volatile boolean leaving;
+  private volatile @Nullable String joinProblem;
   private String lastWord = "it has no connection to the cluster's store";
   private boolean stepping;
   private long wakeDue = Long.MAX_VALUE;
@@ -207,6 +208,10 @@ final class NodeLife {
     return lastWord;
   }
 
+  @Nullable String joinProblem() {
+    return joinProblem;
+  }
+
   void add(Resource resource) {
     watch(resource);
     post(new Input.ResourceAdded(resource.definition()));
@@ -314,11 +319,14 @@ final class NodeLife {
 
   private void heard(ClusterEvent event) {
     if (event instanceof ClusterEvent.Joined) {
+      joinProblem = null;
       joined = true;
     } else if (event instanceof ClusterEvent.JoinDelayed delayed) {
       lastWord = delayed.reason();
+      joinProblem = event.describe();
     } else if (event instanceof ClusterEvent.JoinRefused refused) {
       lastWord = refused.reason();
+      joinProblem = event.describe();
     }
     surroundings.record().say(node + ": " + event.describe());
     events.accept(event);

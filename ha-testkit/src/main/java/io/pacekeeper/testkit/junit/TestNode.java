@@ -249,6 +249,11 @@ final class TestNode implements HaNode {
   }
 
   @Override
+  public Optional<String> joinProblem() {
+    return Optional.ofNullable(life()).map(NodeLife::joinProblem);
+  }
+
+  @Override
   public void addObserver(NodeObserver observer) {
     observers.add(observer);
   }

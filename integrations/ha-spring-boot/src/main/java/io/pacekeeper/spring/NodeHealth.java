@@ -49,6 +49,7 @@ final class NodeHealth {
     details.put("state", local.state().name());
     details.put("active", active);
     node.connectionProblem().ifPresent(problem -> details.put("connection", problem));
+    node.joinProblem().ifPresent(problem -> details.put("joining", problem));
     Optional<ClusterStatus> cluster = node.recentStatus();
     details.put("clusterHealth", cluster.map(status -> status.health().name()).orElse("UNKNOWN"));
     cluster.ifPresent(status -> details.put("ailments", status.ailments()));

@@ -81,11 +81,11 @@ public final class Joining {
     }
     boolean outside =
         self.phase() == NodeContext.Phase.JOINING || self.phase() == NodeContext.Phase.WAITING;
-    if (!outside
-        || !self.isConnected()
-        || !self.hasRead()
-        || isUnderWay()
-        || !admissionWait.admits(now)) {
+    if (!outside || !self.isConnected() || !self.hasRead() || isUnderWay()) {
+      return;
+    }
+    if (!admissionWait.admits(now)) {
+      lastReason = null; // What was said before has been replaced, and is news again afterwards.
       return;
     }
     if (!keeper.areThreadsAlive(now)) {

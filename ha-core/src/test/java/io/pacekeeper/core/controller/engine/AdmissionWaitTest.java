@@ -291,6 +291,23 @@ class AdmissionWaitTest {
   }
 
   @Test
+  void aJvmThatIsEnabledAgainSaysWhatItStillWaitsFor() {
+    Node node = started();
+    node.kill();
+    node.expireSession();
+    Node next = cluster.join("n1", a, b);
+    say("n1", false, null);
+    pass(500);
+    say("n1", true, null);
+    pass(500);
+    assertThat(told(next))
+        .filteredOn(line -> line.contains("waits to join"))
+        .last()
+        .asString()
+        .contains("the lease of its former incarnation");
+  }
+
+  @Test
   void aJvmThatIsNotOnTheListIsRefusedByNameAndJoinsWhenItIs() {
     started();
     allow("n1", "n2", "n3");
