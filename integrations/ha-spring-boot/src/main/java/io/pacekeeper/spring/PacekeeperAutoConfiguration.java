@@ -88,5 +88,11 @@ class PacekeeperAutoConfiguration {
     PacekeeperEndpoint pacekeeperEndpoint(HaNode node) {
       return new PacekeeperEndpoint(node);
     }
+
+    @Bean
+    @ConditionalOnAvailableEndpoint
+    PacekeeperEndpoint.Web pacekeeperWebEndpoint(PacekeeperEndpoint endpoint) {
+      return new PacekeeperEndpoint.Web(endpoint);
+    }
   }
 }

@@ -1,5 +1,9 @@
 package io.pacekeeper.spring;
 
+import static org.springframework.boot.actuate.endpoint.web.WebEndpointResponse.STATUS_NOT_FOUND;
+import static org.springframework.boot.actuate.endpoint.web.WebEndpointResponse.STATUS_NO_CONTENT;
+import static org.springframework.boot.actuate.endpoint.web.WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE;
+
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.HaException;
@@ -16,6 +20,8 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
 
 /**
  * The endpoint {@code pacekeeper} of the actuator: the status of the node and its cluster, and at
@@ -24,12 +30,22 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
  */
 @Endpoint(id = "pacekeeper", defaultAccess = Access.READ_ONLY)
 final class PacekeeperEndpoint {
+  private static final String JSON = "application/json";
+
+  /** A request that succeeds has no body, so it must not depend on what its caller accepts. */
+  private static final String ANY = "*/*";
+
   private final HaNode node;
+  private final CompletableFuture<Void> closed;
   private final RecentEvents events = new RecentEvents();
-  private volatile CompletionStage<Void> left = CompletableFuture.completedStage(null);
+  private CompletionStage<Void> left = CompletableFuture.completedStage(null);
+
+  /** Whether the last request was to join. */
+  private boolean wanted;
 
   PacekeeperEndpoint(HaNode node) {
     this.node = node;
+    this.closed = node.whenClosed().toCompletableFuture();
     node.addListener(events);
   }
 
@@ -41,6 +57,7 @@ final class PacekeeperEndpoint {
     result.put("cluster", local.cluster());
     result.put("node", local.node());
     result.put("state", local.state());
+    node.joinProblem().ifPresent(problem -> result.put("joining", problem));
     result.put("resources", local.resources());
     try {
       ClusterStatus status = node.status();
@@ -48,7 +65,7 @@ final class PacekeeperEndpoint {
       result.put("ailments", status.ailments());
       result.put("status", status);
     } catch (HaException | IllegalStateException e) {
-      result.put("problem", String.valueOf(e.getMessage()));
+      result.put("problem", whyUnknown(e));
     }
     result.put("history", events.newestFirst());
     return result;
@@ -65,20 +82,84 @@ final class PacekeeperEndpoint {
   }
 
   /** Has the node join its cluster again, as soon as it has left. Returns at once. */
-  @WriteOperation
-  public void join() {
-    left = left.thenRun(node::start);
+  @WriteOperation(produces = {JSON, ANY})
+  public synchronized WebEndpointResponse<Object> join() {
+    if (closed.isDone()) {
+      return problem(STATUS_SERVICE_UNAVAILABLE, whyClosed());
+    }
+    wanted = true;
+    // The application may have had it leave, too. For a node that is leaving, this only waits.
+    if (node.localStatus().state() == LocalStatus.State.LEAVING) {
+      left = node.leave();
+    }
+    var unused = left.thenRun(this::startIfWanted);
+    return new WebEndpointResponse<>(STATUS_NO_CONTENT);
+  }
+
+  private synchronized void startIfWanted() {
+    if (wanted) {
+      node.start();
+    }
   }
 
   /** Has the node leave its cluster, after its services have moved. Returns at once. */
   @DeleteOperation
-  public void leave() {
+  public synchronized void leave() {
+    wanted = false;
     left = node.leave();
   }
 
   /** Gives up a resource on this node, so that another one gets a turn. */
-  @DeleteOperation
-  public void release(@Selector String resource) {
-    node.release(resource);
+  @DeleteOperation(produces = {JSON, ANY})
+  public WebEndpointResponse<Object> release(@Selector String resource) {
+    try {
+      node.release(resource);
+      return new WebEndpointResponse<>(STATUS_NO_CONTENT);
+    } catch (IllegalArgumentException e) {
+      return problem(STATUS_NOT_FOUND, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Returns why the node could not tell what is in the cluster, as one sentence. */
+  private String whyUnknown(RuntimeException failure) {
+    if (closed.isDone()) {
+      return whyClosed();
+    }
+    if (node.localStatus().state() == LocalStatus.State.OFFLINE) {
+      return node.name() + " has left the cluster, or is not started yet: ask another node";
+    }
+    return node.connectionProblem()
+        .map(cause -> node.name() + " cannot read the cluster: " + cause)
+        .orElse(String.valueOf(failure.getMessage()));
+  }
+
+  private String whyClosed() {
+    return node.name() + " is closed: restart the application";
+  }
+
+  private static WebEndpointResponse<Object> problem(int status, String sentence) {
+    return new WebEndpointResponse<>(Map.of("problem", sentence), status);
+  }
+
+  /** Over HTTP, a cluster that cannot be read is a status and no exception. */
+  @EndpointWebExtension(endpoint = PacekeeperEndpoint.class)
+  static final class Web {
+    private final PacekeeperEndpoint endpoint;
+
+    Web(PacekeeperEndpoint endpoint) {
+      this.endpoint = endpoint;
+    }
+
+    /** Returns why a resource is where it is. */
+    @ReadOperation
+    public WebEndpointResponse<Object> explain(@Selector String resource) {
+      try {
+        return new WebEndpointResponse<>(endpoint.node.explain(resource));
+      } catch (IllegalArgumentException e) {
+        return problem(STATUS_NOT_FOUND, String.valueOf(e.getMessage()));
+      } catch (HaException | IllegalStateException e) {
+        return problem(STATUS_SERVICE_UNAVAILABLE, endpoint.whyUnknown(e));
+      }
+    }
   }
 }
