@@ -3,6 +3,9 @@ package io.pacekeeper.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
@@ -12,6 +15,9 @@ import io.pacekeeper.api.Role;
 import io.pacekeeper.api.annotation.HaResource;
 import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.Stop;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.net.URI;
@@ -25,6 +31,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -46,6 +53,8 @@ class SpringNodeTest {
   private static final List<String> LOG = new CopyOnWriteArrayList<>();
 
   @TempDir Path folder;
+
+  private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
 
   /** Needs the node, a scheduler until its end, and a proxy. */
   @HaResource("ledger")
@@ -128,6 +137,11 @@ class SpringNodeTest {
         .send(
             HttpRequest.newBuilder(uri)
                 .timeout(PATIENCE)
+                .header(
+                    "Accept",
+                    path.equals("pacekeeper/ledger") && method.equals("DELETE")
+                        ? "text/plain"
+                        : "*/*")
                 .method(method, HttpRequest.BodyPublishers.noBody())
                 .build(),
             HttpResponse.BodyHandlers.ofString());
@@ -139,7 +153,15 @@ class SpringNodeTest {
     try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder)) {
       server.start();
       server.close();
-      try (ConfigurableApplicationContext context = run(server.connectString())) {
+      try (ConfigurableApplicationContext context =
+          run(
+              server.connectString(),
+              "--pacekeeper.application=books",
+              "--pacekeeper.application-version=9")) {
+        Logger apache = (Logger) LoggerFactory.getLogger("org.apache.zookeeper");
+        ListAppender<ILoggingEvent> client = new ListAppender<>();
+        client.start();
+        apache.addAppender(client);
         HttpResponse<String> early = get(context, "health");
         assertThat(early.statusCode()).as("without ZooKeeper").isEqualTo(200);
         assertThat(early.body()).contains("\"state\":\"JOINING\"", "\"clusterHealth\":\"UNKNOWN\"");
@@ -152,14 +174,21 @@ class SpringNodeTest {
                         .contains(
                             "\"connection\":\"it has no connection to ZooKeeper at ",
                             "connection refused"));
+        HttpResponse<String> unknown = get(context, "pacekeeper/ledger");
+        assertThat(unknown.statusCode()).isEqualTo(503);
+        assertThat(unknown.body())
+            .contains("{\"problem\":\"node1 cannot read the cluster: ", "connection refused");
 
         server.start();
         assertThat(AopUtils.isCglibProxy(context.getBean(Ledger.class))).isTrue();
         await().atMost(PATIENCE).until(() -> LOG.contains("ledger " + Role.STARTED));
         assertThat(LOG).contains("node1 joined", "started on node1");
+        apache.detachAppender(client);
+        assertThat(client.list).as("what ZooKeeper's client logs in an outage").isEmpty();
 
         assertThat(get(context, "health").body())
-            .contains("\"pacekeeper\":{", "\"ledger\":\"STARTED\"", "\"state\":\"ONLINE\"");
+            .contains("\"pacekeeper\":{", "\"ledger\":\"STARTED\"", "\"state\":\"ONLINE\"")
+            .doesNotContain("\"joining\"");
         await()
             .atMost(PATIENCE)
             .untilAsserted(
@@ -167,6 +196,7 @@ class SpringNodeTest {
                     assertThat(get(context, "health").body())
                         .containsPattern("\"clusterHealth\":\"(HEALTHY|DEGRADED)\"")
                         .contains("\"ailments\":["));
+        assertThat(applications(server.connectString())).containsExactly("books 9");
         assertThat(get(context, "health/readiness").body()).doesNotContain("pacekeeper");
         assertThat(get(context, "metrics").body()).contains("pacekeeper.node.state");
         assertThat(get(context, "pacekeeper").body())
@@ -203,9 +233,71 @@ class SpringNodeTest {
         HaNode node = context.getBean(HaNode.class);
         assertThat(send("DELETE", context, "pacekeeper").statusCode()).isEqualTo(204);
         await().atMost(PATIENCE).until(() -> node.localStatus().state() == State.OFFLINE);
+        HttpResponse<String> outside = get(context, "pacekeeper/ledger");
+        assertThat(outside.statusCode()).isEqualTo(503);
+        assertThat(outside.body()).contains("node1 has left the cluster");
         assertThat(send("POST", context, "pacekeeper").statusCode()).isEqualTo(204);
         await().atMost(PATIENCE).until(() -> node.localStatus().state() == State.ONLINE);
+
+        HttpResponse<String> unknown = send("DELETE", context, "pacekeeper/other");
+        assertThat(unknown.statusCode()).isEqualTo(404);
+        assertThat(unknown.body()).contains("node1 has no resource other: it has ledger");
+        node.close();
+        HttpResponse<String> closed = send("POST", context, "pacekeeper");
+        assertThat(closed.statusCode()).isEqualTo(503);
+        assertThat(closed.body()).contains("node1 is closed: restart the application");
       }
+    }
+  }
+
+  @Test
+  void theHealthShowsWhyANodeCannotJoinAndTheLogNamesUnknownProperties() {
+    try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder)) {
+      server.start();
+      new ApplicationContextRunner()
+          .withConfiguration(AutoConfigurations.of(PacekeeperAutoConfiguration.class))
+          .withPropertyValues(
+              "pacekeeper.servers=" + server.connectString(),
+              "pacekeeper.cluster=small",
+              "pacekeeper.node=node1",
+              "pacekeeper.companion=off",
+              "pacekeeper.leese=1s",
+              "pacekeeper.lease=2m")
+          .withInitializer(context -> listen(PacekeeperAutoConfiguration.class))
+          .run(
+              context -> {
+                NodeHealth health = new NodeHealth(context.getBean(HaNode.class));
+                await()
+                    .atMost(PATIENCE)
+                    .untilAsserted(
+                        () ->
+                            assertThat(String.valueOf(health.details().get("joining")))
+                                .startsWith("node1 cannot join: its lease of 120000 ms")
+                                .endsWith("shorten the lease or raise max-lease"));
+                assertThat(health.status()).isEqualTo("UP");
+                assertThat(logged.list)
+                    .filteredOn(line -> line.getMessage().contains("pacekeeper.leese"))
+                    .hasSize(1);
+              });
+    }
+  }
+
+  private void listen(Class<?> source) {
+    logged.start();
+    ((Logger) LoggerFactory.getLogger(source)).addAppender(logged);
+  }
+
+  private static List<String> applications(String servers) {
+    try (ZooKeeperClusterClient client =
+        ZooKeeperClusterClient.builder(servers).cluster("bank").connect()) {
+      return client
+          .read(DocumentKey.CONFIG)
+          .as(ConfigDocument.class)
+          .applications()
+          .entrySet()
+          .stream()
+          .map(one -> one.getKey() + " " + one.getValue().version())
+          .toList();
     }
   }
 

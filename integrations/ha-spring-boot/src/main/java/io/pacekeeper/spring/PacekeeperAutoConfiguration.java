@@ -5,6 +5,7 @@ import io.micrometer.observation.ObservationRegistry;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.micrometer.PacekeeperMetrics;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -32,6 +33,8 @@ class PacekeeperAutoConfiguration {
       PacekeeperProperties properties,
       Environment environment,
       ObjectProvider<NodeCustomizer> customizers) {
+    IgnoredProperties.in(environment)
+        .forEach(LoggerFactory.getLogger(PacekeeperAutoConfiguration.class)::warn);
     ZooKeeperNode.Builder builder =
         properties
             .newBuilder(environment.getProperty("spring.application.name"))

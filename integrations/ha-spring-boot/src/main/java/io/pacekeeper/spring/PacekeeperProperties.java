@@ -1,6 +1,9 @@
 package io.pacekeeper.spring;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.pacekeeper.api.Companion;
+import io.pacekeeper.core.controller.ApplicationVersion;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -20,6 +23,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param servers the ZooKeeper servers, as {@code host:port,host:port}
  * @param cluster the name of the cluster; by default that of the application
  * @param node the name of the node; by default that of the host
+ * @param application the name of the application that declares the resources
+ * @param applicationVersion the version of its declarations. Not {@code version}, because builds
+ *     and images use {@code pacekeeper.version} for the version of the library
  * @param lease the length of the node's lease
  * @param companion whether the node has a companion
  * @param companionLog the folder in which the companion logs
@@ -43,6 +49,8 @@ record PacekeeperProperties(
     @DefaultValue("localhost:2181") String servers,
     @Nullable String cluster,
     @Nullable String node,
+    @Nullable String application,
+    @Nullable Long applicationVersion,
     @Nullable Duration lease,
     @Nullable Companion companion,
     @Nullable String companionLog,
@@ -63,16 +71,19 @@ record PacekeeperProperties(
   /**
    * Returns a builder of a node with these properties.
    *
-   * @param application the name of the application, or null if it has none
+   * @param springName the name that the application has in Spring, or null if it has none
    */
-  ZooKeeperNode.Builder newBuilder(@Nullable String application) {
-    String name = cluster == null ? application : cluster;
+  ZooKeeperNode.Builder newBuilder(@Nullable String springName) {
+    String name = cluster == null ? springName : cluster;
     if (name == null || name.isBlank()) {
       throw new IllegalArgumentException(
           "the cluster has no name: set pacekeeper.cluster or spring.application.name");
     }
     ZooKeeperNode.Builder builder =
         ZooKeeperNode.builder(servers).cluster(name).node(node == null ? host() : node);
+    builder.application(
+        requireNonNullElse(application, ApplicationVersion.DEFAULT.name()),
+        requireNonNullElse(applicationVersion, ApplicationVersion.DEFAULT.version()));
     set(lease, builder::lease);
     set(companion, builder::companion);
     set(companionLog, folder -> builder.companionLog(Path.of(folder)));

@@ -1,0 +1,141 @@
+package io.pacekeeper.spring;
+
+import io.pacekeeper.core.cib.ClusterProperty;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/**
+ * Finds the keys that look like the starter's, but that it does not read. It never shows a value,
+ * which could be a password.
+ */
+final class IgnoredProperties {
+  private static final List<ConfigurationPropertyName> PREFIXES =
+      List.of(name("pacekeeper"), name("management.pacekeeper"));
+  private static final List<Key> KEYS = keys();
+
+  /**
+   * The environment variables that others read or set, as Spring names them: {@code pk}, the
+   * credentials and the agents; and Kubernetes, for each Service whose name begins like ours.
+   */
+  private static final Pattern OF_OTHERS =
+      Pattern.compile(
+          "pacekeeper\\.(zookeeper|java\\.opts|new\\.password|credentials|fence\\.agents"
+              + "|(.*\\.)?(service\\.(host|port.*)|port(\\[\\d+].*)?))");
+
+  /** The similarity below which a key is no misspelling of another one. */
+  private static final double SIMILAR = 0.45;
+
+  /**
+   * A key that the starter reads.
+   *
+   * @param nested whether it is a map or a list, so that the keys below it count
+   */
+  private record Key(ConfigurationPropertyName name, boolean nested) {
+    boolean covers(ConfigurationPropertyName other, boolean variable) {
+      // A variable may have an underscore for a dash.
+      return name.equals(other)
+          || (nested && name.isAncestorOf(other))
+          || (variable && name.toString().replace('-', '.').equals(other.toString()));
+    }
+  }
+
+  private IgnoredProperties() {}
+
+  /** Returns a warning for each such key. */
+  static Set<String> in(Environment environment) {
+    Set<String> warnings = new TreeSet<>();
+    for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+      if (source instanceof IterableConfigurationPropertySource names) {
+        boolean variables = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
+        names.stream()
+            .filter(name -> isIgnored(name, variables))
+            .forEach(name -> warnings.add(warning(name, variables)));
+      }
+    }
+    Binder settings = Binder.get(environment);
+    if (Stream.of("pacekeeper.user", "pacekeeper.credentials-file")
+        .allMatch(key -> settings.bind(key, String.class).isBound())) {
+      warnings.add(
+          "pacekeeper.credentials-file is ignored, because pacekeeper.user is set: remove one of them");
+    }
+    return warnings;
+  }
+
+  private static boolean isIgnored(ConfigurationPropertyName name, boolean variable) {
+    return PREFIXES.stream().anyMatch(prefix -> prefix.isAncestorOf(name))
+        && KEYS.stream().noneMatch(key -> key.covers(name, variable))
+        && !(variable && OF_OTHERS.matcher(name.toString()).matches());
+  }
+
+  private static String warning(ConfigurationPropertyName name, boolean variable) {
+    String key = name.toString();
+    String remedy =
+        Stream.concat(
+                KEYS.stream().map(known -> known.name().toString()),
+                ClusterProperty.byName().keySet().stream()
+                    .map(property -> "pacekeeper.cluster-properties." + property))
+            .filter(known -> similarity(key, known) >= SIMILAR)
+            .max(Comparator.comparingDouble(known -> similarity(key, known)))
+            .map(known -> "the nearest known one is " + known + ", and options")
+            .orElse("options");
+    return "the %s is unknown to Pacekeeper's starter, which ignores it: %s without a property need a NodeCustomizer"
+        .formatted(variable ? "environment variable " + variable(key) : "property " + key, remedy);
+  }
+
+  private static String variable(String key) {
+    return key.replace("]", "").replaceAll("[.\\[]", "_").toUpperCase(Locale.ROOT);
+  }
+
+  /** Returns the share of pairs of letters that two keys have in common, from 0 to 1. */
+  private static double similarity(String one, String other) {
+    Set<String> first = pairs(one);
+    Set<String> second = pairs(other);
+    return 2.0 * first.stream().filter(second::contains).count() / (first.size() + second.size());
+  }
+
+  /** Leaves out the prefixes, which many keys share. Blanks mark where words begin and end. */
+  private static Set<String> pairs(String key) {
+    String words =
+        (key.replaceAll("management|pacekeeper|cluster.?properties\\.", "") + " ")
+            .replaceAll("[^a-z]+", " ");
+    Set<String> pairs = new HashSet<>();
+    for (int i = 0; i + 2 <= words.length(); i++) {
+      pairs.add(words.substring(i, i + 2));
+    }
+    return pairs;
+  }
+
+  private static List<Key> keys() {
+    List<Key> keys = new ArrayList<>();
+    for (RecordComponent component : PacekeeperProperties.class.getRecordComponents()) {
+      String dashed = DataObjectPropertyName.toDashedForm(component.getName());
+      keys.add(new Key(name("pacekeeper." + dashed), component.getType() == Map.class));
+    }
+    keys.add(new Key(name(PageConfiguration.PREFIX + "enabled"), false));
+    keys.add(new Key(name(PageConfiguration.PREFIX + "allow-changes"), false));
+    keys.add(new Key(name(PageConfiguration.PREFIX + "hosts"), true));
+    keys.add(new Key(name(PageConfiguration.PREFIX + "trusted-proxies"), true));
+    return List.copyOf(keys);
+  }
+
+  private static ConfigurationPropertyName name(String key) {
+    return ConfigurationPropertyName.of(key);
+  }
+}
