@@ -4,7 +4,8 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{0}: %msg%n</pattern>
     </encoder>
   </appender>
-  <logger name="org.apache" level="WARN"/>
+  <logger name="org.apache" level="ERROR"/>
+  <logger name="org.apache.zookeeper.client.StaticHostProvider" level="OFF"/>
   <root level="INFO">
     <appender-ref ref="OUT"/>
   </root>

@@ -6,6 +6,7 @@
     </encoder>
   </appender>
   <logger name="io.pacekeeper" level="INFO"/>
+  <logger name="org.apache.zookeeper.client.StaticHostProvider" level="OFF"/>
   <root level="ERROR">
     <appender-ref ref="ERR"/>
   </root>
