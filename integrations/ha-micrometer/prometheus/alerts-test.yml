@@ -132,6 +132,30 @@ tests:
               summary: ledger of shop starts 3 times a minute
               description: pk history tells what failed.
 
+  - name: a rollout moves shards for ten minutes, while one instance of a clone keeps failing and all of another restart
+    interval: 20s
+    input_series:
+      - {series: 'pacekeeper_operation_seconds_count{cluster="shop", node="node1", resource="shard", operation="start", outcome="success"}', values: '0+4x30'}
+      - {series: 'pacekeeper_resource_wanted{cluster="shop", node="node1", resource="shard", role="started"}', values: '32x30'}
+      - {series: 'pacekeeper_resource_failures_total{cluster="shop", node="node1", resource="shard"}', values: '0x10 1x19'}
+      - {series: 'pacekeeper_operation_seconds_count{cluster="shop", node="node1", resource="queue", operation="start", outcome="success"}', values: '0+1x30'}
+      - {series: 'pacekeeper_resource_wanted{cluster="shop", node="node1", resource="queue", role="started"}', values: '32x30'}
+      - {series: 'pacekeeper_resource_failures_total{cluster="shop", node="node1", resource="queue"}', values: '0+1x30'}
+      - {series: 'pacekeeper_operation_seconds_count{cluster="shop", node="node1", resource="web", operation="start", outcome="success"}', values: '0+2x30'}
+      - {series: 'pacekeeper_resource_wanted{cluster="shop", node="node1", resource="web", role="started"}', values: '3x30'}
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: PacekeeperRestarts
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: shop, resource: queue}
+            exp_annotations:
+              summary: queue of shop starts 3 times a minute
+              description: pk history tells what failed.
+          - exp_labels: {severity: warning, cluster: shop, resource: web}
+            exp_annotations:
+              summary: web of shop starts 6 times a minute
+              description: pk history tells what failed.
+
   - name: the DC and the active instance are on a node that is not scraped
     interval: 15s
     input_series:

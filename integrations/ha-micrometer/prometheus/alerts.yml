@@ -70,10 +70,17 @@ groups:
           description: Nothing is moved or restarted. Is there a node that can reach ZooKeeper?
 
       - alert: PacekeeperRestarts
+        # A deployment starts each instance of a clone. So its starts count per instance, unless it keeps failing.
         expr: |
           60 * sum by (cluster, resource) (
             rate(pacekeeper_operation_seconds_count{operation="start", outcome="success"}[5m])
           ) > 1
+          unless on (cluster, resource) (
+            60 * sum by (cluster, resource) (
+              rate(pacekeeper_operation_seconds_count{operation="start", outcome="success"}[5m])
+            ) <= max by (cluster, resource) (pacekeeper_resource_wanted >= 0)
+            unless on (cluster, resource) rate(pacekeeper_resource_failures_total[2m]) > 0
+          )
         for: 5m
         labels:
           severity: warning
