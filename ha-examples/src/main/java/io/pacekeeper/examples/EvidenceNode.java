@@ -27,6 +27,8 @@ import org.slf4j.LoggerFactory;
 public final class EvidenceNode {
   private static final Logger log = LoggerFactory.getLogger(EvidenceNode.class);
 
+  private static final String SHARD = "shard";
+
   private EvidenceNode() {}
 
   /** Takes {@link EvidenceOptions}. */
@@ -57,16 +59,14 @@ public final class EvidenceNode {
             .companion(options.companion())
             .shutdownHook(false);
     for (int i = 0; i < options.resources(); i++) {
-      String id = "r" + i;
-      Resource.Builder resource =
-          Resource.of(id, () -> new Witness(id, options, evidence))
-              .stickiness(options.stickiness())
-              .start(options.timeout(), OnFail.RESTART)
-              .stop(options.timeout(), OnFail.FENCE);
-      if (!options.monitor().isZero()) {
-        resource.monitor(options.monitor(), options.timeout());
-      }
-      builder.resource(resource.build());
+      builder.resource(resource("r" + i, options, evidence).build());
+    }
+    int shards = options.shards();
+    if (shards > 0) {
+      builder.resource(
+          resource(SHARD, options, evidence)
+              .cloned(clone -> clone.max(shards).nodeMax(shards).globallyUnique(true))
+              .build());
     }
     HaNode node = builder.join();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> leave(node), "evidence-leave"));
@@ -78,6 +78,19 @@ public final class EvidenceNode {
     }
   }
 
+  private static Resource.Builder resource(
+      String id, EvidenceOptions options, EvidenceFile evidence) {
+    Resource.Builder resource =
+        Resource.of(id, () -> new Witness(id, options, evidence))
+            .stickiness(options.stickiness())
+            .start(options.timeout(), OnFail.RESTART)
+            .stop(options.timeout(), OnFail.FENCE);
+    if (!options.monitor().isZero()) {
+      resource.monitor(options.monitor(), options.timeout());
+    }
+    return resource;
+  }
+
   /** Leaves and halts: otherwise SIGTERM would make the exit status 143. */
   private static void leave(HaNode node) {
     node.close();
@@ -86,20 +99,21 @@ public final class EvidenceNode {
 
   /** One activation of a resource. */
   private static final class Witness implements ResourceAgent {
-    private final String resource;
+    private final String id;
     private final EvidenceOptions options;
     private final EvidenceFile evidence;
     private @Nullable Activation activation;
     private @Nullable Work work;
 
-    Witness(String resource, EvidenceOptions options, EvidenceFile evidence) {
-      this.resource = resource;
+    Witness(String id, EvidenceOptions options, EvidenceFile evidence) {
+      this.id = id;
       this.options = options;
       this.evidence = evidence;
     }
 
     @Override
     public void start(Activation activation) throws IOException, InterruptedException {
+      String resource = name(activation);
       evidence.write(options.name(), resource, Event.START, activation.fencingToken());
       this.activation = activation;
       if (!options.work().isZero()) {
@@ -122,7 +136,7 @@ public final class EvidenceNode {
           work = null;
         }
         activation = null;
-        evidence.write(options.name(), resource, Event.STOP, ending.fencingToken());
+        evidence.write(options.name(), name(ending), Event.STOP, ending.fencingToken());
       }
     }
 
@@ -130,15 +144,19 @@ public final class EvidenceNode {
     public boolean monitor() throws IOException, InterruptedException {
       Activation current = activation;
       if (current != null && !options.monitor().isZero()) {
-        evidence.write(options.name(), resource, Event.MONITOR, current.fencingToken());
+        evidence.write(options.name(), name(current), Event.MONITOR, current.fencingToken());
         deadlockIn(Operation.MONITOR);
       }
       return true;
     }
 
+    private String name(Activation of) {
+      return id.equals(SHARD) ? id + ":" + of.instance() : id;
+    }
+
     private void deadlockIn(Operation operation) throws InterruptedException {
       if (operation == options.deadlock()) {
-        new Deadlock().enter(resource);
+        new Deadlock().enter(id);
       }
     }
 

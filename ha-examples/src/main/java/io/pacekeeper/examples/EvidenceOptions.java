@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param name {@code --name}: the node's name
  * @param resources {@code --resources}: how many resources there are, {@code r0}, {@code r1} and so
  *     on
+ * @param shards {@code --shards}: how many numbered instances one more resource has, {@code
+ *     shard:0} and so on; by default none
  * @param sessionTimeout {@code --session-timeout}: ZooKeeper's
  * @param lease {@code --lease}: how long the lease lasts
  * @param evidence {@code --evidence}: the file to which evidence is appended
@@ -43,6 +45,7 @@ record EvidenceOptions(
     String cluster,
     String name,
     int resources,
+    int shards,
     Duration sessionTimeout,
     Duration lease,
     Path evidence,
@@ -67,6 +70,7 @@ record EvidenceOptions(
 
   private static final Set<String> OPTIONAL =
       Set.of(
+          "--shards",
           "--stickiness",
           "--start-delay",
           "--stop-delay",
@@ -97,6 +101,7 @@ record EvidenceOptions(
         text(values, "--cluster"),
         text(values, "--name"),
         number(values, "--resources", null),
+        number(values, "--shards", "0"),
         duration(values, "--session-timeout", null),
         duration(values, "--lease", null),
         Path.of(text(values, "--evidence")),

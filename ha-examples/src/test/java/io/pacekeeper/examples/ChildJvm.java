@@ -39,7 +39,17 @@ final class ChildJvm implements AutoCloseable {
     return start(output, command);
   }
 
+  /** Starts it with another class path than that of this JVM. */
+  static ChildJvm startOn(String classPath, Path output, Class<?> main, String... arguments)
+      throws IOException {
+    return start(output, command(classPath, main, arguments));
+  }
+
   private static List<String> command(Class<?> main, String... arguments) {
+    return command(System.getProperty("java.class.path"), main, arguments);
+  }
+
+  private static List<String> command(String classPath, Class<?> main, String... arguments) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(
@@ -48,7 +58,7 @@ final class ChildJvm implements AutoCloseable {
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
             "-cp",
-            System.getProperty("java.class.path"),
+            classPath,
             main.getName()));
     command.addAll(List.of(arguments));
     return command;

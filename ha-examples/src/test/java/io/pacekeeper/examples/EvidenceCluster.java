@@ -113,6 +113,13 @@ final class EvidenceCluster implements AutoCloseable {
     return cluster;
   }
 
+  /** Starts only the ZooKeeper server. */
+  static EvidenceCluster withoutNodes(Path folder, Shape shape) {
+    EvidenceCluster cluster = new EvidenceCluster(folder, shape, List.of());
+    cluster.zooKeeper.start();
+    return cluster;
+  }
+
   Shape shape() {
     return shape;
   }
@@ -138,6 +145,14 @@ final class EvidenceCluster implements AutoCloseable {
   void joinWith(String name, String... options) throws IOException {
     ChildJvm node = begin(name, options);
     nodes.put(name, node);
+    awaitReady(node);
+  }
+
+  /** Starts a node with another class path and more options, and returns when it has joined. */
+  void joinOn(String classPath, String name, String... options) throws IOException {
+    ChildJvm node =
+        ChildJvm.startOn(classPath, log(name), EvidenceNode.class, arguments(name, options));
+    nodes.put(name, watched(name, node));
     awaitReady(node);
   }
 
@@ -192,7 +207,11 @@ final class EvidenceCluster implements AutoCloseable {
   }
 
   private ChildJvm begin(String name, String... options) throws IOException {
-    ChildJvm node = ChildJvm.startBy(by, log(name), EvidenceNode.class, arguments(name, options));
+    return watched(
+        name, ChildJvm.startBy(by, log(name), EvidenceNode.class, arguments(name, options)));
+  }
+
+  private ChildJvm watched(String name, ChildJvm node) {
     // Whatever ends it, its time is over when that is seen.
     ends.put(name, node.process().onExit().thenRun(() -> note(name, System.nanoTime())));
     return node;

@@ -25,6 +25,7 @@ class EvidenceOptionsTest {
                 "c",
                 "n",
                 3,
+                0,
                 Duration.ofSeconds(4),
                 Duration.ofMillis(500),
                 Path.of("file"),
@@ -44,9 +45,10 @@ class EvidenceOptionsTest {
         EvidenceOptions.parse(
             (REQUIRED
                     + " --stickiness 7 --start-delay 20ms --stop-delay 1m --monitor 3s --work 4ms"
-                    + " --timeout 5s --deadlock monitor --companion off")
+                    + " --timeout 5s --deadlock monitor --companion off --shards 6")
                 .split(" "));
 
+    assertThat(options.shards()).isEqualTo(6);
     assertThat(options.stickiness()).isEqualTo(7);
     assertThat(options.startDelay()).isEqualTo(Duration.ofMillis(20));
     assertThat(options.stopDelay()).isEqualTo(Duration.ofMinutes(1));
