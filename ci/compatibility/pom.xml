@@ -39,7 +39,7 @@
     </dependency>
     <dependency>
       <groupId>io.pacekeeper</groupId>
-      <artifactId>ha-spring-boot</artifactId>
+      <artifactId>ha-spring-boot-starter</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -85,6 +85,11 @@
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
