@@ -103,6 +103,11 @@ public final class DocumentReader {
     }
 
     void begin() {
+      if (key.kind() == DocumentKey.Kind.LEASE && lastReadings.newest(key) == null) {
+        // With its mark at once, or the member document of a new node would arrive first.
+        readWithParts(0);
+        return;
+      }
       zooKeeper.getData(
           path,
           false,
