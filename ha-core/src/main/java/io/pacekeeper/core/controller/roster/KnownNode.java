@@ -49,6 +49,11 @@ record KnownNode(
     return lease.state() != LeaseDocument.State.RELEASED && documents.has(DocumentKey.report(name));
   }
 
+  /** Returns whether it has left before feature set 8, so that nobody knows what it declared. */
+  boolean hasLeftUndeclared() {
+    return declared == null && !hasCrashed();
+  }
+
   boolean isYoungerThan(KnownNode other) {
     return stored.created() > other.stored.created();
   }

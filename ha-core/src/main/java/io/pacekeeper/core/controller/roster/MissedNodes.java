@@ -56,10 +56,9 @@ final class MissedNodes {
   private boolean take(KnownNode node) {
     boolean hadAgents = agents.removeIf(node.agents()::contains);
     if (node.declared() == null) {
-      // It has been down since before feature set 8, and may have had anything. One such node is
-      // enough to keep what is left.
-      boolean tookPart = node.documents().has(DocumentKey.report(node.name()));
-      return resources.removeIf(id -> tookPart) || hadAgents;
+      // Of a node that has been down since before feature set 8, nobody knows.
+      return hadAgents
+          || (!resources.isEmpty() && node.documents().has(DocumentKey.report(node.name())));
     }
     boolean hadResources = resources.removeIf(node.resources()::contains);
     return settings.removeAll(node.settings()) || hadResources || hadAgents;

@@ -10,6 +10,7 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.FencingDocument;
+import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
@@ -43,6 +44,9 @@ public final class NodeForgetting {
   /** How long a node stays listed if a new one has come. Its end is announced meanwhile. */
   private static final long SHORT_PATIENCE = Duration.ofSeconds(1).toNanos();
 
+  /** How long it takes until a deletion of leases that has failed is sent again. */
+  private static final long RETRY = Duration.ofMinutes(1).toNanos();
+
   /** After about so many znodes, further nodes are left to the next transaction. */
   private static final int MOST_ZNODES = 500;
 
@@ -68,6 +72,11 @@ public final class NodeForgetting {
   /** What was looked at when nobody could be forgotten. To look again is costly. */
   private List<Object> settled = List.of();
 
+  /** The last deletion of leases that was sent. */
+  private List<Transaction.Step> deletions = List.of();
+
+  private long retryAtNanos;
+
   public NodeForgetting(NodeContext self) {
     this.self = self;
   }
@@ -76,11 +85,21 @@ public final class NodeForgetting {
   public Forgotten advance(SortedMap<String, NodeFacts> nodes, Moment now) {
     Forgotten forgotten = nodesToForget(nodes, now);
     ConfigDocument config = self.config();
-    return forgotten.steps().isEmpty()
-            && config != null
-            && config.featureSet() >= FeatureSet.DELETED_LEASES
-        ? new Forgotten(FormerLeases.deletions(self.documents, nodes.keySet()), new TreeMap<>())
-        : forgotten;
+    if (!forgotten.steps().isEmpty()
+        || config == null
+        || config.featureSet() < FeatureSet.DELETED_LEASES) {
+      return forgotten;
+    }
+    List<Transaction.Step> steps = FormerLeases.deletions(self.documents, nodes.keySet());
+    // If the same is left to do, it has failed. To repeat it at once would keep the DC from
+    // resting.
+    if (!steps.isEmpty() && steps.equals(deletions) && now.nanos() - retryAtNanos < 0) {
+      wakeAtNanos = WakeTimes.earlier(wakeAtNanos, retryAtNanos);
+      return Forgotten.NOBODY;
+    }
+    deletions = steps;
+    retryAtNanos = now.nanos() + RETRY;
+    return new Forgotten(steps, new TreeMap<>());
   }
 
   private Forgotten nodesToForget(SortedMap<String, NodeFacts> nodes, Moment now) {
@@ -211,12 +230,9 @@ public final class NodeForgetting {
   private void forget(
       KnownNode node, @Nullable String replacement, boolean missed, Forgotten forgotten) {
     String name = node.name();
+    LeaseDocument lease = node.lease().forgotten(node.hasLeftUndeclared() ? null : replacement);
     // This fails if the node has joined again.
-    forgotten
-        .steps()
-        .add(
-            new Transaction.Set(
-                node.stored().key(), node.stored().version(), node.lease().forgotten(replacement)));
+    forgotten.steps().add(new Transaction.Set(node.stored().key(), node.stored().version(), lease));
     for (Kind kind : Kind.TRACES) {
       Stored trace = self.documents.get(new DocumentKey(kind, name));
       if (trace != null) {

@@ -69,6 +69,14 @@ final class Replacements {
     Map<String, String> found = new HashMap<>();
     // Nodes with the same code pair up first, in case the nodes of an application differ.
     for (KnownNode node : absent) {
+      if (node.hasLeftUndeclared()) {
+        // An older version has kept every name, so there may be hundreds. They use up no new one.
+        known.stream()
+            .filter(other -> other.declared() != null && cameInTime(other, node))
+            .findFirst()
+            .ifPresent(other -> found.put(node.name(), other.name()));
+        continue;
+      }
       pair(
           node,
           missed.contains(node.name())
@@ -112,7 +120,16 @@ final class Replacements {
         || other.cameAfterTheEndOf(absent)
         // It came first, so there must be a sign that it was not meant to stand by the other.
         || (!absent.hasCrashed() && startedApart(other, absent, other.stored().created()))
-        || other.isOfAnotherReleaseThan(absent);
+        || other.isOfAnotherReleaseThan(absent)
+        || hasFoundDead(overlap, absent);
+  }
+
+  /** Before feature set 9, the end of a node that nobody watched is dated by its revocation. */
+  private static boolean hasFoundDead(Duration overlap, KnownNode absent) {
+    return absent.lease().state() == LeaseDocument.State.REVOKED
+        && absent.lease().renewed() == 0
+        && overlap.compareTo(absent.lease().length().dividedBy(4)) <= 0
+        && absent.age().compareTo(TOGETHER) >= 0;
   }
 
   /** Returns whether a name is newer, and came after the end of the other or shortly before. */

@@ -147,7 +147,7 @@ class ForgottenNodesTest {
   }
 
   @Test
-  void ofTheNamesThatLeftBeforeTheUpgradeOneIsEnoughToKeepAService() {
+  void namesThatLeftBeforeTheUpgradeKeepAServiceUntilOneNewNameJoins() {
     shop.start(OLD, "old1", "old2", "old3");
     shop.start(NEW, "new1");
     for (String node : List.of("old1", "old2", "old3")) {
@@ -155,10 +155,11 @@ class ForgottenNodesTest {
       shop.cluster.delete(DocumentKey.declared(node));
     }
     shop.pass(35);
-    assertThat(shop.known()).containsExactly("new1", "old3");
+    assertThat(shop.known()).containsExactly("new1", "old1", "old2", "old3");
     assertThat(shop.inForce()).contains(service("legacy"));
 
     shop.start(NEW, "new2");
+    assertThat(shop.known()).containsExactly("new1", "new2");
     assertThat(shop.inForce()).isEqualTo(NEW.resources());
   }
 
