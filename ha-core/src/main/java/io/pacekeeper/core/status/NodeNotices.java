@@ -56,6 +56,7 @@ final class NodeNotices {
       DeclaredDocument declared = declared(node);
       if (running.isEmpty()
           || !documents.isGone(node)
+          || (declared != null && isReplaced(declared))
           || running.stream().anyMatch(one -> Objects.equals(one, declared))) {
         continue;
       }
@@ -69,6 +70,11 @@ final class NodeNotices {
           "%s is down, and %s: start it, or run pk cluster node delete %s if it is gone for good"
               .formatted(node, effect, node));
     }
+  }
+
+  private boolean isReplaced(DeclaredDocument declared) {
+    Application inForce = config.applications().get(declared.application());
+    return inForce != null && inForce.version() > declared.declarations().version();
   }
 
   private @Nullable DeclaredDocument declared(String node) {

@@ -1,25 +1,31 @@
 package io.pacekeeper.core.controller.roster;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Sets;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.Agreement;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
-import io.pacekeeper.core.document.DocumentKey.Kind;
-import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.node.Documents;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the precedence from a version whose nodes are all down, if it keeps a service of the other
- * nodes stopped. Only the number of the version is lowered: the running nodes then add their
- * services themselves, and the higher version wins again when one of its nodes returns.
+ * nodes stopped. The number of the version is lowered, and a service that needs one of the new ones
+ * gets its older definition. The running nodes then add their services themselves, and the higher
+ * version wins again when one of its nodes returns.
  */
 public final class AbandonedReleases {
   /** Long enough for a restart, during which the older services are to stay stopped. */
@@ -34,20 +40,14 @@ public final class AbandonedReleases {
   public SortedMap<String, Application> advance(
       Documents documents, ConfigDocument config, Moment now) {
     SortedMap<String, Application> lowered = new TreeMap<>();
-    config
-        .applications()
+    running(documents)
+        .asMap()
         .forEach(
-            (name, inForce) -> {
-              List<Application> running = running(documents, name);
-              long highest = running.stream().mapToLong(Application::version).max().orElse(0);
-              if (highest < inForce.version()
-                  && running.stream()
-                      .filter(one -> one.version() == highest)
-                      .anyMatch(one -> hasMoreThan(one, inForce))) {
-                lowered.put(
-                    name,
-                    new Application(
-                        highest, inForce.resources(), inForce.fencing(), inForce.properties()));
+            (name, running) -> {
+              Application inForce = config.applications().get(name);
+              Application next = inForce == null ? null : lowered(inForce, running);
+              if (next != null) {
+                lowered.put(name, next);
                 deadlines.putIfAbsent(name, now.nanos() + PATIENCE);
               }
             });
@@ -63,20 +63,51 @@ public final class AbandonedReleases {
     return lowered;
   }
 
-  private static List<Application> running(Documents documents, String application) {
-    List<Application> running = new ArrayList<>();
-    for (Stored stored : documents.all(Kind.DECLARED)) {
-      if (stored.document() instanceof DeclaredDocument declared
-          && declared.application().equals(application)
-          && !documents.isGone(stored.key().node())) {
-        running.add(declared.declarations());
+  /** Returns what the running nodes declare, by application; nothing if that is unknown for one. */
+  private static ListMultimap<String, Application> running(Documents documents) {
+    ListMultimap<String, Application> running = ArrayListMultimap.create();
+    for (String node : documents.nodes(null)) {
+      if (!documents.isGone(node)) {
+        DeclaredDocument declared =
+            documents.get(DocumentKey.declared(node), DeclaredDocument.class);
+        if (declared == null) {
+          return ArrayListMultimap.create();
+        }
+        running.put(declared.application(), declared.declarations());
       }
     }
     return running;
   }
 
-  private static boolean hasMoreThan(Application one, Application other) {
-    return !other.resources().keySet().containsAll(one.resources().keySet());
+  /** Returns the application at the version of its running nodes, or null if it is to stay. */
+  private static @Nullable Application lowered(
+      Application inForce, Collection<Application> running) {
+    long highest = running.stream().mapToLong(Application::version).max().orElse(0);
+    if (highest >= inForce.version()) {
+      return null;
+    }
+    Map<String, ResourceDefinition> theirs = new HashMap<>();
+    running.stream()
+        .filter(one -> one.version() == highest)
+        .forEach(one -> one.resources().forEach(theirs::putIfAbsent));
+    Set<String> stranded = Sets.difference(inForce.resources().keySet(), theirs.keySet());
+    SortedMap<String, ResourceDefinition> resources = new TreeMap<>(inForce.resources());
+    resources.replaceAll(
+        (id, definition) -> {
+          ResourceDefinition older = theirs.getOrDefault(id, definition);
+          return needsAny(definition, stranded) && !Agreement.renumbers(definition, older)
+              ? older
+              : definition;
+        });
+    return resources.equals(inForce.resources()) && resources.keySet().containsAll(theirs.keySet())
+        ? null
+        : new Application(highest, resources, inForce.fencing(), inForce.properties());
+  }
+
+  private static boolean needsAny(ResourceDefinition definition, Set<String> ids) {
+    return definition.constraints().orders().stream().anyMatch(one -> ids.contains(one.first()))
+        || definition.constraints().colocations().stream()
+            .anyMatch(one -> ids.contains(one.with()));
   }
 
   public long wakeAtNanos() {

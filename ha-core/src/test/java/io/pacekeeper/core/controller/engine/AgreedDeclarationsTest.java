@@ -14,6 +14,7 @@ import io.pacekeeper.core.controller.engine.Deployments.Release;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
@@ -122,6 +123,41 @@ class AgreedDeclarationsTest {
         .singleElement()
         .asString()
         .startsWith("n2 is down, and its declarations are unknown");
+  }
+
+  @Test
+  void aServiceDoesNotWaitForADependencyThatOnlyADeadCanaryHas() {
+    shop.start(release(LEDGER), "n1");
+    shop.start(
+        new Release("shop", 2, service("ledger", it -> it.after("search")), SEARCH), "canary");
+    shop.crash("canary");
+    shop.pass(42);
+    assertThat(shop.active()).containsExactly("ledger");
+  }
+
+  @Test
+  void aVersionStaysWhileTheDeclarationsOfARunningNodeAreUnknown() {
+    shop.start(release(LEDGER, LEGACY), "n1");
+    shop.start(new Release("shop", 2, LEDGER), "n2");
+    shop.cluster.node("n2").fate =
+        write ->
+            TinyStore.keys(write).contains(DocumentKey.declared("n2"))
+                ? TinyCluster.Fate.REFUSED
+                : TinyCluster.Fate.DONE;
+    shop.cluster.delete(DocumentKey.declared("n2"));
+    Stored config = shop.cluster.store.get(DocumentKey.CONFIG);
+
+    shop.pass(35);
+    assertThat(shop.cluster.store.get(DocumentKey.CONFIG)).isEqualTo(config);
+  }
+
+  @Test
+  void aNodeThatIsDownWithALowerVersionHoldsUpNothing() {
+    shop.start(release(LEDGER, LEGACY), "n1", "n2");
+    shop.crash("n2");
+    shop.pass(10);
+    shop.roll(new Release("shop", 2, LEDGER), "n1");
+    assertThat(warnings()).isEmpty();
   }
 
   private List<String> warnings() {
