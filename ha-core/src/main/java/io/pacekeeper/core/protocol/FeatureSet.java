@@ -26,7 +26,7 @@ package io.pacekeeper.core.protocol;
  *
  * <p>8: the rules by which services come back and deployments take effect without an administrator.
  *
- * <p>9: the leases of former nodes are deleted.
+ * <p>9: the leases of former nodes are deleted, and a revoked lease names its last renewal.
  */
 public final class FeatureSet {
   /** The oldest feature set that this version supports. */

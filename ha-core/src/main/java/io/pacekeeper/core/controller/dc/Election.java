@@ -5,6 +5,7 @@ import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.CurrentPlan;
 import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.ElectedDocument;
@@ -16,6 +17,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.LeaseObservation;
+import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -310,10 +312,14 @@ public final class Election {
     LeaseOptions own = self.options.lease();
     LeaseDocument ended =
         lease == null ? LeaseDocument.ofNobody(own.length().plus(own.margin())) : lease;
+    // An older version would keep the field when it takes the lease again.
+    ConfigDocument config = self.config();
+    boolean known = config != null && config.featureSet() >= FeatureSet.DELETED_LEASES;
+    long renewed = stored != null && known ? stored.modified() : 0;
     DocumentKey fencing = DocumentKey.fencing(node);
     Stored history = self.documents.get(fencing);
     return List.of(
-        Transaction.write(key, stored, ended.revoked(stored == null ? 0 : stored.modified())),
+        Transaction.write(key, stored, ended.revoked(renewed)),
         Transaction.write(
             fencing,
             history,
