@@ -305,7 +305,8 @@ public final class DesignatedController {
     nodes.replaceAll(
         (node, entry) -> {
           LeaseObservation seen = observations.get(node);
-          if (seen != null && seen.isVacant(now.nanos()) && !node.equals(self.node())) {
+          boolean observed = !entry.reading().ended() && !node.equals(self.node());
+          if (observed && seen != null && seen.isVacant(now.nanos())) {
             steps.add(new Transaction.Create(DocumentKey.lease(node), seen.substitute()));
           }
           if (!entry.lapsed()) {

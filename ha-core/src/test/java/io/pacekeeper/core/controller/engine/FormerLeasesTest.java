@@ -4,6 +4,7 @@ import static io.pacekeeper.core.controller.engine.Deployments.release;
 import static io.pacekeeper.core.controller.engine.Deployments.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.LeaseOptions;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.Test;
 class FormerLeasesTest {
   private static final int KEPT = 32;
   private static final Release RELEASE = release(service("ledger"));
+  private static final JoinOptions OLDER =
+      new JoinOptions(false, FeatureSet.OLDEST, FeatureSet.DELETED_LEASES - 1);
   private static final DocumentKey LEASE = DocumentKey.lease("n2");
   private static final LeaseDocument RELEASED =
       new LeaseDocument(LeaseDocument.State.RELEASED, "i", Duration.ofSeconds(8), Duration.ZERO);
@@ -57,8 +60,7 @@ class FormerLeasesTest {
 
   @Test
   void noLeaseIsDeletedBeforeTheLastNodeIsUpgraded() {
-    JoinOptions older = new JoinOptions(false, FeatureSet.OLDEST, FeatureSet.DELETED_LEASES - 1);
-    cluster.add("old", LeaseOptions.ofLength(Duration.ofSeconds(8)), older).connect();
+    cluster.add("old", LeaseOptions.ofLength(Duration.ofSeconds(8)), OLDER).connect();
     shop.pass(2);
     shop.start(RELEASE, "new");
     namesPass(KEPT + 5);
@@ -124,6 +126,45 @@ class FormerLeasesTest {
         cluster.read(DocumentKey.declared("n1"), DeclaredDocument.class));
     shop.pass(1);
     assertThat(shop.known()).containsExactly("n1");
+  }
+
+  @Test
+  void aNameThatIsListedAfterItsLeaseWasDeletedIsNotWaitedFor() {
+    shop.start(RELEASE, "n1");
+    namesPass(KEPT + 1);
+    shop.pass(5);
+    shop.configure(config -> config.withNodes(ImmutableSortedMap.of("n1", 1, "pod0", 2)));
+    shop.pass(1);
+    assertThat(names(Kind.LEASE)).doesNotContain("pod0");
+  }
+
+  @Test
+  void aDeletionThatIsRefusedIsRepeatedRarelyAndKeepsNoPlanFromBeingMade() {
+    shop.start(RELEASE, "n1", "n2");
+    List<Transaction> refused = new ArrayList<>();
+    cluster.node("n1").fate =
+        write ->
+            TinyStore.keys(write).contains(DocumentKey.lease("pod0")) && refused.add(write)
+                ? TinyCluster.Fate.REFUSED
+                : TinyCluster.Fate.DONE;
+    names(Kind.PLAN).forEach(node -> cluster.delete(DocumentKey.plan(node)));
+    namesPass(KEPT + 1);
+    shop.pass(70);
+    assertThat(refused).hasSize(2);
+    assertThat(names(Kind.PLAN)).isNotEmpty();
+  }
+
+  @Test
+  void aLeaseNamesItsLastRenewalOnlyWhenNoOlderVersionCanTakeItAgain() {
+    cluster.add("old", LeaseOptions.ofLength(Duration.ofSeconds(8)), OLDER).connect();
+    shop.pass(2);
+    shop.start(RELEASE, "n1", "n2");
+    shop.crash("old");
+    shop.pass(12);
+    shop.crash("n2");
+    shop.pass(12);
+    assertThat(cluster.lease("old").renewed()).isZero();
+    assertThat(cluster.lease("n2").renewed()).isPositive();
   }
 
   @Test
