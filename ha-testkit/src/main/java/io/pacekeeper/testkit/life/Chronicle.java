@@ -54,7 +54,9 @@ record Chronicle(Witness witness, Instant origin) {
 
   private static boolean isTrue(@Nullable String node, long from, long until, List<Running> runs) {
     return node == null
-        ? runs.stream().noneMatch(one -> one.fromNanos < until && from < one.untilNanos)
+        ? runs.stream()
+            .noneMatch(
+                one -> one.fromNanos < until && from < Math.min(one.untilNanos, one.frozenNanos))
         : runs.stream()
             .anyMatch(
                 one -> one.node.equals(node) && one.fromNanos <= from && until <= one.untilNanos);

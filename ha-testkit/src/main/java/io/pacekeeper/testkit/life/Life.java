@@ -284,8 +284,17 @@ final class Life {
   }
 
   private boolean failuresCount() {
-    return model.databaseAway
-        || (databaseBack != null && now().minus(databaseBack).compareTo(FAILURES_COUNT) < 0);
+    if (databaseBack == null || model.databaseAway) {
+      return model.databaseAway;
+    }
+    // A service has to run for that time without a break, so each start begins it anew.
+    long since = databaseBack.toNanos();
+    for (Running one : witness.all()) {
+      if (Feature.needsDatabase(one.id()) && one.fromNanos - since < FAILURES_COUNT.toNanos()) {
+        since = Math.max(since, one.fromNanos);
+      }
+    }
+    return cluster.nanos() - since < FAILURES_COUNT.toNanos();
   }
 
   private void rest(Duration atMost, boolean failuresCount) {

@@ -212,7 +212,13 @@ final class Model {
 
   /** Returns whether a higher version has dropped a service that an older node still declares. */
   boolean isSuperseded(String id) {
-    return newest(id).isEmpty();
+    // Under a new name, a higher version takes a clone from the old one if it renumbers it.
+    return newest(id).stream()
+        .allMatch(node -> isLastOfItsApplication(node) && isNumbered(node, id));
+  }
+
+  private static boolean isNumbered(Node node, String id) {
+    return Objects.requireNonNull(node.declared.get(id)).isGloballyUnique();
   }
 
   /** Returns whether a living node declares a service, and none that is newer lives. */

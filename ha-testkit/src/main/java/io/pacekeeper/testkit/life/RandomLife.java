@@ -50,6 +50,9 @@ final class RandomLife {
   /** Nodes that join within this time count as started together. */
   private static final Duration TOGETHER = Duration.ofSeconds(70);
 
+  /** A replacement that came first counts only if it stays until the other node is forgotten. */
+  private static final Duration FORGOTTEN = Duration.ofSeconds(5);
+
   private final Life life;
   private final Model model;
   private final SeededRandom random;
@@ -250,6 +253,9 @@ final class RandomLife {
         succeed(node, next);
       }
       pause();
+    }
+    if (surge) {
+      life.pass(FORGOTTEN);
     }
     return true;
   }

@@ -21,6 +21,10 @@ final class Witness implements Invariant {
     final String node;
     final long fromNanos;
     long untilNanos = Long.MAX_VALUE;
+
+    /** When its JVM was stopped at a breakpoint. From then on it does not serve. */
+    long frozenNanos = Long.MAX_VALUE;
+
     boolean promoted;
 
     /** The time between its last two monitors, or 0 until there were two. */
@@ -61,6 +65,11 @@ final class Witness implements Invariant {
       String node = world.nodeOf(ended.process());
       running().stream().filter(one -> one.node.equals(node)).forEach(one -> end(one, world));
       joined.remove(node);
+    } else if (happening instanceof Happening.ProcessPaused paused) {
+      String node = world.nodeOf(paused.process());
+      running().stream()
+          .filter(one -> one.node.equals(node))
+          .forEach(one -> one.frozenNanos = nanos);
     } else if (happening instanceof Happening.Told told
         && told.event() instanceof ClusterEvent.Joined) {
       joined.add(world.nodeOf(told.process()));
