@@ -28,7 +28,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -65,8 +65,12 @@ final class RoundTrip {
       return null;
     }
     // The DC decides again after each report, so a decision can be carried out in part.
-    List<Function<Deliberation, Set<Step>>> parts =
-        List.of(Deliberation::steps, RoundTrip::next, RoundTrip::ordered);
+    List<BiFunction<Cib, Deliberation, Set<Step>>> parts =
+        List.of(
+            (then, next) -> next.steps(),
+            (then, next) -> next(next),
+            (then, next) -> ordered(next),
+            (then, next) -> orderedWhileStopping(then, next, now));
     return parts.stream()
         .limit(decided.steps().size() > MOST_FOLLOWED ? 1 : parts.size())
         .map(part -> walk(cib, decided, now, part))
@@ -81,7 +85,7 @@ final class RoundTrip {
    * @param part what is carried out before the next decision
    */
   private static @Nullable Circle walk(
-      Cib cib, Deliberation decided, Instant now, Function<Deliberation, Set<Step>> part) {
+      Cib cib, Deliberation decided, Instant now, BiFunction<Cib, Deliberation, Set<Step>> part) {
     // The present state is not among them: what is under way or has failed does not come again.
     List<Map<Placement, Phase>> states = new ArrayList<>();
     List<Placement> ended = new ArrayList<>();
@@ -89,7 +93,7 @@ final class RoundTrip {
     Cib then = cib;
     Deliberation next = decided;
     for (int i = 0; i < LONGEST; i++) {
-      Set<Step> steps = part.apply(next);
+      Set<Step> steps = part.apply(then, next);
       if (steps.isEmpty()) {
         return null;
       }
@@ -163,6 +167,48 @@ final class RoundTrip {
       }
     }
     return ordered;
+  }
+
+  /**
+   * Returns the steps that are ordered at once, and the starts with which the next decision takes
+   * the move of a numbered instance back; none if it does not. The engine may place an instance
+   * that is stopping elsewhere than one that runs or has stopped.
+   */
+  private static Set<Step> orderedWhileStopping(Cib cib, Deliberation decided, Instant now) {
+    Roster roster = decided.roster();
+    Set<Step> steps = ordered(decided);
+    List<Step> stops =
+        steps.stream()
+            .filter(step -> step.operation() == Operation.STOP && decided.isVoluntary(step))
+            .filter(step -> roster.resources.get(step.resource()).isGloballyUnique())
+            .toList();
+    if (stops.isEmpty()) {
+      return Set.of();
+    }
+    SortedMap<String, NodeState> nodes = new TreeMap<>(after(cib, steps, roster).nodes());
+    for (Step stop : stops) {
+      ResourceState stopping =
+          roster.nodes.get(stop.node()).resource(stop.name()).with(Phase.STOPPING);
+      nodes.computeIfPresent(
+          roster.nodeName(stop.node()),
+          (name, node) -> {
+            SortedMap<String, ResourceState> states = new TreeMap<>(node.resources());
+            states.put(stop.name(), stopping);
+            return node.withResources(states);
+          });
+    }
+    Deliberation meanwhile =
+        Deliberation.of(Roster.of(cib.withNodes(nodes)), now, decided.history().pins(), false);
+    List<Step> back =
+        ordered(meanwhile).stream()
+            .filter(step -> step.operation() == Operation.START)
+            .filter(
+                step ->
+                    stops.stream()
+                        .anyMatch(
+                            stop -> stop.node() == step.node() && stop.name().equals(step.name())))
+            .toList();
+    return steps.addAll(back) ? steps : Set.of();
   }
 
   private static boolean isReached(int limit, int count) {

@@ -68,6 +68,24 @@ class PinsTest {
   }
 
   @Test
+  void aShardStaysThatWouldBeCalledBackWhileItStops() {
+    Cib cib =
+        cib(
+            "node n1 without=job\nnode n2\nnode n3 without=job",
+            "resource job stickiness=1\nresource mailer stickiness=1 priority=2",
+            "resource replicas stickiness=1 cloned promotable",
+            "resource shards stickiness=0 unique=5:5\nresource writer stickiness=1",
+            "after writer replicas promoted\ncolocate writer replicas INFINITY started promoted",
+            "state job n2 started\nstate mailer n1 started\nstate writer n1 started",
+            "state replicas n1 started promotion=promoted",
+            "state replicas n2 started\nstate replicas n3 started",
+            "state shards:0 n1 started\nstate shards:1 n2 started\nstate shards:2 n2 started",
+            "state shards:3 n3 started\nstate shards:4 n3 started");
+
+    assertThat(actions(cib)).isEmpty();
+  }
+
+  @Test
   void theStoppedInstancesOfARestlessCloneStart() {
     assertThat(
             ifRestless(
