@@ -65,13 +65,16 @@ record Chronicle(Witness witness, Instant origin) {
   /**
    * The history names the nodes that have stopped their services during an outage of the store.
    *
+   * @param beginning how far back the history reaches
    * @param outages when the outage began, by node
    */
-  @Nullable String history(ClusterHistory history, Map<String, Instant> outages) {
+  @Nullable String history(
+      ClusterHistory history, Instant beginning, Map<String, Instant> outages) {
     for (Map.Entry<String, Instant> outage : outages.entrySet()) {
-      if (history.events().stream()
-          .filter(event -> event.kind().equals("lease") && outage.getKey().equals(event.node()))
-          .noneMatch(event -> event.at().isAfter(outage.getValue()))) {
+      if (outage.getValue().isAfter(beginning)
+          && history.events().stream()
+              .filter(event -> event.kind().equals("lease") && outage.getKey().equals(event.node()))
+              .noneMatch(event -> event.at().isAfter(outage.getValue()))) {
         return "Past: the history does not say that %s stopped its services without the store"
             .formatted(outage.getKey());
       }

@@ -341,11 +341,12 @@ final class Life {
     }
     ClusterView view = view();
     ClusterStatus status = view.status();
+    ServiceTimeline timeline = new ServiceTimeline(view);
     return Stream.of(
             judge.truth(status, failuresCount),
             judge.locates(asker(), process(asker()).located()),
-            chronicle.timeline(new ServiceTimeline(view), cluster.wall()),
-            chronicle.history(history(), stoppedWithoutStore),
+            chronicle.timeline(timeline, cluster.wall()),
+            chronicle.history(history(), timeline.beginning(), stoppedWithoutStore),
             judge.bounded(status, cluster.store().log().documents().keySet()))
         .filter(Objects::nonNull)
         .findFirst()
