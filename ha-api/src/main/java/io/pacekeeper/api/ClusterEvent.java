@@ -186,7 +186,8 @@ public sealed interface ClusterEvent {
 
   /**
    * This node, as the DC, has ordered the start of resources on another node than the one where
-   * they were active before.
+   * they were active before. After a {@linkplain MoveCause#FAILURE failure} it is told only when
+   * that start has succeeded.
    *
    * @param reason the reason, as text for people
    */

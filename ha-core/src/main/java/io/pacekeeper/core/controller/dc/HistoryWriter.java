@@ -4,6 +4,7 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.dc.TransitionNotes.Attempt;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -16,12 +17,16 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +53,9 @@ final class HistoryWriter {
   private final RepeatedStarts repeats;
   private final ReportComparison reported;
   private final MoveReasons reasons;
+
+  /** The last attempt to start each failed resource on another node, until it runs somewhere. */
+  private final Map<String, Attempt> attempts = new TreeMap<>();
 
   /** The transaction that wrote the configuration whose resources are remembered. */
   private long configured;
@@ -118,8 +126,40 @@ final class HistoryWriter {
       Set<String> resources = self.effective().definitions().keySet();
       reasons.retain(resources);
       reported.retain(resources);
+      attempts.keySet().removeIf(name -> !resources.contains(InstanceName.resource(name)));
     }
     add(reported.look(self.documents.all(DocumentKey.Kind.REPORT), self.wall()));
+    tellOfSuccesses();
+  }
+
+  /** Tells of the attempts that have become moves, and forgets those that later starts overtook. */
+  private void tellOfSuccesses() {
+    Map<OrderNumber, List<Attempt>> succeeded = new LinkedHashMap<>();
+    for (Attempt attempt : List.copyOf(attempts.values())) {
+      long token = reported.lastToken(attempt.resource());
+      if (token >= attempt.number().token()) {
+        attempts.remove(attempt.resource());
+      }
+      if (token == attempt.number().token()
+          && attempt.move().to().equals(home(attempt.resource()))) {
+        succeeded.computeIfAbsent(attempt.number(), number -> new ArrayList<>()).add(attempt);
+      }
+    }
+    succeeded.forEach(
+        (number, all) -> {
+          TransitionNotes moved = TransitionNotes.succeeded(number, all, self.wall());
+          add(moved.notes());
+          moved.moves().forEach(self.out::publish);
+        });
+  }
+
+  private TransitionNotes describe(
+      OrderNumber number,
+      SortedMap<String, OrdersDocument> orders,
+      Function<String, @Nullable String> homes) {
+    TransitionNotes transition = TransitionNotes.of(number, orders, homes, reasons, self.wall());
+    transition.attempts().forEach(attempt -> attempts.put(attempt.resource(), attempt));
+    return transition;
   }
 
   /** Adds an event that belongs in the history. */
@@ -183,8 +223,7 @@ final class HistoryWriter {
       List<ClusterEvent> events, OrderNumber number, SortedMap<String, OrdersDocument> orders) {
     List<Note> notes = new ArrayList<>();
     events.forEach(event -> notes.addAll(notes(event)));
-    TransitionNotes transition =
-        TransitionNotes.of(number, orders, this::home, reasons, self.wall());
+    TransitionNotes transition = describe(number, orders, this::home);
     List<ClusterEvent> told = transition.moves();
     if (onlyRepeats(number, orders)) {
       told.add(0, TransitionNotes.event(number, orders, ""));
@@ -209,7 +248,7 @@ final class HistoryWriter {
     ReportDocument last = self.documents.get(DocumentKey.report(node), ReportDocument.class);
     Function<String, @Nullable String> homes =
         id -> last != null && last.resources().containsKey(id) && home(id) != null ? node : null;
-    TransitionNotes transition = TransitionNotes.of(number, orders, homes, reasons, self.wall());
+    TransitionNotes transition = describe(number, orders, homes);
     add(transition.notes());
     return transition.moves();
   }

@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 final class MoveReasons {
   private final NodeContext self;
   private final Map<String, Reason> stops = new HashMap<>();
+
+  /** Why each resource was last started, for the case that this start fails. */
+  private final Map<String, String> starts = new HashMap<>();
+
   private Map<String, NodeFacts> facts = Map.of();
 
   /**
@@ -46,6 +50,7 @@ final class MoveReasons {
   /** Forgets the resources that are not among these. */
   void retain(Set<String> resources) {
     stops.keySet().removeIf(name -> !resources.contains(InstanceName.resource(name)));
+    starts.keySet().removeIf(name -> !resources.contains(InstanceName.resource(name)));
   }
 
   /**
@@ -55,11 +60,23 @@ final class MoveReasons {
    * @param home where it was active before, or null if that is not known
    */
   Reason of(String node, OrderedAction action, @Nullable String home) {
-    if (action.operation() != Operation.START) {
-      Reason reason = new Reason(action.reason(), cause(node, action.resource()));
-      stops.put(action.resource(), reason);
+    String resource = action.resource();
+    if (action.operation() == Operation.START) {
+      Reason reason = ofStart(action, home);
+      starts.put(resource, reason.text());
       return reason;
     }
+    MoveCause cause = cause(node, resource);
+    // To clean up after a failed start elsewhere is not why it has left its home.
+    boolean elsewhere = cause == MoveCause.FAILURE && home != null && !home.equals(node);
+    Reason reason =
+        new Reason(
+            elsewhere ? starts.getOrDefault(resource, action.reason()) : action.reason(), cause);
+    stops.put(resource, reason);
+    return reason;
+  }
+
+  private Reason ofStart(OrderedAction action, @Nullable String home) {
     Reason stop = stops.remove(action.resource());
     if (stop != null) {
       return stop;

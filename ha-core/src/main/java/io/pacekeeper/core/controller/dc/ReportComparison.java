@@ -115,4 +115,10 @@ final class ReportComparison {
     Home home = homes.get(resource);
     return home == null ? null : home.node();
   }
+
+  /** Returns the token with which a resource last ran, or 0 if it is not known to have run. */
+  long lastToken(String resource) {
+    Home home = homes.get(resource);
+    return home == null ? 0 : home.token();
+  }
 }

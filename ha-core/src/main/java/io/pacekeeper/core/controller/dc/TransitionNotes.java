@@ -17,7 +17,10 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a transition for the history: the ordered actions, and each resource that moves. */
+/**
+ * Describes a transition for the history: the ordered actions, and each resource that moves. What
+ * has failed on one node often fails on the next, so that is only an {@link Attempt} until it runs.
+ */
 final class TransitionNotes {
   /** How many resources are named if the same is done to many. */
   private static final int NAMED = 5;
@@ -30,6 +33,7 @@ final class TransitionNotes {
   private final Map<Deed, List<String>> deeds = new LinkedHashMap<>();
   private final List<Note> moves = new ArrayList<>();
   private final Map<Move, List<String>> moved = new LinkedHashMap<>();
+  private final List<Attempt> attempts = new ArrayList<>();
   private int actions;
   private int untold;
 
@@ -48,7 +52,10 @@ final class TransitionNotes {
     }
   }
 
-  private record Move(String from, String to, MoveReasons.Reason reason) {}
+  record Move(String from, String to, MoveReasons.Reason reason) {}
+
+  /** The start of a failed resource on another node, which is a move if it succeeds. */
+  record Attempt(OrderNumber number, String resource, Move move) {}
 
   private TransitionNotes(OrderNumber number, Instant at) {
     this.number = number;
@@ -79,6 +86,13 @@ final class TransitionNotes {
           }
         });
     return ordered;
+  }
+
+  /** Describes the moves of a transition whose attempts have succeeded. */
+  static TransitionNotes succeeded(OrderNumber number, List<Attempt> attempts, Instant at) {
+    TransitionNotes notes = new TransitionNotes(number, at);
+    attempts.forEach(attempt -> notes.addMove(attempt.resource(), attempt.move()));
+    return notes;
   }
 
   /** Returns the event that tells of a transition. */
@@ -119,17 +133,28 @@ final class TransitionNotes {
     if (action.operation() != Operation.START || home == null || home.equals(node)) {
       return;
     }
-    moved
-        .computeIfAbsent(new Move(home, node, reason), move -> new ArrayList<>())
-        .add(action.resource());
+    Move move = new Move(home, node, reason);
+    if (reason.cause() == ClusterEvent.MoveCause.FAILURE) {
+      attempts.add(new Attempt(number, action.resource(), move));
+    } else {
+      addMove(action.resource(), move);
+    }
+  }
+
+  private void addMove(String resource, Move move) {
+    moved.computeIfAbsent(move, same -> new ArrayList<>()).add(resource);
     if (moves.size() < MOST_MOVES) {
       String text =
           "%s moves from %s to %s in transition %s: %s"
-              .formatted(action.resource(), home, node, number, reason.text());
-      moves.add(new Note(at, Kind.MOVE, node, action.resource(), number.token(), text));
+              .formatted(resource, move.from(), move.to(), number, move.reason().text());
+      moves.add(new Note(at, Kind.MOVE, move.to(), resource, number.token(), text));
     } else {
       untold++;
     }
+  }
+
+  List<Attempt> attempts() {
+    return attempts;
   }
 
   /** Returns the events that tell of the moves. */
@@ -149,9 +174,6 @@ final class TransitionNotes {
 
   /** Returns an entry for the transition, and one for each move. */
   List<Note> notes() {
-    if (actions == 0) {
-      return List.of();
-    }
     List<Note> notes = new ArrayList<>();
     if (moves.size() < actions) {
       notes.add(transition());

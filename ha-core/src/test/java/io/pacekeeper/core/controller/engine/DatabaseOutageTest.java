@@ -181,6 +181,41 @@ class DatabaseOutageTest {
   }
 
   @Test
+  void failedStartsAreNoMovesAndTheOneThatSucceedsElsewhereIsOne() {
+    cutOff.clear();
+    start(outbox());
+    pass(5);
+    Node home = cluster.home("outbox");
+    cutOff.addAll(NODES);
+    home.tell(new Input.ServiceFailed("outbox", home.active.get("outbox"), "it broke"));
+    pass(60);
+    assertThat(moves()).as("while it starts nowhere").isEmpty();
+    assertThat(history()).noneMatch(entry -> entry.kind() == HistoryDocument.Kind.MOVE);
+
+    String other = home.name.equals("n3") ? "n2" : "n3";
+    cutOff.remove(other);
+    pass(100);
+    assertThat(moves())
+        .singleElement()
+        .returns(home.name, ClusterEvent.ResourcesMoved::from)
+        .returns(other, ClusterEvent.ResourcesMoved::to)
+        .returns(ClusterEvent.MoveCause.FAILURE, ClusterEvent.ResourcesMoved::cause);
+    assertThat(moves().get(0).reason()).as("why it left").contains(home.name + " cannot run it");
+    assertThat(history())
+        .filteredOn(entry -> entry.kind() == HistoryDocument.Kind.MOVE)
+        .extracting(HistoryDocument.Entry::text)
+        .containsExactly(view().status().resources().get(0).active().get(0).reason());
+  }
+
+  private List<ClusterEvent.ResourcesMoved> moves() {
+    return NODES.stream()
+        .flatMap(node -> cluster.node(node).events.stream())
+        .filter(ClusterEvent.ResourcesMoved.class::isInstance)
+        .map(ClusterEvent.ResourcesMoved.class::cast)
+        .toList();
+  }
+
+  @Test
   void theNodesTakeTurnsAfterDelaysThatGrowToHalfAMinute() {
     start(outbox());
     pass(600);
