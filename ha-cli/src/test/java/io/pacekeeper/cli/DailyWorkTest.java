@@ -151,6 +151,10 @@ class DailyWorkTest {
     assertThat(shop.status()).doesNotContain("Failed Resource Actions");
     assertThat(shop.done("resource", "cleanup", "search", "--node", "node1"))
         .isEqualTo("node1: there was no failure to forget\n");
+    assertThat(shop.done("history", "--resource", "search"))
+        .contains(
+            "cleanup of search, via pk resource cleanup",
+            "cleanup of search on node1, via pk resource cleanup");
     shop.done("property", "unset", "start-failure-is-fatal");
   }
 

@@ -85,6 +85,8 @@ class ForgetCommandTest {
         await().atMost(PATIENCE).until(() -> node.isActive("mail"));
       }
       assertThat(Run.pk(environment, "cluster", "node", "delete", "pod1").err()).isEmpty();
+      assertThat(Run.pk(environment, "history").out())
+          .containsOnlyOnce("node delete pod1, via pk cluster node delete");
 
       Run again = Run.pk(environment, "cluster", "node", "delete", "pod1");
       assertThat(again.status()).isEqualTo(ExitStatus.DONE);

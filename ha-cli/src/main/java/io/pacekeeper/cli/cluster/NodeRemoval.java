@@ -88,11 +88,13 @@ final class NodeRemoval {
           } else {
             said.forget(node);
           }
-          ConfigDocument next = said.in(config);
+          ConfigDocument changed = said.in(config);
+          // The history has the deletion, also if the configuration has nothing else of the node.
+          ConfigDocument next = changed.equals(config) ? config.with(note) : changed;
           if (nodes != null && nodes.containsKey(node)) {
             SortedMap<String, Integer> others = new TreeMap<>(nodes);
             others.remove(node);
-            next = (next.equals(config) ? config.with(note) : next).withNodes(others);
+            next = next.withNodes(others);
           }
           List<ResourceLocation> left = without(next.constraints());
           return left.equals(next.constraints()) ? next : next.withConstraints(left);

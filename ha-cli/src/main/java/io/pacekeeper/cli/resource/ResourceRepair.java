@@ -5,14 +5,19 @@ import io.pacekeeper.api.ClusterStatus.Membership;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.ClusterLookup;
+import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.ResourceTarget;
+import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeRequest.Kind;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -36,11 +41,14 @@ final class ResourceRepair {
       ZooKeeperClusterClient client,
       CommandLine commandLine,
       List<String> nodes,
+      @Nullable String node,
       Kind kind,
       @Nullable String resource,
       String argument,
       Duration limit)
       throws InterruptedException {
+    ChangeNote note =
+        CommandAuthor.note(commandLine.getCommandSpec(), deed(kind, resource, argument, node));
     Map<String, NodeRequests.Reply> replies =
         new NodeRequests(client)
             .ask(
@@ -49,14 +57,18 @@ final class ResourceRepair {
                 resource,
                 argument,
                 limit,
-                (node, reply) -> {
-                  String line = node + ": " + reply.answer().text();
+                (name, reply) -> {
+                  String line = name + ": " + reply.answer().text();
                   if (reply.answer().done()) {
                     commandLine.getOut().println(line);
                   } else {
                     commandLine.getErr().println("pk: " + line);
                   }
                 });
+    boolean changes = !argument.equals("monitor");
+    if (changes && replies.values().stream().anyMatch(reply -> reply.answer().done())) {
+      record(client, commandLine, note);
+    }
     String silent = NodeRequests.silent(nodes, replies);
     if (silent != null) {
       throw new HaException(
@@ -66,6 +78,25 @@ final class ResourceRepair {
     return replies.values().stream().allMatch(reply -> reply.answer().done())
         ? ExitStatus.DONE
         : ExitStatus.FAILED;
+  }
+
+  private static String deed(
+      Kind kind, @Nullable String resource, String argument, @Nullable String node) {
+    return "%s of %s%s"
+        .formatted(
+            kind == Kind.RUN ? argument : kind.name().toLowerCase(Locale.ROOT),
+            resource == null ? "all resources" : resource,
+            node == null ? "" : " on " + node);
+  }
+
+  /** Puts a command in the history. It has been carried out, so this must not make it fail. */
+  private static void record(
+      ZooKeeperClusterClient client, CommandLine commandLine, ChangeNote note) {
+    try {
+      client.change(DocumentKey.DIRECTIVES, DirectivesDocument.EMPTY, all -> all.with(note));
+    } catch (HaException e) {
+      commandLine.getErr().println("pk: the history does not have this command: " + e.getMessage());
+    }
   }
 
   private static List<String> online(ClusterView view, @Nullable String node) {
@@ -120,7 +151,7 @@ final class ResourceRepair {
         ClusterView view = client.view();
         List<String> nodes = online(view, node);
         if (resource == null) {
-          return ask(client, spec.commandLine(), nodes, kind, null, "", limit);
+          return ask(client, spec.commandLine(), nodes, node, kind, null, "", limit);
         }
         int status = ExitStatus.DONE;
         ResourceTarget target = ResourceTarget.of(view, resource);
@@ -128,7 +159,8 @@ final class ResourceRepair {
           if (target.isGroup()) {
             spec.commandLine().getOut().println(id + ":");
           }
-          status = Math.max(status, ask(client, spec.commandLine(), nodes, kind, id, "", limit));
+          status =
+              Math.max(status, ask(client, spec.commandLine(), nodes, node, kind, id, "", limit));
         }
         return status;
       }
@@ -212,7 +244,7 @@ final class ResourceRepair {
         String id =
             ResourceTarget.of(view, resource).single("which has no " + operation + " of its own");
         List<String> where = online(view, node == null ? home(view, id) : node);
-        return ask(client, spec.commandLine(), where, Kind.RUN, id, operation, limit);
+        return ask(client, spec.commandLine(), where, where.get(0), Kind.RUN, id, operation, limit);
       }
     }
 

@@ -111,6 +111,11 @@ public record DirectivesDocument(
         maintenance, resourceMaintenance, all, locations, ChangeNote.with(changes, note));
   }
 
+  /** Returns the same with the note of a command that leaves no other trace, for the history. */
+  public DirectivesDocument with(ChangeNote note) {
+    return withLocations(locations, note);
+  }
+
   /** Returns the same with other constraints. */
   public DirectivesDocument withLocations(List<ResourceLocation> others, ChangeNote note) {
     return new DirectivesDocument(

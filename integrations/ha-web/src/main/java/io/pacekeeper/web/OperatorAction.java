@@ -127,6 +127,8 @@ record OperatorAction(String verb, String resource, String node, Claim claim) {
                   }
                 });
       }
+      client.change(
+          DocumentKey.DIRECTIVES, DirectivesDocument.EMPTY, before -> before.with(note()));
     } else if (resource.isEmpty()) {
       client.change(DocumentKey.node(node), NodeDocument.EMPTY, before -> change(before));
     } else {

@@ -140,6 +140,7 @@ class PageAccessTest {
     confirm(new Visitor(server).as("ann"), "cleanup", "");
 
     await().until(() -> shop.node("node3").isActive("mailer"));
+    assertThat(shop.node("node3").status().toText()).contains("by ann via the web page");
   }
 
   /** While the cluster is busy, a preview may be outdated at once. */
