@@ -137,13 +137,16 @@ final class StatusText {
         (health == null || health.causes().isEmpty()
                 ? ""
                 : ", " + String.join(", ", health.causes()))
-            + (details.enabled() ? "" : ", disabled")
-            + claims(", standby by", details.standbyClaims())
-            + claims(", maintenance by", details.maintenanceClaims());
+            + (details.enabled() ? "" : ", disabled");
+    String state =
+        state(
+            node,
+            claims(" by", details.standbyClaims()),
+            claims(" by", details.maintenanceClaims()));
     if (node.host() == null) {
-      return line + state(node) + notes;
+      return line + state + notes;
     }
-    line += padded(state(node), stateWidth) + "  " + node.host() + " pid " + node.pid();
+    line += padded(state, stateWidth) + "  " + node.host() + " pid " + node.pid();
     if (details.waitsFor() != null) {
       return line + ", " + details.waitsFor() + notes;
     }
@@ -182,7 +185,7 @@ final class StatusText {
   }
 
   private static String padded(String word, int width) {
-    return word + " ".repeat(width - word.length());
+    return word + " ".repeat(Math.max(0, width - word.length()));
   }
 
   private static <T> int width(List<T> all, Function<T, String> words) {
@@ -190,19 +193,24 @@ final class StatusText {
   }
 
   static String state(NodeStatus node) {
+    return state(node, "", "");
+  }
+
+  /** Returns the state of a node, with these words after its standby and its maintenance. */
+  private static String state(NodeStatus node, String standby, String maintenance) {
     List<String> words = new ArrayList<>();
     words.add(word(node.membership()));
     if (node.leaving() && node.membership() != Membership.OFFLINE) {
       words.add("leaving");
     }
     if (node.standby()) {
-      words.add("standby");
+      words.add("standby" + standby);
     }
     if (node.standbyBy() != null) {
       words.add("standby (on-fail of " + node.standbyBy() + ")");
     }
     if (node.maintenance()) {
-      words.add("maintenance");
+      words.add("maintenance" + maintenance);
     }
     NodeHealth health = node.details().health();
     if (health != null && health.color() != Color.GREEN) {

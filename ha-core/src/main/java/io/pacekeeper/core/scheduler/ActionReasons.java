@@ -1,5 +1,6 @@
 package io.pacekeeper.core.scheduler;
 
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TargetRole;
@@ -15,18 +16,27 @@ import io.pacekeeper.core.scheduler.ResourceStatus.Lock;
 import io.pacekeeper.core.scheduler.ResourceStatus.NodeFailures;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Explains each action of a transition in a few words. */
 final class ActionReasons {
+  private static final String RESTART = "restart";
+
   private final Roster roster;
   private final NodeStatus nodes;
   private final History history;
   private final Decision decision;
   private final Supplier<ExplainedDecision> explanation;
   private @Nullable ExplainedDecision explained;
+
+  /** The reasons of the stops that no start follows; null until one is needed. */
+  private @Nullable Map<Step, String> notRestarted;
 
   /**
    * Explains a decision.
@@ -98,7 +108,54 @@ final class ActionReasons {
   private String stop(Step step) {
     int r = step.resource();
     Place place = history.of(r).place(step.name(), step.node());
-    return place == null ? "inactive" : stopped(r, place, target(r, place), step.cause());
+    if (place == null) {
+      return "inactive";
+    }
+    String reason = stopped(r, place, target(r, place), step.cause());
+    return reason.equals(RESTART) ? withoutStart(step) : reason;
+  }
+
+  /**
+   * Returns why a resource stops that keeps its node. That is a restart only if its start follows;
+   * otherwise something that it needs stays away.
+   */
+  private String withoutStart(Step stop) {
+    Map<Step, String> known = notRestarted;
+    if (known == null) {
+      known = findNotRestarted();
+      notRestarted = known;
+    }
+    return known.getOrDefault(stop, RESTART);
+  }
+
+  private Map<Step, String> findNotRestarted() {
+    Set<List<?>> started = new HashSet<>();
+    Map<Step, Step> awaitedBy = new HashMap<>();
+    for (Step step : decision.steps()) {
+      if (step.operation() == Operation.START) {
+        started.add(List.of(step.name(), step.node()));
+      } else if (step.operation() == Operation.STOP || step.operation() == Operation.DEMOTE) {
+        step.after().stream()
+            .filter(first -> first.resource() != step.resource())
+            .forEach(first -> awaitedBy.putIfAbsent(first, step));
+      }
+    }
+    Map<Step, String> reasons = new HashMap<>();
+    for (Step step : decision.steps()) {
+      if (step.operation() == Operation.STOP
+          && !started.contains(List.of(step.name(), step.node()))) {
+        Step needed = awaitedBy.get(step);
+        reasons.put(
+            step,
+            needed == null
+                ? "it waits for what it starts after"
+                : "it needs %s, which is to %s"
+                    .formatted(
+                        needed.name(),
+                        needed.operation() == Operation.STOP ? "stop" : "be demoted"));
+      }
+    }
+    return reasons;
   }
 
   private int target(int r, Place place) {
@@ -120,7 +177,7 @@ final class ActionReasons {
     }
     String reason = toStop(r, place, target);
     if (reason == null) {
-      reason = cause == null ? "restart" : roster.inNamesOfUser(cause);
+      reason = cause == null ? RESTART : roster.inNamesOfUser(cause);
     }
     return reason;
   }
@@ -140,7 +197,7 @@ final class ActionReasons {
     if (target != place.node()) {
       return toMove(r, place.node(), target);
     }
-    return place.phase() == Phase.STOPPING ? "restart" : null;
+    return place.phase() == Phase.STOPPING ? RESTART : null;
   }
 
   private String promote(Step step) {

@@ -385,9 +385,7 @@ final class History {
       ResourceDefinition definition = roster.resources.get(r);
       if (roster.options.maintenanceMode()) {
         return new Hold(
-            at,
-            "is left alone because the cluster is in maintenance",
-            "set maintenance-mode to false");
+            at, "is in maintenance with the whole cluster", "set maintenance-mode to false");
       }
       if (definition.maintenance()) {
         return new Hold(

@@ -159,8 +159,8 @@ class StatusDetailsTest {
             "* Last change:  2026-01-01 00:00:00 UTC by anna via pk maintenance on on laptop\n",
             "  *** The cluster is in maintenance: no resource is started or stopped; wanted by anna"
                 + " (new disk) until 2026-01-01 00:01:00 UTC and cron ***\n",
-            "* node1  online, standby  host-node1 pid 4242, incarnation i-node1,"
-                + " standby by anna (new disk) until 2026-01-01 00:01:00 UTC\n",
+            "* node1  online, standby by anna (new disk) until 2026-01-01 00:01:00 UTC"
+                + "  host-node1 pid 4242, incarnation i-node1\n",
             "* cart    Stopped (disabled, unmanaged), stopped by cron\n");
   }
 
