@@ -154,9 +154,10 @@ final class PacekeeperEndpoint {
     @ReadOperation
     public WebEndpointResponse<Object> explain(@Selector String resource) {
       try {
-        return new WebEndpointResponse<>(endpoint.node.explain(resource));
-      } catch (IllegalArgumentException e) {
-        return problem(STATUS_NOT_FOUND, String.valueOf(e.getMessage()));
+        Explanation found = endpoint.explain(resource);
+        return found == null
+            ? new WebEndpointResponse<>(STATUS_NOT_FOUND)
+            : new WebEndpointResponse<>(found);
       } catch (HaException | IllegalStateException e) {
         return problem(STATUS_SERVICE_UNAVAILABLE, endpoint.whyUnknown(e));
       }
