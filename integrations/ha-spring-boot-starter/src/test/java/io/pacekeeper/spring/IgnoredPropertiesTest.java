@@ -53,7 +53,7 @@ class IgnoredPropertiesTest {
     "pacekeeper.pasword, pacekeeper.password",
     "pacekeeper.servers[0], pacekeeper.servers",
     "pacekeeper.attribute.zone, pacekeeper.attributes",
-    "pacekeeper.max-lease, pacekeeper.cluster-properties.max-lease",
+    "pacekeeper.cluster-property.fencing, pacekeeper.cluster-properties",
     "pacekeeper.page.enabled, management.pacekeeper.page.enabled",
     "management.pacekeeper.page.host, management.pacekeeper.page.hosts"
   })
@@ -71,7 +71,7 @@ class IgnoredPropertiesTest {
     assertThat(withProperties("pacekeeper.zookeeper"))
         .containsExactly(
             "the property pacekeeper.zookeeper is unknown to Pacekeeper's starter, which ignores it:"
-                + " options without a property need a NodeCustomizer");
+                + " other options need pacekeeper.cluster-properties or a NodeCustomizer");
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.pacekeeper.spring;
 
-import io.pacekeeper.core.cib.ClusterProperty;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -86,17 +85,15 @@ final class IgnoredProperties {
 
   private static String warning(ConfigurationPropertyName name, boolean variable) {
     String key = name.toString();
-    String remedy =
-        Stream.concat(
-                KEYS.stream().map(known -> known.name().toString()),
-                ClusterProperty.byName().keySet().stream()
-                    .map(property -> "pacekeeper.cluster-properties." + property))
+    String nearest =
+        KEYS.stream()
+            .map(known -> known.name().toString())
             .filter(known -> similarity(key, known) >= SIMILAR)
             .max(Comparator.comparingDouble(known -> similarity(key, known)))
-            .map(known -> "the nearest known one is " + known + ", and options")
-            .orElse("options");
-    return "the %s is unknown to Pacekeeper's starter, which ignores it: %s without a property need a NodeCustomizer"
-        .formatted(variable ? "environment variable " + variable(key) : "property " + key, remedy);
+            .map(known -> "the nearest known one is " + known + ", and ")
+            .orElse("");
+    return "the %s is unknown to Pacekeeper's starter, which ignores it: %sother options need pacekeeper.cluster-properties or a NodeCustomizer"
+        .formatted(variable ? "environment variable " + variable(key) : "property " + key, nearest);
   }
 
   private static String variable(String key) {
@@ -110,11 +107,9 @@ final class IgnoredProperties {
     return 2.0 * first.stream().filter(second::contains).count() / (first.size() + second.size());
   }
 
-  /** Leaves out the prefixes, which many keys share. Blanks mark where words begin and end. */
+  /** Leaves out the prefixes, which all keys share. Blanks mark where words begin and end. */
   private static Set<String> pairs(String key) {
-    String words =
-        (key.replaceAll("management|pacekeeper|cluster.?properties\\.", "") + " ")
-            .replaceAll("[^a-z]+", " ");
+    String words = (key.replaceAll("management|pacekeeper", "") + " ").replaceAll("[^a-z]+", " ");
     Set<String> pairs = new HashSet<>();
     for (int i = 0; i + 2 <= words.length(); i++) {
       pairs.add(words.substring(i, i + 2));

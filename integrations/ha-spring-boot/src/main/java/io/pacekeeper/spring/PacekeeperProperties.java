@@ -1,9 +1,6 @@
 package io.pacekeeper.spring;
 
-import static java.util.Objects.requireNonNullElse;
-
 import io.pacekeeper.api.Companion;
-import io.pacekeeper.core.controller.ApplicationVersion;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -49,8 +46,8 @@ record PacekeeperProperties(
     @DefaultValue("localhost:2181") String servers,
     @Nullable String cluster,
     @Nullable String node,
-    @Nullable String application,
-    @Nullable Long applicationVersion,
+    @DefaultValue("default") String application,
+    @DefaultValue("1") long applicationVersion,
     @Nullable Duration lease,
     @Nullable Companion companion,
     @Nullable String companionLog,
@@ -81,9 +78,7 @@ record PacekeeperProperties(
     }
     ZooKeeperNode.Builder builder =
         ZooKeeperNode.builder(servers).cluster(name).node(node == null ? host() : node);
-    builder.application(
-        requireNonNullElse(application, ApplicationVersion.DEFAULT.name()),
-        requireNonNullElse(applicationVersion, ApplicationVersion.DEFAULT.version()));
+    builder.application(application, applicationVersion);
     set(lease, builder::lease);
     set(companion, builder::companion);
     set(companionLog, folder -> builder.companionLog(Path.of(folder)));
