@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -169,7 +170,8 @@ class ManualTest {
   private static List<Path> sources(String... folders) throws IOException {
     try (Stream<Path> modules = Files.list(ROOT);
         Stream<Path> integrations = Files.list(ROOT.resolve("integrations"))) {
-      return Stream.concat(modules, integrations)
+      return Stream.of(modules, integrations, Stream.of(ROOT.resolve("ci/compatibility")))
+          .flatMap(Function.identity())
           .flatMap(module -> Stream.of(folders).map(module::resolve))
           .filter(Files::isDirectory)
           .toList();
