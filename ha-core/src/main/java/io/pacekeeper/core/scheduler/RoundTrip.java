@@ -170,8 +170,8 @@ final class RoundTrip {
   }
 
   /**
-   * Returns the steps that are ordered at once, and the starts with which the next decision takes
-   * the move of a numbered instance back; none if it does not. The engine may place an instance
+   * Returns the steps that are ordered at once, and the starts with which the next decision fills
+   * the place of a numbered instance again; none if it does not. The engine may place an instance
    * that is stopping elsewhere than one that runs or has stopped.
    */
   private static Set<Step> orderedWhileStopping(Cib cib, Deliberation decided, Instant now) {
@@ -206,7 +206,8 @@ final class RoundTrip {
                 step ->
                     stops.stream()
                         .anyMatch(
-                            stop -> stop.node() == step.node() && stop.name().equals(step.name())))
+                            stop ->
+                                stop.node() == step.node() && stop.resource() == step.resource()))
             .toList();
     return steps.addAll(back) ? steps : Set.of();
   }
