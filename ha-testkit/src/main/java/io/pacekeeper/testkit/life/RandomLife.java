@@ -50,7 +50,7 @@ final class RandomLife {
   /** Nodes that join within this time count as started together. */
   private static final Duration TOGETHER = Duration.ofSeconds(70);
 
-  /** A replacement that came first counts only if it stays until the other node is forgotten. */
+  /** A replacement counts only if it stays until the other node is forgotten. */
   private static final Duration FORGOTTEN = Duration.ofSeconds(5);
 
   private final Life life;
@@ -224,6 +224,9 @@ final class RandomLife {
     if (!next.equals(release)) {
       previous = release;
       release = next;
+    }
+    if (newNames) {
+      passSinceLastName(FORGOTTEN);
     }
     List<String> nodes = new ArrayList<>(living());
     if (random.chance(0.15)) {
