@@ -53,6 +53,9 @@ final class RandomLife {
   /** A replacement counts only if it stays until the other node is forgotten. */
   private static final Duration FORGOTTEN = Duration.ofSeconds(5);
 
+  /** How long a new DC takes to confirm the loss of a host. */
+  private static final Duration CONFIRMED = Duration.ofSeconds(30);
+
   private final Life life;
   private final Model model;
   private final SeededRandom random;
@@ -142,6 +145,8 @@ final class RandomLife {
     String node = random.pick(living());
     if (model.hasOwnCode(model.node(node))) {
       passSinceLastName(SURGE);
+    } else if (newNames) {
+      passSinceLastName(FORGOTTEN);
     }
     life.leave(node);
     life.rest();
@@ -177,6 +182,9 @@ final class RandomLife {
     if (newNames && twoKinds) {
       // Without these jobs, it would be one more node of the other kind.
       lostJobs.forEach(job -> life.add(successor, job));
+    }
+    if (newNames && withHost) {
+      named = life.now().plus(CONFIRMED); // Only then can the new name count as the replacement.
     }
     return true;
   }
@@ -296,9 +304,10 @@ final class RandomLife {
 
   private boolean store() {
     life.tell("the store is away");
+    Duration before = life.now();
     life.loseStore(outage());
     // The cluster tells the age of a node by its renewals, of which there were none.
-    named = life.now();
+    named = named.compareTo(before) > 0 ? life.now().plus(CONFIRMED) : life.now();
     life.pass(Duration.ofSeconds(1));
     return true;
   }
@@ -371,7 +380,7 @@ final class RandomLife {
   /** Names of pods have no order. */
   private String newName() {
     names++;
-    named = life.now();
+    named = named.compareTo(life.now()) > 0 ? named : life.now();
     return newNames ? "pod-" + (char) ('a' + random.below(26)) + names : "node" + names;
   }
 }
