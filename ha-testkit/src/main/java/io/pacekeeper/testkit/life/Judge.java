@@ -116,7 +116,7 @@ record Judge(Model model, Witness witness) {
   @Nullable String truth(ClusterStatus status, boolean failuresCount) {
     Map<String, Health> missing = missing();
     Health least = missing.values().stream().max(Comparator.naturalOrder()).orElse(Health.HEALTHY);
-    boolean excused = !model.isUnanimous() || (failuresCount && !status.failures().isEmpty());
+    boolean excused = model.hasRivals() || (failuresCount && !status.failures().isEmpty());
     Health most = missing.isEmpty() && !excused ? Health.HEALTHY : Health.DEGRADED;
     if (model.services().stream().anyMatch(id -> missing.containsKey(id) || isDropped(id))) {
       most = Health.FAILED;

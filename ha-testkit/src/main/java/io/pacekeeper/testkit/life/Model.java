@@ -197,6 +197,19 @@ final class Model {
     return hasOneRelease() && inForce.values().stream().allMatch(all -> all.size() == 1);
   }
 
+  /** Returns whether releases differ in their application's name, or in the number of shards. */
+  boolean hasRivals() {
+    return nodes.values().stream().map(node -> node.release.application()).distinct().count() > 1
+        || inForce.entrySet().stream()
+            .anyMatch(
+                service -> {
+                  Set<ResourceDefinition> all = new LinkedHashSet<>(service.getValue());
+                  nodes(node -> node.declared.containsKey(service.getKey()))
+                      .forEach(node -> all.add(node.declared.get(service.getKey())));
+                  return renumbers(all);
+                });
+  }
+
   boolean isDeclared(ResourceDefinition service) {
     return !nodes(node -> node.declared.containsValue(service)).isEmpty();
   }
