@@ -1,5 +1,6 @@
 package io.pacekeeper.testkit.life;
 
+import com.google.common.primitives.Longs;
 import io.pacekeeper.core.status.ClusterHistory;
 import io.pacekeeper.core.status.ServiceTimeline;
 import io.pacekeeper.core.status.ServiceTimeline.Span;
@@ -56,7 +57,9 @@ record Chronicle(Witness witness, Instant origin) {
     return node == null
         ? runs.stream()
             .noneMatch(
-                one -> one.fromNanos < until && from < Math.min(one.untilNanos, one.frozenNanos))
+                one ->
+                    one.fromNanos < until
+                        && from < Longs.min(one.untilNanos, one.frozenNanos, one.failedNanos))
         : runs.stream()
             .anyMatch(
                 one -> one.node.equals(node) && one.fromNanos <= from && until <= one.untilNanos);

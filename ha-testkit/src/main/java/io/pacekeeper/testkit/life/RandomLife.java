@@ -53,9 +53,6 @@ final class RandomLife {
   /** A replacement counts only if it stays until the other node is forgotten. */
   private static final Duration FORGOTTEN = Duration.ofSeconds(5);
 
-  /** How long a new DC takes to confirm the loss of a host. */
-  private static final Duration CONFIRMED = Duration.ofSeconds(30);
-
   private final Life life;
   private final Model model;
   private final SeededRandom random;
@@ -152,7 +149,7 @@ final class RandomLife {
     life.rest();
     if (model.knows(node) && !model.standby.contains(node)) {
       // It alone has the code of a service, so the status has asked for it.
-      succeed(node, model.node(node).release);
+      replace(model.node(node));
     }
     return true;
   }
@@ -174,19 +171,20 @@ final class RandomLife {
     } else {
       restOrPause();
     }
-    Set<String> lostJobs = new TreeSet<>(crashed.declared.keySet());
-    crashed.release.definitions().forEach(one -> lostJobs.remove(one.id()));
+    replace(crashed);
+    return true;
+  }
+
+  private void replace(Model.Node gone) {
+    Set<String> lostJobs = new TreeSet<>(gone.declared.keySet());
+    gone.release.definitions().forEach(one -> lostJobs.remove(one.id()));
     boolean twoKinds =
         model.living().stream().anyMatch(peer -> !peer.declared.keySet().containsAll(lostJobs));
-    String successor = succeed(node, crashed.release);
+    String successor = succeed(gone.name, gone.release);
     if (newNames && twoKinds) {
       // Without these jobs, it would be one more node of the other kind.
       lostJobs.forEach(job -> life.add(successor, job));
     }
-    if (newNames && withHost) {
-      named = life.now().plus(CONFIRMED); // Only then can the new name count as the replacement.
-    }
-    return true;
   }
 
   /** Starts a node again, or one with a new name in its place, and returns the name. */
@@ -304,10 +302,9 @@ final class RandomLife {
 
   private boolean store() {
     life.tell("the store is away");
-    Duration before = life.now();
     life.loseStore(outage());
     // The cluster tells the age of a node by its renewals, of which there were none.
-    named = named.compareTo(before) > 0 ? life.now().plus(CONFIRMED) : life.now();
+    named = life.now();
     life.pass(Duration.ofSeconds(1));
     return true;
   }

@@ -25,6 +25,9 @@ final class Witness implements Invariant {
     /** When its JVM was stopped at a breakpoint. From then on it does not serve. */
     long frozenNanos = Long.MAX_VALUE;
 
+    /** When a monitor first found that it does not serve. */
+    long failedNanos = Long.MAX_VALUE;
+
     boolean promoted;
 
     /** The time between its last two monitors, or 0 until there were two. */
@@ -61,6 +64,11 @@ final class Witness implements Invariant {
       began(began, world);
     } else if (happening instanceof Happening.OperationEnded ended && ended.failure() == null) {
       succeeded(ended, world);
+    } else if (happening instanceof Happening.OperationEnded ended) {
+      Running one = running.get(ended.resource() + " " + world.nodeOf(ended.process()));
+      if (one != null) {
+        one.failedNanos = Math.min(one.failedNanos, nanos);
+      }
     } else if (happening instanceof Happening.ProcessEnded ended) {
       String node = world.nodeOf(ended.process());
       running().stream().filter(one -> one.node.equals(node)).forEach(one -> end(one, world));
