@@ -24,12 +24,12 @@ class TransactionsPerFailoverTest {
   private static final int SERVICES = 1000;
   private static final int SURVIVORS = Participants.COUNT - 1;
 
-  /** What a cluster of three nodes has for anything: folders, config, term, six for each node. */
-  private static final double MOST_ZNODES = 40;
+  /** What a cluster of three nodes has for anything: folders, config, term, eight for each node. */
+  private static final double MOST_ZNODES = 50;
 
   /** A write of the DC that does not raise its election record holds only history and plans. */
   private static final Pattern LATER =
-      Pattern.compile(" check,check(,\\w+:/pacekeeper/benchmark/(history|plans/\\w+))+$");
+      Pattern.compile(" check,check,check(,\\w+:/pacekeeper/benchmark/(history|plans/\\w+))+$");
 
   /** The history, the deletion of the used plan, and a new plan for each survivor. */
   private static final int MOST_ALONE = SURVIVORS + 2;
