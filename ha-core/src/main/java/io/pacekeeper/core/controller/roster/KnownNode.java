@@ -68,6 +68,19 @@ record KnownNode(
     return lost.lease.renewed() != 0 && stored.created() > lost.lease.renewed();
   }
 
+  /** Returns whether another node has crashed before this one joined, or has been silent since. */
+  boolean cameAfterTheLossOf(KnownNode other) {
+    return other.hasCrashed()
+        && (cameAfterTheEndOf(other) || cameAfterTheLastRenewalOf(other))
+        // A living node may not have renewed yet.
+        && (other.lease.state().isOver() || stored.version() >= 2);
+  }
+
+  /** Returns the last transaction at which it was certainly there, or the one that ended it. */
+  long lastSeen() {
+    return lease.renewed() != 0 ? lease.renewed() : stored.modified();
+  }
+
   /** Returns when its name first joined, or null if it is not in that session any more. */
   @Nullable Instant arrival() {
     Stored member = documents.get(DocumentKey.member(name));

@@ -135,7 +135,11 @@ public final class NodeForgetting {
       if ((replacement != null || !missed.contains(node.name()))
           && znodes < MOST_ZNODES
           && hasWaited(node, newcomers.cameFor(node) ? SHORT_PATIENCE : PATIENCE, now)) {
-        forget(node, replacement, missed.contains(node.name()), forgotten);
+        boolean usesUp =
+            !node.hasLeftUndeclared() && !newcomers.isNeededElsewhere(node, replacements);
+        String why =
+            missed.contains(node.name()) ? replacement + " has replaced it" : "it has left";
+        forget(node, usesUp ? replacement : null, why, forgotten);
         znodes += Kind.TRACES.size() + node.resources().size() / RESOURCES_IN_A_ZNODE;
       }
     }
@@ -190,7 +194,7 @@ public final class NodeForgetting {
       }
     }
     noticed.keySet().retainAll(new HashSet<>(Lists.transform(absent, KnownNode::name)));
-    absent.sort(Comparator.comparingLong(node -> node.stored().modified()));
+    absent.sort(Comparator.comparingLong(KnownNode::lastSeen));
     return absent;
   }
 
@@ -228,9 +232,9 @@ public final class NodeForgetting {
   }
 
   private void forget(
-      KnownNode node, @Nullable String replacement, boolean missed, Forgotten forgotten) {
+      KnownNode node, @Nullable String replacement, String why, Forgotten forgotten) {
     String name = node.name();
-    LeaseDocument lease = node.lease().forgotten(node.hasLeftUndeclared() ? null : replacement);
+    LeaseDocument lease = node.lease().forgotten(replacement);
     // This fails if the node has joined again.
     forgotten.steps().add(new Transaction.Set(node.stored().key(), node.stored().version(), lease));
     for (Kind kind : Kind.TRACES) {
@@ -240,7 +244,6 @@ public final class NodeForgetting {
       }
     }
     if (self.documents.has(DocumentKey.report(name))) {
-      String why = missed ? replacement + " has replaced it" : "it has left";
       forgotten.notes().put(name, name + " is forgotten, because " + why);
     }
   }

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,6 +100,26 @@ final class Replacements {
         return;
       }
     }
+  }
+
+  /**
+   * Returns whether the replacement of a node that has left is needed for a crashed one that stays
+   * listed, such as a lost host that is not confirmed dead yet. It is if either of the two has come
+   * for that one.
+   *
+   * @param replacements what {@link #of} has returned
+   */
+  boolean isNeededElsewhere(KnownNode node, Map<String, String> replacements) {
+    String replacement = replacements.get(node.name());
+    return !node.hasCrashed()
+        && Stream.concat(
+                unused.stream().filter(one -> one.name().equals(node.name())),
+                known.stream().filter(one -> one.name().equals(replacement)))
+            .anyMatch(
+                one ->
+                    known.stream()
+                        .filter(lost -> !replacements.containsKey(lost.name()))
+                        .anyMatch(lost -> one.cameAfterTheLossOf(lost) && hasCodeOf(one, lost)));
   }
 
   /** Returns whether any new name has come in time to replace a node, used or not. */

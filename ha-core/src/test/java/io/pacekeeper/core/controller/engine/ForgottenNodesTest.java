@@ -147,6 +147,30 @@ class ForgottenNodesTest {
   }
 
   @Test
+  void aReplacementThatIsReplacedBeforeTheLossIsConfirmedStillCounts() {
+    shop.start(OLD, "n1", "lost");
+    shop.crash("lost");
+    shop.start(OLD, "first");
+    shop.leave("first");
+    shop.start(OLD, "second");
+    assertThat(shop.known()).containsExactly("lost", "n1", "second");
+
+    shop.pass(10);
+    assertThat(shop.known()).containsExactly("n1", "second");
+  }
+
+  @Test
+  void aNodeThatLeavesDoesNotUseUpTheNameThatCameForALostHost() {
+    shop.start(OLD, "n1", "n2", "lost");
+    shop.pass(70);
+    shop.crash("lost");
+    shop.start(OLD, "new");
+    shop.leave("n2");
+    shop.pass(35);
+    assertThat(shop.known()).containsExactly("n1", "new");
+  }
+
+  @Test
   void namesThatLeftBeforeTheUpgradeKeepAServiceUntilOneNewNameJoins() {
     shop.start(OLD, "old1", "old2", "old3");
     shop.start(NEW, "new1");
