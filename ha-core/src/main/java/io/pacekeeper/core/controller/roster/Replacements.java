@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,23 +102,26 @@ final class Replacements {
   }
 
   /**
-   * Returns whether the replacement of a node that has left is needed for a crashed one that stays
-   * listed, such as a lost host that is not confirmed dead yet. It is if either of the two has come
-   * for that one.
+   * Returns whether the replacement of a node is needed for a crashed one that stays listed, such
+   * as a lost host that is not confirmed dead yet.
    *
    * @param replacements what {@link #of} has returned
    */
   boolean isNeededElsewhere(KnownNode node, Map<String, String> replacements) {
-    String replacement = replacements.get(node.name());
-    return !node.hasCrashed()
-        && Stream.concat(
-                unused.stream().filter(one -> one.name().equals(node.name())),
-                known.stream().filter(one -> one.name().equals(replacement)))
-            .anyMatch(
-                one ->
-                    known.stream()
-                        .filter(lost -> !replacements.containsKey(lost.name()))
-                        .anyMatch(lost -> one.cameAfterTheLossOf(lost) && hasCodeOf(one, lost)));
+    boolean isUnused = unused.stream().anyMatch(one -> one.name().equals(node.name()));
+    KnownNode next = KnownNode.of(node.documents(), replacements.getOrDefault(node.name(), ""));
+    for (KnownNode lost : known) {
+      // Either the node has itself come for the lost one, or its leaving was a scale-down.
+      if (!replacements.containsKey(lost.name())
+          && ((isUnused && node.cameAfterTheLossOf(lost) && node.isRelatedTo(lost))
+              || (next != null
+                  && !node.hasCrashed()
+                  && next.cameAfterTheLossOf(lost)
+                  && hasCodeOf(next, lost)))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns whether any new name has come in time to replace a node, used or not. */

@@ -16,6 +16,7 @@ import io.pacekeeper.core.controller.engine.Deployments.Release;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HistoryDocument;
+import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.LeaseDocument.Host;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Participation;
@@ -154,6 +155,20 @@ class ForgottenNodesTest {
     shop.leave("first");
     shop.start(OLD, "second");
     assertThat(shop.known()).containsExactly("lost", "n1", "second");
+
+    shop.pass(10);
+    assertThat(shop.known()).containsExactly("n1", "second");
+  }
+
+  @Test
+  void aReplacementThatIsKilledAndReplacedBeforeTheLossIsConfirmedStillCounts() {
+    shop.start(OLD, "n1", "lost");
+    shop.crash("lost");
+    shop.start(OLD, "first");
+    shop.crash("first");
+    shop.cluster.write(
+        DocumentKey.lease("first"), shop.cluster.lease("first").dead(LeaseDocument.Host.UNKNOWN));
+    shop.start(OLD, "second");
 
     shop.pass(10);
     assertThat(shop.known()).containsExactly("n1", "second");
