@@ -61,6 +61,7 @@ final class DeclarationUpdate {
   }
 
   /** Returns the steps that change the configuration; none if it is as it should be. */
+  @SuppressWarnings("JdkObsolete") // The configuration takes a SortedMap.
   List<Transaction.Step> steps(SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
     wakeAtNanos = Long.MAX_VALUE;
     Stored stored = self.documents.get(DocumentKey.CONFIG);
