@@ -6,11 +6,17 @@ import io.pacekeeper.api.OrderConstraint;
 import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
+import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.StartOrder;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.protocol.InstanceName;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -32,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * order had been given since to stop them: they may have failed in the meantime, which nobody can
  * know at once. If several orders to start were given, one of them must satisfy this. Members of a
  * cloned group need the earlier members on the same node.
+ *
+ * <p>As in Pacemaker, a resource that an administrator keeps from being stopped counts as running,
+ * also if its start has failed.
  */
 public final class NothingStartsBeforeWhatItNeeds implements Invariant {
   private static final String ANYWHERE = "";
@@ -160,12 +169,35 @@ public final class NothingStartsBeforeWhatItNeeds implements Invariant {
     } else if (happening instanceof Happening.OperationBegan began
         && began.operation() == Operation.START) {
       for (Need need : needs.getOrDefault(InstanceName.resource(began.resource()), List.of())) {
-        require(need, began);
+        if (!isKeptAfterItsStart(need, began, world)) {
+          require(need, began);
+        }
       }
       for (Need need : needsHere.getOrDefault(began.resource(), List.of())) {
         requireHere(need, began);
       }
     }
+  }
+
+  private boolean isKeptAfterItsStart(Need need, Happening.OperationBegan began, World world) {
+    Long start = newest(need, began.token());
+    Stored config = world.stored(DocumentKey.CONFIG);
+    Stored directives = world.stored(DocumentKey.DIRECTIVES);
+    if (need.operation() != Operation.START
+        || start == null
+        || done.contains(new Done(need, start))
+        || isUndone(need, start, began.token())
+        || config == null
+        || !(config.document() instanceof ConfigDocument configured)) {
+      return false;
+    }
+    DirectivesDocument wanted =
+        directives != null && directives.document() instanceof DirectivesDocument read
+            ? read
+            : DirectivesDocument.EMPTY;
+    ResourceDefinition first =
+        EffectiveResources.of(configured, wanted, Instant.EPOCH).definitions().get(need.resource());
+    return first != null && (first.maintenance() || !first.managed());
   }
 
   private void undo(String process, Operation operation, String resource) {
