@@ -76,6 +76,16 @@ tests:
               summary: old has 1 started instances in shop
               description: The cluster wants another number. pk resource explain old says why.
 
+  - name: a node joins in the middle of a scrape
+    interval: 15s
+    input_series:
+      - {series: 'pacekeeper_lease_remaining_seconds{cluster="shop", node="node1"}', values: '0 18'}
+      - {series: 'pacekeeper_lease_length_seconds{cluster="shop", node="node1"}', values: '20 20'}
+      - {series: 'pacekeeper_node_state{cluster="shop", node="node1", state="online"}', values: '1 1'}
+      - {series: 'pacekeeper_node_state{cluster="shop", node="node1", state="lost"}', values: '0 0'}
+    alert_rule_test:
+      - {eval_time: 0s, alertname: PacekeeperLeaseRunningOut, exp_alerts: []}
+
   - name: a node is cut off, and what it cannot stop is blocked
     interval: 15s
     input_series:

@@ -38,11 +38,19 @@ groups:
           summary: '{{ $labels.cluster }} is not healthy'
           description: pk status says why.
 
+      # A member without any lease left is lost. A scrape that shows it as online has read its meters
+      # before and after it joined or left.
       - alert: PacekeeperLeaseRunningOut
         expr: |
           pacekeeper_lease_remaining_seconds < 0.5 * pacekeeper_lease_length_seconds
             and on (cluster, node)
-          pacekeeper_node_state{state=~"online|leaving|lost"} == 1
+          (
+            pacekeeper_node_state{state="lost"} == 1
+              or
+            pacekeeper_node_state{state=~"online|leaving"} == 1
+              and on (cluster, node)
+            pacekeeper_lease_remaining_seconds > 0
+          )
         labels:
           severity: warning
         annotations:

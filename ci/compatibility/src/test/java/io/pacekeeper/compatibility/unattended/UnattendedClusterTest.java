@@ -51,9 +51,6 @@ class UnattendedClusterTest {
           "PacekeeperNotExactlyOneActive shard",
           "PacekeeperClusterFailed");
 
-  /** On an overloaded machine a JVM that has just started can earn this warning. */
-  private static final String LATE_RENEWAL = "PacekeeperLeaseRunningOut";
-
   @TempDir(cleanup = ON_SUCCESS)
   Path folder;
 
@@ -126,7 +123,7 @@ class UnattendedClusterTest {
     for (String service : BOOKING) {
       assertThat(journal.longestGap(service)).as(service).isLessThan(OUTAGE);
     }
-    assertThat(prometheus.fired()).isSubsetOf(LATE_RENEWAL);
+    assertThat(prometheus.fired()).isEmpty();
   }
 
   /** The rules wait for a minute, so the database stays away until they have had their turn. */
@@ -163,7 +160,7 @@ class UnattendedClusterTest {
     tell("healthy, without alerts; fired: " + prometheus.fired());
     assertThat(prometheus.fired())
         .filteredOn(alert -> !OUTAGE_ALERTS.contains(alert))
-        .isSubsetOf("PacekeeperClusterNotHealthy", LATE_RENEWAL);
+        .isSubsetOf("PacekeeperClusterNotHealthy");
   }
 
   private void assertThatNoRowCameFromAnOlderActivation() throws SQLException {
