@@ -33,7 +33,8 @@ public sealed interface Effect {
    * @param everything whether it wants all documents, because it is the DC or a candidate;
    *     otherwise the configuration, the directives, the access rules, the term, all member
    *     documents, and all documents of its own
-   * @param reports whether it also wants the reports of all nodes, to locate services
+   * @param reports whether it also wants the reports and fencing records of all nodes, to locate
+   *     services
    */
   record Interest(String node, boolean everything, boolean reports) {
     public Interest {
@@ -55,7 +56,7 @@ public sealed interface Effect {
       return everything
           || switch (kind) {
             case CONFIG, TERM, MEMBER, ACCESS, DIRECTIVES -> true;
-            case REPORT -> reports;
+            case REPORT, FENCING -> reports;
             default -> false;
           };
     }

@@ -343,7 +343,7 @@ public final class Controller {
   private boolean isMissed(DocumentKey key) {
     return !key.kind().isEphemeral()
         && key.kind() != Kind.PLAN
-        && (key.kind() != Kind.REPORT || self.observes() || key.equals(self.reportKey))
+        && (key.kind().isSingle() || self.observes() || key.node().equals(self.node()))
         && self.takesPart()
         && (key.kind().isSingle() || !documents.isGone(key.node()));
   }

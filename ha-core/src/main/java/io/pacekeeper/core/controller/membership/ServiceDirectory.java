@@ -9,6 +9,7 @@ import io.pacekeeper.core.controller.resources.PublishedValues;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState.Phase;
@@ -54,7 +55,8 @@ public final class ServiceDirectory {
   public void read(DocumentKey key) {
     changed |=
         key.kind() == Kind.MEMBER
-            || (key.kind() == Kind.REPORT && self.documents.wantsAllReports());
+            || ((key.kind() == Kind.REPORT || key.kind() == Kind.FENCING)
+                && self.documents.wantsAllReports());
   }
 
   /** All documents of an interest were read. */
@@ -96,7 +98,7 @@ public final class ServiceDirectory {
   private Effect.@Nullable Located look() {
     List<ActiveInstance> found = new ArrayList<>();
     for (Stored stored : self.documents.all(Kind.MEMBER)) {
-      MemberDocument member = stored.as(MemberDocument.class);
+      MemberDocument member = living(stored);
       if (member != null) {
         member
             .published()
@@ -111,12 +113,26 @@ public final class ServiceDirectory {
     return found.equals(told.instances()) ? null : new Effect.Located(found);
   }
 
+  /**
+   * Returns a member unless it is confirmed dead. The session of a lost host outlives its lease.
+   */
+  private @Nullable MemberDocument living(Stored stored) {
+    MemberDocument member = stored.as(MemberDocument.class);
+    FencingDocument fencing =
+        self.documents.get(DocumentKey.fencing(stored.key().node()), FencingDocument.class);
+    return member == null
+            || fencing == null
+            || fencing.confirmation(member.incarnation(), FencingDocument.Scope.PROCESS) == null
+        ? member
+        : null;
+  }
+
   /** Returns the reports of the members. A report outlives its incarnation. */
   private Map<String, ReportDocument> reports() {
     ImmutableMap.Builder<String, ReportDocument> reports = ImmutableMap.builder();
     for (Stored stored : self.documents.all(Kind.MEMBER)) {
       String node = stored.key().node();
-      MemberDocument member = stored.as(MemberDocument.class);
+      MemberDocument member = living(stored);
       ReportDocument report = self.documents.get(DocumentKey.report(node), ReportDocument.class);
       if (member != null && report != null && report.incarnation().equals(member.incarnation())) {
         reports.put(node, report);

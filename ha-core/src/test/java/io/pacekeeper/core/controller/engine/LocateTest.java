@@ -90,6 +90,22 @@ class LocateTest {
   }
 
   @Test
+  void aLostHostIsNotFoundOnceItsLeaseIsRevokedAlthoughItsSessionLasts() {
+    Node client = start(LEADER);
+    assertThat(locate(client, "leader")).hasSize(1);
+    Node lost = cluster.home("leader");
+
+    lost.kill();
+    pass(15_000);
+
+    assertThat(cluster.store).containsKey(DocumentKey.member(lost.name));
+    assertThat(locate(client, "leader"))
+        .extracting(ActiveInstance::node)
+        .hasSize(1)
+        .doesNotContain(lost.name);
+  }
+
+  @Test
   void whatANodeKnowsHoldsUntilItsRightEndsAndAgainWhenItIsBack() {
     Node client = start(LEADER);
     pass(30_000);
