@@ -4,14 +4,13 @@ import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.MonitorDefinition;
+import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Changes the parts of a definition that overrides cannot: its agent, its group and its cloning.
- */
+/** Changes the parts of a definition that overrides cannot, such as its agent and its group. */
 public final class DefinitionChanges {
   private DefinitionChanges() {}
 
@@ -27,6 +26,14 @@ public final class DefinitionChanges {
       ResourceDefinition definition, @Nullable GroupMembership group) {
     EditedDefinition edited = new EditedDefinition(definition);
     edited.group = group;
+    return edited.build();
+  }
+
+  /** Returns a copy with other order, colocation and ticket constraints. */
+  public static ResourceDefinition withConstraints(
+      ResourceDefinition definition, ResourceConstraints constraints) {
+    EditedDefinition edited = new EditedDefinition(definition);
+    edited.constraints = constraints;
     return edited.build();
   }
 

@@ -2,9 +2,10 @@ package io.pacekeeper.core.controller.roster;
 
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
-import com.google.common.collect.Sets;
+import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.Agreement;
+import io.pacekeeper.core.cib.DefinitionChanges;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -15,7 +16,9 @@ import io.pacekeeper.core.node.Documents;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -90,22 +93,34 @@ public final class AbandonedReleases {
     running.stream()
         .filter(one -> one.version() == highest)
         .forEach(one -> one.resources().forEach(theirs::putIfAbsent));
-    Set<String> stranded = Sets.difference(inForce.resources().keySet(), theirs.keySet());
+    Set<String> stranded = new HashSet<>();
+    for (ResourceDefinition one : inForce.resources().values()) {
+      if (!theirs.containsKey(one.id())) {
+        stranded.add(one.id());
+        Optional.ofNullable(one.group()).ifPresent(group -> stranded.add(group.name()));
+      }
+    }
     SortedMap<String, ResourceDefinition> resources = new TreeMap<>(inForce.resources());
     resources.replaceAll(
         (id, definition) -> {
           ResourceDefinition older = theirs.getOrDefault(id, definition);
-          return needsAny(definition, stranded) && !Agreement.renumbers(definition, older)
-              ? older
-              : definition;
+          if (!needsAny(definition, stranded)) {
+            return definition;
+          }
+          return Agreement.renumbers(definition, older)
+              ? DefinitionChanges.withConstraints(definition, older.constraints())
+              : older;
         });
     return resources.equals(inForce.resources()) && resources.keySet().containsAll(theirs.keySet())
         ? null
         : new Application(highest, resources, inForce.fencing(), inForce.properties());
   }
 
+  /** Returns whether a resource may depend on one of these resources or groups. */
   private static boolean needsAny(ResourceDefinition definition, Set<String> ids) {
-    return definition.constraints().orders().stream().anyMatch(one -> ids.contains(one.first()))
+    GroupMembership group = definition.group();
+    return (group != null && ids.contains(group.name()))
+        || definition.constraints().orders().stream().anyMatch(one -> ids.contains(one.first()))
         || definition.constraints().colocations().stream()
             .anyMatch(one -> ids.contains(one.with()));
   }

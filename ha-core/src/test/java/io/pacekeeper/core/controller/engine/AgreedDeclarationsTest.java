@@ -136,6 +136,41 @@ class AgreedDeclarationsTest {
   }
 
   @Test
+  void norForAGroupThatOnlyADeadCanaryCanStart() {
+    shop.start(release(LEDGER, LEGACY), "n1");
+    shop.start(
+        new Release(
+            "shop",
+            2,
+            service("search", it -> it.group("g", 0)),
+            service("ledger", it -> it.group("g", 1)),
+            service("legacy", it -> it.after("g"))),
+        "canary");
+    shop.crash("canary");
+    shop.pass(42);
+    assertThat(shop.active()).containsExactly("ledger", "legacy");
+  }
+
+  @Test
+  void shardsThatADeadCanaryHasRenumberedRunWithItsNumbersButWithoutItsDependency() {
+    shop.start(
+        release(service("shard", it -> it.cloned(c -> c.max(1).nodeMax(2).globallyUnique(true)))),
+        "n1");
+    shop.start(
+        new Release(
+            "shop",
+            2,
+            SEARCH,
+            service(
+                "shard",
+                it -> it.after("search").cloned(c -> c.max(2).nodeMax(2).globallyUnique(true)))),
+        "canary");
+    shop.crash("canary");
+    shop.pass(42);
+    assertThat(shop.active()).containsExactly("shard:0", "shard:1");
+  }
+
+  @Test
   void aVersionStaysWhileTheDeclarationsOfARunningNodeAreUnknown() {
     shop.start(release(LEDGER, LEGACY), "n1");
     shop.start(new Release("shop", 2, LEDGER), "n2");
