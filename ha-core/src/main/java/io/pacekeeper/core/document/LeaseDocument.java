@@ -1,8 +1,12 @@
 package io.pacekeeper.core.document;
 
+import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.Durations;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param host what is known, once the lease is over, of the resources that outlive the JVM
  * @param replacedBy the node that has taken the place of this one, if it was forgotten for that
  * @param renewed the store's transaction that wrote a revoked lease last before that, or 0
+ * @param stoodBy of a forgotten node: the incarnations of another kind that it has outlived, each
+ *     with how many of their resources it had, too
  */
 public record LeaseDocument(
     State state,
@@ -24,7 +30,8 @@ public record LeaseDocument(
     Duration margin,
     Host host,
     @Nullable String replacedBy,
-    long renewed)
+    long renewed,
+    SortedMap<String, Integer> stoodBy)
     implements Document {
   /** The holder of a lease that replaces a missing one. */
   private static final String NOBODY = "unknown";
@@ -85,7 +92,20 @@ public record LeaseDocument(
     this(state, incarnation, length, margin, host, replacedBy, 0);
   }
 
+  /** Creates the lease of a node that has stood by no other. */
+  public LeaseDocument(
+      State state,
+      String incarnation,
+      Duration length,
+      Duration margin,
+      Host host,
+      @Nullable String replacedBy,
+      long renewed) {
+    this(state, incarnation, length, margin, host, replacedBy, renewed, ImmutableSortedMap.of());
+  }
+
   public LeaseDocument {
+    stoodBy = ImmutableSortedMap.copyOfSorted(stoodBy);
     length = Durations.atMostTenYears(length);
     margin = Durations.atMostTenYears(margin);
     Objects.requireNonNull(state, "state");
@@ -134,7 +154,8 @@ public record LeaseDocument(
         margin,
         known,
         replacedBy,
-        renewed);
+        renewed,
+        stoodBy);
   }
 
   /**
@@ -148,6 +169,15 @@ public record LeaseDocument(
         length,
         margin,
         Host.OFF,
-        replacement == null ? replacedBy : replacement);
+        replacement == null ? replacedBy : replacement,
+        0,
+        stoodBy);
+  }
+
+  /** Returns the same lease of a node that has stood by these incarnations, too. */
+  public LeaseDocument standingBy(Map<String, Integer> more) {
+    SortedMap<String, Integer> all = new TreeMap<>(stoodBy);
+    all.putAll(more);
+    return new LeaseDocument(state, incarnation, length, margin, host, replacedBy, renewed, all);
   }
 }

@@ -35,6 +35,8 @@ final class RandomLife {
     STANDBY,
     DISABLE,
     MAINTENANCE,
+    /** The only node with one more service is down for long, and the others restart meanwhile. */
+    WORKER,
     /** In half of the lives, each start of a node has a new name. */
     NEW_NAMES
   }
@@ -118,6 +120,7 @@ final class RandomLife {
       case STANDBY -> standby();
       case DISABLE -> disable();
       case MAINTENANCE -> maintenance();
+      case WORKER -> worker();
       case NEW_NAMES -> false;
     };
   }
@@ -172,6 +175,36 @@ final class RandomLife {
       restOrPause();
     }
     replace(crashed);
+    return true;
+  }
+
+  private boolean worker() {
+    if (!model.hasOneRelease() || living().size() >= MOST_NODES) {
+      return false;
+    }
+    life.tell("a worker");
+    passSinceLastName(FORGOTTEN);
+    String worker = newName();
+    life.start(worker, model.node(living().get(0)).release);
+    life.add(worker, "job" + ++jobs);
+    passSinceLastName(SURGE);
+    Model.Node gone = model.node(worker);
+    if (random.chance(0.5)) {
+      life.crash(worker, random.chance(0.4));
+      life.rest();
+    } else {
+      life.leave(worker);
+      life.pass(SURGE);
+    }
+    for (String node : living()) {
+      life.leave(node);
+      pause();
+      succeed(node, gone.release);
+      pause();
+    }
+    life.rest();
+    life.add(succeed(worker, gone.release), "job" + jobs);
+    life.rest();
     return true;
   }
 

@@ -129,7 +129,8 @@ final class NodeFormats {
         .text("margin", lease.margin())
         .word("host", lease.host(), LeaseDocument.Host.UNKNOWN)
         .text("replacedBy", lease.replacedBy())
-        .number("renewed", lease.renewed(), 0);
+        .number("renewed", lease.renewed(), 0)
+        .numbers("stoodBy", lease.stoodBy());
   }
 
   static LeaseDocument lease(JsonReader fields) {
@@ -140,7 +141,8 @@ final class NodeFormats {
         fields.duration("margin"),
         fields.word("host", LeaseDocument.Host.class, LeaseDocument.Host.UNKNOWN),
         fields.textOrNull("replacedBy"),
-        fields.number("renewed", 0));
+        fields.number("renewed", 0),
+        fields.integers("stoodBy"));
   }
 
   static void write(JsonWriter out, TermDocument term) {

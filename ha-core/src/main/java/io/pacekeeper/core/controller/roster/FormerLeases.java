@@ -9,9 +9,12 @@ import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.node.Documents;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Finds what the DC can delete of nodes that were forgotten or removed: their leases and their
@@ -33,7 +36,14 @@ final class FormerLeases {
    */
   static List<Transaction.Step> deletions(Documents documents, Set<String> listed) {
     List<Stored> former = new ArrayList<>(documents.all(Kind.LEASE));
-    former.removeIf(lease -> !isAllThatIsLeft(documents, lease, listed));
+    Set<String> incarnations =
+        listed.stream()
+            .map(node -> documents.get(DocumentKey.lease(node), LeaseDocument.class))
+            .filter(Objects::nonNull)
+            .map(LeaseDocument::incarnation)
+            .collect(Collectors.toSet());
+    former.removeIf(
+        lease -> !isAllThatIsLeft(documents, lease, listed) || standsBy(lease, incarnations));
     former.sort(Comparator.comparingLong(Stored::modified));
     List<Stored> needless = new ArrayList<>(former.subList(0, Math.max(0, former.size() - KEPT)));
 
@@ -64,6 +74,12 @@ final class FormerLeases {
         && Kind.TRACES.stream().noneMatch(kind -> documents.has(new DocumentKey(kind, node)))
         // Otherwise its replacement could replace a second node.
         && (lease.replacedBy() == null || !listed.contains(lease.replacedBy()));
+  }
+
+  /** Such a lease keeps new names of its kind from replacing a listed node. */
+  private static boolean standsBy(Stored stored, Set<String> incarnations) {
+    return stored.document() instanceof LeaseDocument lease
+        && !Collections.disjoint(lease.stoodBy().keySet(), incarnations);
   }
 
   /** The DC's own record keeps its term. A higher one is left from a term that was deleted. */

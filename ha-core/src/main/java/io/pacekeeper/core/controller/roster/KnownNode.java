@@ -1,20 +1,24 @@
 package io.pacekeeper.core.controller.roster;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
+import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.node.Documents;
+import io.pacekeeper.core.runs.DepartedNode;
+import io.pacekeeper.core.runs.RunLog;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -81,13 +85,28 @@ record KnownNode(
     return lease.renewed() != 0 ? lease.renewed() : stored.modified();
   }
 
-  /** Returns when its name first joined, or null if it is not in that session any more. */
+  /** Returns when its name first joined, or null if that is not known. */
   @Nullable Instant arrival() {
     Stored member = documents.get(DocumentKey.member(name));
     MemberDocument shown = member == null ? null : member.as(MemberDocument.class);
-    return member != null && shown != null && member.created() == stored.created()
-        ? shown.joined()
-        : null;
+    if (member != null && shown != null && member.created() == stored.created()) {
+      return shown.joined();
+    }
+    // A name that was forgotten has a report that is younger than its lease.
+    Stored first = documents.get(DocumentKey.report(name));
+    RunLog log =
+        first != null
+                && first.created() == stored.created()
+                && first.document() instanceof ReportDocument report
+            ? report.log()
+            : null;
+    RunLog.Stamp stamp = log == null ? null : log.stamp();
+    if (log == null || stamp == null) {
+      return log == null ? null : log.begun();
+    }
+    // The renewals show if a node is older than its log, as after an upgrade.
+    Instant counted = stamp.at().minus(stamp.renewEvery().multipliedBy(stamp.leaseVersion()));
+    return counted.isBefore(log.begun()) ? counted : log.begun();
   }
 
   /** Returns about how long it has taken part, from the number of its renewals. */
@@ -107,11 +126,25 @@ record KnownNode(
             ? null
             : fencing.confirmation(lease.incarnation(), FencingDocument.Scope.PROCESS);
     if (death == null) {
-      return noticed;
+      Instant told = departure();
+      return told != null && told.isBefore(noticed) ? told : noticed;
     }
     return death.means() == FencingDocument.Means.LEASE
         ? death.at().minus(lease.length()).minus(lease.margin()).plus(renewal())
         : death.at();
+  }
+
+  /** Returns when an earlier DC saw it go, or null if the history does not say. */
+  private @Nullable Instant departure() {
+    HistoryDocument history = documents.get(DocumentKey.HISTORY, HistoryDocument.class);
+    if (history == null || history.withoutLastLog().contains(name)) {
+      return null;
+    }
+    return Lists.reverse(history.departed()).stream()
+        .filter(one -> one.node().equals(name))
+        .map(DepartedNode::at)
+        .findFirst()
+        .orElse(null);
   }
 
   private Duration renewal() {
@@ -154,11 +187,12 @@ record KnownNode(
   /** Returns whether it belongs to the same application, which may have been renamed. */
   boolean isRelatedTo(KnownNode other) {
     return declared != null
-        && (other.declared == null || isOfTheApplicationOf(other) || sharesResourcesWith(other));
+        && (other.declared == null || isOfTheApplicationOf(other) || shareOf(other) > 0);
   }
 
-  boolean sharesResourcesWith(KnownNode other) {
-    return !Collections.disjoint(resources(), other.resources());
+  /** Returns how many of the resources of another node it has, too. */
+  int shareOf(KnownNode other) {
+    return Sets.intersection(resources(), other.resources()).size();
   }
 
   /** Returns whether it has another version, or another definition of one of the resources. */

@@ -129,6 +129,10 @@ public final class NodeForgetting {
         new Replacements(self.documents, known, node -> node.end(noticed(node).wall()));
     Map<String, String> replacements = newcomers.of(absent, missed);
     Forgotten forgotten = new Forgotten(new ArrayList<>(), new TreeMap<>());
+    List<KnownNode> waiting =
+        absent.stream()
+            .filter(node -> missed.contains(node.name()) && !replacements.containsKey(node.name()))
+            .toList();
     int znodes = 0;
     for (KnownNode node : absent) {
       String replacement = replacements.get(node.name());
@@ -139,7 +143,11 @@ public final class NodeForgetting {
             !node.hasLeftUndeclared() && !newcomers.isNeededElsewhere(node, replacements);
         String why =
             missed.contains(node.name()) ? replacement + " has replaced it" : "it has left";
-        forget(node, usesUp ? replacement : null, why, forgotten);
+        LeaseDocument lease =
+            node.lease()
+                .forgotten(usesUp ? replacement : null)
+                .standingBy(newcomers.stoodBy(node, waiting));
+        forget(node, lease, why, forgotten);
         znodes += Kind.TRACES.size() + node.resources().size() / RESOURCES_IN_A_ZNODE;
       }
     }
@@ -231,10 +239,8 @@ public final class NodeForgetting {
     return now.nanos() - until >= 0;
   }
 
-  private void forget(
-      KnownNode node, @Nullable String replacement, String why, Forgotten forgotten) {
+  private void forget(KnownNode node, LeaseDocument lease, String why, Forgotten forgotten) {
     String name = node.name();
-    LeaseDocument lease = node.lease().forgotten(replacement);
     // This fails if the node has joined again.
     forgotten.steps().add(new Transaction.Set(node.stored().key(), node.stored().version(), lease));
     for (Kind kind : Kind.TRACES) {

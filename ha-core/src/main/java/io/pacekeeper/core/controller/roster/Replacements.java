@@ -38,6 +38,9 @@ final class Replacements {
   /** The transactions that ended leases. */
   private final List<Long> departures = new ArrayList<>();
 
+  /** By absent incarnation, the largest share of its resources that a former bystander had. */
+  private final Map<String, Integer> shares = new HashMap<>();
+
   /**
    * Looks at a cluster.
    *
@@ -52,6 +55,9 @@ final class Replacements {
       LeaseDocument lease = stored.as(LeaseDocument.class);
       if (lease != null && lease.state().isOver()) {
         departures.add(stored.modified());
+        lease
+            .stoodBy()
+            .forEach((incarnation, share) -> shares.merge(incarnation, share, Math::max));
         used.add(Objects.requireNonNullElse(lease.replacedBy(), ""));
       }
     }
@@ -131,7 +137,9 @@ final class Replacements {
 
   private boolean cameInTime(KnownNode other, KnownNode absent) {
     // The time of a revocation says little if the store was away, or nobody was there to watch.
-    if (other.cameAfterTheLastRenewalOf(absent) && absent.age().compareTo(TOGETHER) >= 0) {
+    if (other.cameAfterTheLastRenewalOf(absent)
+        && (absent.age().compareTo(TOGETHER) >= 0
+            || liesBefore(absent.arrival(), TOGETHER, other.arrival()))) {
       return true;
     }
     if (!isAround(other, absent)) {
@@ -145,6 +153,12 @@ final class Replacements {
         || (!absent.hasCrashed() && startedApart(other, absent, other.stored().created()))
         || other.isOfAnotherReleaseThan(absent)
         || hasFoundDead(overlap, absent);
+  }
+
+  /** Returns whether two times are known, and the first is at least so long before the second. */
+  private static boolean liesBefore(
+      @Nullable Instant first, Duration time, @Nullable Instant second) {
+    return first != null && second != null && !first.plus(time).isAfter(second);
   }
 
   /** Before feature set 9, the end of a node that nobody watched is dated by its revocation. */
@@ -195,24 +209,68 @@ final class Replacements {
    * has stood by the absent node: then it is one more of that kind.
    */
   private boolean isSuccessorOf(KnownNode other, KnownNode absent) {
-    return other.isRelatedTo(absent)
-        && (other.isOfAnotherReleaseThan(absent)
-            || known.stream()
-                .filter(peer -> !peer.lease().state().isOver() && !peer.name().equals(other.name()))
-                .filter(peer -> isOfKindOf(peer, other))
-                .allMatch(peer -> metInRollout(peer, absent, other)));
+    if (!other.isRelatedTo(absent) || other.isOfAnotherReleaseThan(absent)) {
+      return other.isRelatedTo(absent);
+    }
+    int share = other.shareOf(absent);
+    for (KnownNode peer : known) {
+      boolean runs = !peer.lease().state().isOver();
+      if (!peer.name().equals(other.name())
+          && ((runs && isOfKindOf(peer, other) && !metInRollout(peer, absent, other))
+              || (hasOutlived(peer, absent, other.arrival()) && share <= peer.shareOf(absent)))) {
+        return false;
+      }
+    }
+    return share > shares.getOrDefault(absent.lease().incarnation(), -1);
+  }
+
+  /**
+   * Returns what the lease of a node has to keep when it is forgotten. Without that, the next name
+   * of its kind would look like a new release.
+   *
+   * @param waiting the absent nodes that stay until they are replaced
+   */
+  Map<String, Integer> stoodBy(KnownNode former, List<KnownNode> waiting) {
+    Map<String, Integer> news = new HashMap<>();
+    for (KnownNode absent : waiting) {
+      String incarnation = absent.lease().incarnation();
+      int share = former.shareOf(absent);
+      if (share > shares.getOrDefault(incarnation, -1)
+          && hasOutlived(former, absent, ends.apply(former))) {
+        shares.put(incarnation, share);
+        news.put(incarnation, share);
+      }
+    }
+    return news;
+  }
+
+  /**
+   * Returns whether a node of another kind has stood by an absent one, and no rollout explains why
+   * that one was gone at this time.
+   */
+  private boolean hasOutlived(KnownNode peer, KnownNode absent, @Nullable Instant at) {
+    return peer.isRelatedTo(absent)
+        && !hasCodeOf(peer, absent)
+        && (!peer.lease().state().isOver() || peer.lastSeen() > absent.lastSeen())
+        && !cameWithRollout(peer, absent)
+        && (absent.hasCrashed() || liesBefore(ends.apply(absent), SURGE, at));
+  }
+
+  private boolean cameWithRollout(KnownNode peer, KnownNode absent) {
+    return peer.isYoungerThan(absent)
+        && (cameInTime(peer, absent)
+            || (isAround(peer, absent) && startedApart(peer, absent, absent.stored().modified())));
   }
 
   private boolean metInRollout(KnownNode peer, KnownNode absent, KnownNode other) {
-    boolean apart = startedApart(peer, absent, absent.stored().modified());
     if (peer.isYoungerThan(absent)) {
-      return cameInTime(peer, absent) || (isAround(peer, absent) && apart);
+      return cameWithRollout(peer, absent);
     }
     // A rollout that was abandoned: the absent node came later, and was exchanged at once.
     Duration overlap = overlap(other, absent);
-    return apart
+    return startedApart(peer, absent, absent.stored().modified())
         && !absent.hasCrashed()
-        && other.sharesResourcesWith(absent)
+        && other.shareOf(absent) > 0
         && overlap != null
         && overlap.negated().compareTo(TOGETHER) < 0;
   }

@@ -93,6 +93,30 @@ class ForgottenNodesTest {
   }
 
   @Test
+  void aReplacementThatHasRestartedStillCounts() {
+    shop.start(OLD, "old");
+    shop.pass(70);
+    shop.start(NEW, "new");
+    shop.leave("new");
+    shop.start(NEW, "new");
+    shop.leave("old");
+    shop.pass(10);
+
+    assertThat(shop.known()).containsExactly("new");
+  }
+
+  @Test
+  void aHostThatIsLostInItsFirstMinuteIsReplacedByALaterName() {
+    shop.start(OLD, "n1");
+    shop.crash("n1");
+    shop.pass(70);
+    shop.start(OLD, "n2");
+    shop.pass(12);
+
+    assertThat(shop.known()).containsExactly("n2");
+  }
+
+  @Test
   void theOnlyNodeWithTheCodeOfAServiceStaysUntilItIsReplaced() {
     shop.start(NEW, "n1");
     shop.start(OLD, "n2");

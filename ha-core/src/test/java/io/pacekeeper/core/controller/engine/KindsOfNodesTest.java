@@ -1,0 +1,80 @@
+package io.pacekeeper.core.controller.engine;
+
+import static io.pacekeeper.core.controller.engine.Deployments.release;
+import static io.pacekeeper.core.controller.engine.Deployments.service;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.core.controller.engine.Deployments.Release;
+import io.pacekeeper.core.document.DocumentKey;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** While the only worker of an application is down, new web nodes do not take its place. */
+class KindsOfNodesTest {
+  private static final Release WEB = release(service("cache"));
+  private static final Release WORKER = release(service("billing"), service("legacy"));
+
+  private final Deployments shop = new Deployments();
+
+  private void loseTheWorker(boolean crashes) {
+    shop.start(WEB, "web1", "web2");
+    shop.start(WORKER, "worker");
+    if (crashes) {
+      shop.crash("worker");
+    } else {
+      shop.leave("worker");
+    }
+    shop.pass(crashes ? 20 : 310);
+  }
+
+  private void assertThatTheWorkerIsMissed() {
+    assertThat(shop.known()).contains("worker");
+    assertThat(shop.inForce()).contains(service("billing"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void notAfterAllWebNodesWereRestartedWithNewNames(boolean crashes) {
+    loseTheWorker(crashes);
+    for (int i = 1; i <= 2; i++) {
+      shop.leave("web" + i);
+      shop.pass(35);
+      shop.start(WEB, "web" + (i + 2));
+    }
+    shop.start(WEB, "web5");
+
+    assertThatTheWorkerIsMissed();
+  }
+
+  @Test
+  void notAfterSoManyRestartsThatFormerLeasesAreDeleted() {
+    loseTheWorker(true);
+    for (int i = 1; i <= 38; i++) {
+      shop.start(WEB, "web" + (i + 2));
+      shop.leave("web" + i);
+    }
+    shop.start(WEB, "web41");
+
+    assertThat(shop.cluster.store).doesNotContainKey(DocumentKey.lease("web3"));
+    assertThatTheWorkerIsMissed();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void notIfTheirReleaseAddsAService(boolean crashes) {
+    loseTheWorker(crashes);
+    shop.start(release(service("cache"), service("mail")), "web3");
+
+    assertThatTheWorkerIsMissed();
+  }
+
+  @Test
+  void aWorkerWhoseReleaseHasDroppedAServiceDoes() {
+    loseTheWorker(true);
+    shop.start(release(service("billing")), "worker2");
+
+    assertThat(shop.known()).containsExactly("web1", "web2", "worker2");
+    assertThat(shop.inForce()).containsExactly(service("billing"), service("cache"));
+  }
+}
