@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.roster;
 
+import com.google.common.collect.Sets;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
@@ -212,16 +213,17 @@ final class Replacements {
     if (!other.isRelatedTo(absent) || other.isOfAnotherReleaseThan(absent)) {
       return other.isRelatedTo(absent);
     }
-    int share = other.shareOf(absent);
+    Set<String> shared = Sets.intersection(other.resources(), absent.resources()).immutableCopy();
     for (KnownNode peer : known) {
       boolean runs = !peer.lease().state().isOver();
       if (!peer.name().equals(other.name())
           && ((runs && isOfKindOf(peer, other) && !metInRollout(peer, absent, other))
-              || (hasOutlived(peer, absent, other.arrival()) && share <= peer.shareOf(absent)))) {
+              || (hasOutlived(peer, absent, other.arrival())
+                  && peer.resources().containsAll(shared)))) {
         return false;
       }
     }
-    return share > shares.getOrDefault(absent.lease().incarnation(), -1);
+    return shared.size() > shares.getOrDefault(absent.lease().incarnation(), -1);
   }
 
   /**
