@@ -27,6 +27,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -77,7 +78,10 @@ final class Decision {
   private final @Nullable WorkingResource[] tops;
   private final int[] nodes;
   private final List<Step> steps = new ArrayList<>();
-  private final IdentityHashMap<Action, Step> stepOf = new IdentityHashMap<>();
+
+  /** In a fixed order: where pseudo actions form a circle, it matters which step is asked first. */
+  private final Map<Action, Step> stepOf = new LinkedHashMap<>();
+
   private final Set<Action> graph = Collections.newSetFromMap(new IdentityHashMap<>());
   private final IdentityHashMap<Action, Set<Step>> before = new IdentityHashMap<>();
   private boolean ignoresApart;
