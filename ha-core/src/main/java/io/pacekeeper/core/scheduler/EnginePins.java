@@ -4,6 +4,7 @@ import io.pacekeeper.api.ColocationConstraint;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.policy.working.ResourceFlag;
+import io.pacekeeper.core.policy.working.WorkingGroup;
 import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingResource;
@@ -55,10 +56,20 @@ final class EnginePins {
         history.of(r).place(roster.reportName(r, primitive.id()), roster.node(node.name()));
     if (place != null && pins.fixes(place, roster)) {
       primitive.clear(ResourceFlag.MANAGED);
-      primitive.addScore(node, Score.INFINITY);
+      stick(primitive, node);
       primitive.setUtilization(Map.of());
     } else if (place != null && pins.keepsNode(place, roster)) {
-      primitive.addScore(node, Score.INFINITY);
+      stick(primitive, node);
+    }
+  }
+
+  private static void stick(WorkingPrimitive primitive, WorkingNode node) {
+    primitive.addScore(node, Score.INFINITY);
+    // An instance of a cloned group with a negative score would lose its node to a new instance.
+    if (primitive.parent() instanceof WorkingGroup group
+        && group.parent() != null
+        && group.allowed().contains(node.index())) {
+      group.allowed().add(node.index(), Score.INFINITY);
     }
   }
 
