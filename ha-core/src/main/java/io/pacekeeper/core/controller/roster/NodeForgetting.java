@@ -114,6 +114,7 @@ public final class NodeForgetting {
       return Forgotten.NOBODY;
     }
     Set<String> named = NamedNodes.of(self.documents, config, self.directives(), now.wall());
+    List<KnownNode> held = absent.stream().filter(node -> named.contains(node.name())).toList();
     absent.removeIf(node -> named.contains(node.name()));
     List<KnownNode> known =
         nodes.keySet().stream()
@@ -140,7 +141,9 @@ public final class NodeForgetting {
           && znodes < MOST_ZNODES
           && hasWaited(node, newcomers.cameFor(node) ? SHORT_PATIENCE : PATIENCE, now)) {
         boolean usesUp =
-            !node.hasLeftUndeclared() && !newcomers.isNeededElsewhere(node, replacements);
+            !node.hasLeftUndeclared()
+                && !newcomers.isNeededElsewhere(node, replacements)
+                && !newcomers.cameForAny(node, held);
         String why =
             missed.contains(node.name()) ? replacement + " has replaced it" : "it has left";
         LeaseDocument lease =

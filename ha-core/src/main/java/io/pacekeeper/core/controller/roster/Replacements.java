@@ -115,12 +115,11 @@ final class Replacements {
    * @param replacements what {@link #of} has returned
    */
   boolean isNeededElsewhere(KnownNode node, Map<String, String> replacements) {
-    boolean isUnused = unused.stream().anyMatch(one -> one.name().equals(node.name()));
     KnownNode next = KnownNode.of(node.documents(), replacements.getOrDefault(node.name(), ""));
     for (KnownNode lost : known) {
       // Either the node has itself come for the lost one, or its leaving was a scale-down.
       if (!replacements.containsKey(lost.name())
-          && ((isUnused && node.cameAfterTheLossOf(lost) && node.isRelatedTo(lost))
+          && ((isUnused(node) && node.cameAfterTheLossOf(lost) && node.isRelatedTo(lost))
               || (next != null
                   && !node.hasCrashed()
                   && next.cameAfterTheLossOf(lost)
@@ -129,6 +128,19 @@ final class Replacements {
       }
     }
     return false;
+  }
+
+  /**
+   * Returns whether a node has itself come for one that an administrator's setting keeps listed.
+   * Its own replacement then has to stay free for that one.
+   */
+  boolean cameForAny(KnownNode node, List<KnownNode> held) {
+    return isUnused(node)
+        && held.stream().anyMatch(one -> node.isRelatedTo(one) && cameInTime(node, one));
+  }
+
+  private boolean isUnused(KnownNode node) {
+    return unused.stream().anyMatch(one -> one.name().equals(node.name()));
   }
 
   /** Returns whether any new name has come in time to replace a node, used or not. */

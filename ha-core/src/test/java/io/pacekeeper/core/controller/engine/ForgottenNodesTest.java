@@ -199,6 +199,23 @@ class ForgottenNodesTest {
   }
 
   @Test
+  void aReplacementThatIsReplacedWhileAStandbyKeepsTheOldNodeStillCounts() {
+    shop.start(OLD, "old");
+    shop.cluster.write(
+        DocumentKey.node("old"), new NodeDocument(true, false, ImmutableSortedMap.of(), null));
+    shop.leave("old");
+    shop.start(NEW, "first");
+    shop.leave("first");
+    shop.start(NEW, "second");
+    assertThat(shop.known()).containsExactly("old", "second");
+
+    shop.cluster.write(DocumentKey.node("old"), NodeDocument.EMPTY);
+    shop.pass(2);
+
+    assertThat(shop.known()).containsExactly("second");
+  }
+
+  @Test
   void aNodeThatLeavesDoesNotUseUpTheNameThatCameForALostHost() {
     shop.start(OLD, "n1", "n2", "lost");
     shop.pass(70);
