@@ -32,10 +32,8 @@ class ClustersComeToRestTest {
   /** Clusters that need a guard which few others do, or whose actions form a circle. */
   private static final long[] FOUND_BEFORE = {4195, 4294, 10703, 12897, 13833, 21618, 44495, 69371};
 
-  /**
-   * In these clusters the guard keeps an instance unpromoted, which decision 26 names as a limit.
-   */
-  private static final Set<Long> UNPROMOTED = Set.of(15798L, 21856L);
+  /** In this cluster the guard keeps an instance unpromoted, which decision 26 names as a limit. */
+  private static final long UNPROMOTED = 21856;
 
   /** After so many decisions a cluster is taken not to come to rest. */
   private static final int MOST_DECISIONS = 6;
@@ -68,7 +66,7 @@ class ClustersComeToRestTest {
     LongStream seeds =
         only == null
             ? LongStream.concat(LongStream.of(FOUND_BEFORE), LongStream.rangeClosed(1, clusters))
-                .filter(seed -> !UNPROMOTED.contains(seed))
+                .filter(seed -> seed != UNPROMOTED)
             : LongStream.of(only);
 
     assertThat(

@@ -1,6 +1,7 @@
 package io.pacekeeper.core.policy.assign;
 
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.policy.model.PacemakerMistake;
 import io.pacekeeper.core.policy.rule.Words;
 import io.pacekeeper.core.policy.working.AllowedNodes;
 import io.pacekeeper.core.policy.working.Colocation;
@@ -36,12 +37,14 @@ final class ColocationEffects {
   private final Preferences preferences;
   private final Assignment assignment;
   private final @Nullable Reasons reasons;
+  private final boolean avoidsOneInstance;
 
   ColocationEffects(WorkingSet working, Preferences preferences, Assignment assignment) {
     this.nodes = working.nodes();
     this.preferences = preferences;
     this.assignment = assignment;
     this.reasons = working.reasons();
+    this.avoidsOneInstance = working.makes(PacemakerMistake.INTERLEAVED_APART);
   }
 
   /** Applies a colocation to a dependent; for a group, to its members. */
@@ -121,7 +124,7 @@ final class ColocationEffects {
         return;
       }
     }
-    if (interleaves(c, primary)) {
+    if (interleaves(c, primary) && (c.score() > -Score.INFINITY || avoidsOneInstance)) {
       WorkingResource instance =
           assignment.compatibleInstance(dependent, primary, Role.UNKNOWN, false);
       if (instance != null) {

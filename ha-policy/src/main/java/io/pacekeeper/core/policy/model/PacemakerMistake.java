@@ -17,5 +17,11 @@ public enum PacemakerMistake {
    * {@code notify} in an id makes its actions count as notifications, so that nothing waits for
    * such a group or clone. Nodes whose names differ only in case are one node.
    */
-  INTERPRETED_NAMES
+  INTERPRETED_NAMES,
+
+  /**
+   * An instance of an interleaved clone that must not run with another clone avoids only one
+   * instance of it, and may run beside the others.
+   */
+  INTERLEAVED_APART
 }

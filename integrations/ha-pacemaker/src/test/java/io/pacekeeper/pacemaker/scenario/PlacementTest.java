@@ -241,6 +241,30 @@ class PlacementTest {
     assertThat(node(decision, "a")).isEqualTo("n3");
   }
 
+  private static final String INTERLEAVED_AND_APART =
+      TWO_NODES
+          + """
+          primitive a
+          primitive b
+          clone as: a interleave=true
+          clone bs: b
+          colocation as bs -INFINITY
+          """;
+
+  @Test
+  void pacemakerKeepsAnInterleavedCloneFromOnlyOneInstanceOfAnother() throws Exception {
+    PolicyDecision decision = decide(INTERLEAVED_AND_APART);
+    assertThat(node(decision, "a:0")).isEqualTo(node(decision, "b:1")).isEqualTo("n2");
+  }
+
+  @Test
+  void aLiveClusterKeepsItFromAllOfThem() throws Exception {
+    Unpacked unpacked = unpack(INTERLEAVED_AND_APART);
+    unpacked.working().avoidMistakes();
+    PolicyDecision decision = PolicyEngine.decide(unpacked, true);
+    assertThat(List.of(node(decision, "a:0"), node(decision, "a:1"))).containsOnly("nowhere");
+  }
+
   @Test
   void instancesStayWhereTheyAre() throws Exception {
     PolicyDecision decision =
