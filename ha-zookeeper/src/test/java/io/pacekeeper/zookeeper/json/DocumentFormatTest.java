@@ -16,6 +16,7 @@ import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.HistoryDocument;
+import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ReportDocument.Confirmed;
 import io.pacekeeper.core.document.ReportDocument.Probes;
@@ -86,6 +87,16 @@ class DocumentFormatTest {
     assertThat(own.machine().hardware()).isEqualTo("board");
     assertThat(own.leftRunning()).containsExactly("a");
     assertThat(kept).isEqualTo(new Probes("h", false, own.results()));
+  }
+
+  @Test
+  void aLeaseKeepsWhatTheNextDcNeedsToTellWhoReplacesWhom() {
+    LeaseDocument revoked = ((LeaseDocument) read(Kind.LEASE, LEASE)).revoked(17);
+    LeaseDocument forgotten =
+        revoked.forgotten("pod2").standingBy(Map.of("worker1", 0, "worker2", 3));
+
+    assertThat(read(Kind.LEASE, text(revoked))).isEqualTo(revoked);
+    assertThat(read(Kind.LEASE, text(forgotten))).isEqualTo(forgotten);
   }
 
   @Test
