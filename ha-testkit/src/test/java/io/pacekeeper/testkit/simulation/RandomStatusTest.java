@@ -62,9 +62,9 @@ class RandomStatusTest {
 
   /** The first has a clone with a number of instances, the second one that runs on every node. */
   @ParameterizedTest
-  @CsvSource({"6657, p2.notify", "8981, c7"})
-  void whatCouldStartIfAnotherResourceMovedIsMissed(long seed, String resource) {
-    Cib cib = atRest(RandomCluster.sound(seed).cib());
+  @CsvSource({"6657, true, p2.notify", "7027, false, c4-clone"})
+  void whatCouldStartIfAnotherResourceMovedIsMissed(long seed, boolean sound, String resource) {
+    Cib cib = atRest((sound ? RandomCluster.sound(seed) : RandomCluster.any(seed)).cib());
 
     assertThat(Scheduler.scheduleUnguarded(cib, NOW).actions()).isNotEmpty();
     assertThat(missing(cib)).containsExactly(resource);
