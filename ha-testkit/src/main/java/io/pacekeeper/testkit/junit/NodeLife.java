@@ -260,8 +260,9 @@ final class NodeLife {
       timeline.end();
       link.abandon();
       guard.end();
-      running().forEach(WatchedAgent::die);
+      // First, or a thread could be found working while its service is not active any more.
       threads.kill();
+      running().forEach(WatchedAgent::die);
     }
   }
 

@@ -360,10 +360,13 @@ public final class TestCluster implements AutoCloseable {
       throw new IllegalStateException(
           "no node has started this thread: call expectActive on a thread of the service");
     }
-    if (threads.isKilled()) {
-      throw new IllegalStateException(threads.node() + " was killed");
+    // The end of a killed service takes the same lock, so it cannot come between the two.
+    synchronized (record) {
+      if (threads.isKilled()) {
+        throw new IllegalStateException(threads.node() + " was killed");
+      }
+      record.works(service, threads.node());
     }
-    record.works(service, threads.node());
   }
 
   /**

@@ -15,6 +15,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
 /** What would halt a JVM, or run a service twice, fails a test instead. */
@@ -132,6 +133,26 @@ class FailedServicesTest {
       cluster.awaitMove("billing", first);
       int before = payments.get();
       cluster.await(() -> payments.get() > before + 10);
+      cluster.assertAtMostOneActive();
+    }
+  }
+
+  @RepeatedTest(5)
+  void norDoesWorkAtTheMomentOfTheKill() {
+    try (TestCluster cluster = TestCluster.inMemory(2)) {
+      Resource.Body busy =
+          activation -> {
+            while (!Thread.currentThread().isInterrupted()) {
+              cluster.expectActive("billing");
+              payments.incrementAndGet();
+            }
+          };
+      cluster.start(node -> node.resource(Resource.whileRunning("billing", busy).build()));
+      String first = cluster.awaitActive("billing");
+      cluster.await(() -> payments.get() > 0);
+
+      cluster.crash(first);
+
       cluster.assertAtMostOneActive();
     }
   }
