@@ -140,8 +140,9 @@ class LeadershipTest {
     turns.clear(); // Until now some nodes were not there yet.
     await().atMost(PATIENCE).until(() -> turns.size() >= 7);
 
-    assertThat(turns.subList(3, 6)).doesNotHaveDuplicates();
-    assertThat(turns.get(6)).isEqualTo(turns.get(3));
+    List<String> soFar = List.copyOf(turns);
+    assertThat(soFar.subList(3, 6)).doesNotHaveDuplicates();
+    assertThat(soFar.get(6)).isEqualTo(soFar.get(3));
     assertThat(nodes.get(0).status().failures()).isEmpty();
   }
 
