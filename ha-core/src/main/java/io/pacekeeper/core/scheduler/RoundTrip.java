@@ -5,6 +5,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
@@ -71,8 +72,10 @@ final class RoundTrip {
             (then, next) -> next(next),
             (then, next) -> ordered(next),
             (then, next) -> orderedWhileStopping(then, next, now));
+    boolean numbered =
+        decided.roster().resources.stream().anyMatch(ResourceDefinition::isGloballyUnique);
     return parts.stream()
-        .limit(decided.steps().size() > MOST_FOLLOWED ? 1 : parts.size())
+        .limit(decided.steps().size() > MOST_FOLLOWED ? 1 : parts.size() - (numbered ? 0 : 1))
         .map(part -> walk(cib, decided, now, part))
         .filter(Objects::nonNull)
         .findFirst()
@@ -171,8 +174,8 @@ final class RoundTrip {
 
   /**
    * Returns the steps that are ordered at once, and the starts with which the next decision fills
-   * the place of a numbered instance again; none if it does not. The engine may place an instance
-   * that is stopping elsewhere than one that runs or has stopped.
+   * the place of a numbered instance again. The engine may place an instance that is stopping
+   * elsewhere than one that runs or has stopped.
    */
   private static Set<Step> orderedWhileStopping(Cib cib, Deliberation decided, Instant now) {
     Roster roster = decided.roster();
@@ -183,7 +186,7 @@ final class RoundTrip {
             .filter(step -> roster.resources.get(step.resource()).isGloballyUnique())
             .toList();
     if (stops.isEmpty()) {
-      return Set.of();
+      return steps;
     }
     SortedMap<String, NodeState> nodes = new TreeMap<>(after(cib, steps, roster).nodes());
     for (Step stop : stops) {
@@ -209,7 +212,8 @@ final class RoundTrip {
                             stop ->
                                 stop.node() == step.node() && stop.resource() == step.resource()))
             .toList();
-    return steps.addAll(back) ? steps : Set.of();
+    steps.addAll(back);
+    return steps;
   }
 
   private static boolean isReached(int limit, int count) {
