@@ -16,10 +16,12 @@ import io.pacekeeper.core.policy.working.OrderingFlags;
 import io.pacekeeper.core.policy.working.Reasons;
 import io.pacekeeper.core.policy.working.Role;
 import io.pacekeeper.core.policy.working.Task;
+import io.pacekeeper.core.policy.working.WorkingClone;
 import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.policy.working.WorkingSet;
+import io.pacekeeper.core.scheduler.Pins.Placement;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -78,6 +80,7 @@ final class Decision {
   private final @Nullable WorkingResource[] tops;
   private final int[] nodes;
   private final List<Step> steps = new ArrayList<>();
+  private final Set<Placement> blockedStarts = new HashSet<>();
 
   /** In a fixed order: where pseudo actions form a circle, it matters which step is asked first. */
   private final Map<Action, Step> stepOf = new LinkedHashMap<>();
@@ -203,8 +206,21 @@ final class Decision {
         boolean promoted = primitive.nextRole() == Role.PROMOTED;
         assigned.get(number).add(new Assigned(name, roster.node(node.name()), promoted));
       }
+      if (primitive.top() instanceof WorkingClone && primitive.runningOn().isEmpty()) {
+        readBlockedStart(primitive, number);
+      }
     } else {
       resource.children().forEach(this::read);
+    }
+  }
+
+  private void readBlockedStart(WorkingPrimitive instance, int resource) {
+    for (Action action : instance.actions()) {
+      WorkingNode node = action.node();
+      if (node != null && action.task().equals(Task.START) && !action.runnable()) {
+        String name = roster.reportName(resource, instance.id());
+        blockedStarts.add(new Placement(name, node.name(), false));
+      }
     }
   }
 
@@ -296,6 +312,11 @@ final class Decision {
   /** Returns all steps, unordered. */
   List<Step> steps() {
     return steps;
+  }
+
+  /** Returns the stopped instances of clones that were given a node, but cannot start there. */
+  Set<Placement> blockedStarts() {
+    return blockedStarts;
   }
 
   /** Returns the scores with the user's names; empty if they were not recorded. */

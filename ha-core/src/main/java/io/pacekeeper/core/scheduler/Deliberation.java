@@ -51,8 +51,16 @@ record Deliberation(
     return decided.endsOutOfOrder(unfixed).isEmpty() ? decided : unfixed;
   }
 
-  /** Decides about a cluster with these pins and no others. */
+  /** Decides about a cluster with these pins, and with the starts that they leave blocked. */
   static Deliberation of(Roster roster, Instant now, Pins pins, boolean listScores) {
+    Deliberation first = once(roster, now, pins.withOnlyBlockedStarts(Set.of()), listScores);
+    Set<Placement> blocked = first.decision.blockedStarts();
+    return blocked.isEmpty() || first.steps.stream().noneMatch(first::isVoluntary)
+        ? first
+        : once(roster, now, pins.withOnlyBlockedStarts(blocked), listScores);
+  }
+
+  private static Deliberation once(Roster roster, Instant now, Pins pins, boolean listScores) {
     History history = History.of(roster, now, pins);
     NodeStatus nodes = NodeStatus.of(roster, history);
     Decision decision = Decision.of(roster, nodes, history, now, listScores);

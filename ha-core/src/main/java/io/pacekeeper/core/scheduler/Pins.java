@@ -17,8 +17,14 @@ import java.util.Set;
  * @param sticky what prefers its node, or its promotion, to everything else; mandatory constraints
  *     still end it
  * @param fixed what the engine must not touch, because stickiness was not enough
+ * @param blockedStarts the stopped instances that an order keeps from starting. The engine learns
+ *     that too late, and would restart in every decision what starts after their clone.
  */
-record Pins(Set<String> restless, Set<Placement> sticky, Set<Placement> fixed) {
+record Pins(
+    Set<String> restless,
+    Set<Placement> sticky,
+    Set<Placement> fixed,
+    Set<Placement> blockedStarts) {
   static final Pins NONE = of(Set.of());
 
   /** An instance on a node, or its promotion there. */
@@ -35,19 +41,23 @@ record Pins(Set<String> restless, Set<Placement> sticky, Set<Placement> fixed) {
   }
 
   static Pins of(Set<String> restless) {
-    return new Pins(restless, Set.of(), Set.of());
+    return new Pins(restless, Set.of(), Set.of(), Set.of());
   }
 
   Pins withSticky(Set<Placement> more) {
-    return new Pins(restless, ImmutableSet.copyOf(Sets.union(sticky, more)), fixed);
+    return new Pins(restless, ImmutableSet.copyOf(Sets.union(sticky, more)), fixed, blockedStarts);
   }
 
   Pins withFixed(Set<Placement> more) {
-    return new Pins(restless, sticky, ImmutableSet.copyOf(Sets.union(fixed, more)));
+    return new Pins(restless, sticky, ImmutableSet.copyOf(Sets.union(fixed, more)), blockedStarts);
+  }
+
+  Pins withOnlyBlockedStarts(Set<Placement> blocked) {
+    return new Pins(restless, sticky, fixed, blocked);
   }
 
   boolean isEmpty() {
-    return restless.isEmpty() && sticky.isEmpty() && fixed.isEmpty();
+    return restless.isEmpty() && sticky.isEmpty() && fixed.isEmpty() && blockedStarts.isEmpty();
   }
 
   /** Returns whether an instance stays on its node. */

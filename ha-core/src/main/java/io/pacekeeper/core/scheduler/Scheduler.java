@@ -38,6 +38,7 @@ import java.util.TreeMap;
  *   <li>A resource runs only on nodes that have code for it; a cloned group where all of it can.
  *   <li>A Java service that no node could start is tried again when its nodes say so.
  *   <li>What the application of a node has released goes to another node, if one can run it.
+ *   <li>An instance of a clone that cannot start does not restart what starts after that clone.
  *   <li>A live cluster comes to rest: what would move or restart only to come back to where it is
  *       stays there. What is stopped still starts.
  * </ul>

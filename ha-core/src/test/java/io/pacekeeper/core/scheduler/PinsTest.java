@@ -68,6 +68,19 @@ class PinsTest {
   }
 
   @Test
+  void anInstanceThatCannotStartDoesNotRestartWhatStartsAfterItsClone() {
+    Cib cib =
+        cib(
+            "node n1\nnode n2",
+            "resource a cloned interleave\nlocation a n2 -INFINITY",
+            "resource b cloned interleave\nafter b a",
+            "resource c cloned=1 promotable\nafter c b",
+            "state a n1 started\nstate b n1 started\nstate c n1 started");
+
+    assertThat(actions(cib)).containsExactly("PROMOTE c n1");
+  }
+
+  @Test
   void aShardStaysThatWouldBeCalledBackWhileItStops() {
     Cib cib =
         cib(

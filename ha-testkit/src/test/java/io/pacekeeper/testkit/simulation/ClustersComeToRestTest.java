@@ -30,10 +30,9 @@ class ClustersComeToRestTest {
           "scheduler.clusters", Boolean.getBoolean("pacekeeper.thorough") ? 100_000 : 300);
 
   /** Clusters that need a guard which few others do, or whose actions form a circle. */
-  private static final long[] FOUND_BEFORE = {4195, 4294, 10703, 12897, 13833, 21618, 44495, 69371};
-
-  /** In this cluster the guard keeps an instance unpromoted, which decision 26 names as a limit. */
-  private static final long UNPROMOTED = 21856;
+  private static final long[] FOUND_BEFORE = {
+    4195, 4294, 10703, 12897, 13833, 21618, 21856, 30179, 44495, 69371
+  };
 
   /** After so many decisions a cluster is taken not to come to rest. */
   private static final int MOST_DECISIONS = 6;
@@ -66,7 +65,6 @@ class ClustersComeToRestTest {
     LongStream seeds =
         only == null
             ? LongStream.concat(LongStream.of(FOUND_BEFORE), LongStream.rangeClosed(1, clusters))
-                .filter(seed -> seed != UNPROMOTED)
             : LongStream.of(only);
 
     assertThat(

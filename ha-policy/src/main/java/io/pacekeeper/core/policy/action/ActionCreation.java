@@ -34,10 +34,20 @@ public final class ActionCreation {
   private void create(WorkingResource resource) {
     if (resource instanceof WorkingPrimitive primitive) {
       PrimitiveActions.create(working, primitive);
+      if (primitive.cannotStart()) {
+        primitive.actions().forEach(ActionCreation::dropIfActivating);
+      }
     } else if (resource instanceof WorkingGroup group) {
       createGroup(group);
     } else if (resource instanceof WorkingClone clone) {
       createClone(clone);
+    }
+  }
+
+  private static void dropIfActivating(Action action) {
+    if (action.task().equals(Task.START) || action.task().equals(Task.PROMOTE)) {
+      action.set(ActionFlag.OPTIONAL);
+      action.clear(ActionFlag.RUNNABLE);
     }
   }
 

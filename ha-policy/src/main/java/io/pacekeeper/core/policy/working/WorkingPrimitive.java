@@ -24,6 +24,7 @@ public final class WorkingPrimitive extends WorkingResource {
   private long lockTime;
   private @Nullable String pendingTask;
   private @Nullable WorkingNode pendingNode;
+  private List<WorkingNode> cannotStartOn = List.of();
 
   /** Makes a primitive that nothing is known of yet. */
   public WorkingPrimitive(
@@ -50,6 +51,16 @@ public final class WorkingPrimitive extends WorkingResource {
   @Override
   public List<WorkingResource> children() {
     return List.of();
+  }
+
+  /** Returns whether an earlier decision has shown that it cannot start on its assigned node. */
+  public boolean cannotStart() {
+    WorkingNode node = assigned();
+    return node != null && cannotStartOn.contains(node);
+  }
+
+  public void setCannotStartOn(List<WorkingNode> nodes) {
+    cannotStartOn = nodes;
   }
 
   /** Returns what it needs of a node's capacity, by name. */
