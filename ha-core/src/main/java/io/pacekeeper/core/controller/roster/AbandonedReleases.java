@@ -93,13 +93,7 @@ public final class AbandonedReleases {
     running.stream()
         .filter(one -> one.version() == highest)
         .forEach(one -> one.resources().forEach(theirs::putIfAbsent));
-    Set<String> stranded = new HashSet<>();
-    for (ResourceDefinition one : inForce.resources().values()) {
-      if (!theirs.containsKey(one.id())) {
-        stranded.add(one.id());
-        Optional.ofNullable(one.group()).ifPresent(group -> stranded.add(group.name()));
-      }
-    }
+    Set<String> stranded = stranded(inForce, theirs.keySet());
     SortedMap<String, ResourceDefinition> resources = new TreeMap<>(inForce.resources());
     resources.replaceAll(
         (id, definition) -> {
@@ -114,6 +108,25 @@ public final class AbandonedReleases {
     return resources.equals(inForce.resources()) && resources.keySet().containsAll(theirs.keySet())
         ? null
         : new Application(highest, resources, inForce.fencing(), inForce.properties());
+  }
+
+  /**
+   * Returns the resources that the running nodes lack, all that may depend on them, and their
+   * groups. If only a part of a chain got its older definition, the orders could form a circle.
+   */
+  private static Set<String> stranded(Application inForce, Set<String> declared) {
+    Set<String> stranded = new HashSet<>();
+    int known;
+    do {
+      known = stranded.size();
+      for (ResourceDefinition one : inForce.resources().values()) {
+        if (!declared.contains(one.id()) || needsAny(one, stranded)) {
+          stranded.add(one.id());
+          Optional.ofNullable(one.group()).ifPresent(group -> stranded.add(group.name()));
+        }
+      }
+    } while (stranded.size() > known);
+    return stranded;
   }
 
   /** Returns whether a resource may depend on one of these resources or groups. */

@@ -171,6 +171,22 @@ class AgreedDeclarationsTest {
   }
 
   @Test
+  void anOrderThatADeadCanaryHasReversedFormsNoCircle() {
+    shop.start(release(service("ledger", it -> it.after("legacy")), LEGACY), "n1");
+    shop.start(
+        new Release(
+            "shop",
+            2,
+            service("search", it -> it.group("g", 0)),
+            service("ledger", it -> it.group("g", 1)),
+            service("legacy", it -> it.after("ledger"))),
+        "canary");
+    shop.crash("canary");
+    shop.pass(60);
+    assertThat(shop.active()).containsExactly("ledger", "legacy");
+  }
+
+  @Test
   void aVersionStaysWhileTheDeclarationsOfARunningNodeAreUnknown() {
     shop.start(release(LEDGER, LEGACY), "n1");
     shop.start(new Release("shop", 2, LEDGER), "n2");
