@@ -32,6 +32,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -80,7 +81,7 @@ final class Decision {
   private final @Nullable WorkingResource[] tops;
   private final int[] nodes;
   private final List<Step> steps = new ArrayList<>();
-  private final Set<Placement> blockedStarts = new HashSet<>();
+  private final Map<Placement, String> blockedStarts = new HashMap<>();
 
   /** In a fixed order: where pseudo actions form a circle, it matters which step is asked first. */
   private final Map<Action, Step> stepOf = new LinkedHashMap<>();
@@ -219,7 +220,9 @@ final class Decision {
       WorkingNode node = action.node();
       if (node != null && action.task().equals(Task.START) && !action.runnable()) {
         String name = roster.reportName(resource, instance.id());
-        blockedStarts.add(new Placement(name, node.name(), false));
+        blockedStarts.put(
+            new Placement(name, node.name(), false),
+            Objects.requireNonNullElse(action.reason(), ""));
       }
     }
   }
@@ -314,8 +317,11 @@ final class Decision {
     return steps;
   }
 
-  /** Returns the stopped instances of clones that were given a node, but cannot start there. */
-  Set<Placement> blockedStarts() {
+  /**
+   * Returns the stopped instances of clones that were given a node, but cannot start there, each
+   * with the engine's reason.
+   */
+  Map<Placement, String> blockedStarts() {
     return blockedStarts;
   }
 

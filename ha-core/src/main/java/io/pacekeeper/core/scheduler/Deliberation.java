@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -53,8 +54,8 @@ record Deliberation(
 
   /** Decides about a cluster with these pins, and with the starts that they leave blocked. */
   static Deliberation of(Roster roster, Instant now, Pins pins, boolean listScores) {
-    Deliberation first = once(roster, now, pins.withOnlyBlockedStarts(Set.of()), listScores);
-    Set<Placement> blocked = first.decision.blockedStarts();
+    Deliberation first = once(roster, now, pins.withOnlyBlockedStarts(Map.of()), listScores);
+    Map<Placement, String> blocked = first.decision.blockedStarts();
     return blocked.isEmpty() || first.steps.stream().noneMatch(first::isVoluntary)
         ? first
         : once(roster, now, pins.withOnlyBlockedStarts(blocked), listScores);

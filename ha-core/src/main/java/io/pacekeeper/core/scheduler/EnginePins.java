@@ -54,11 +54,12 @@ final class EnginePins {
     int r = roster.ofEngine(primitive.definition().id());
     String name = roster.reportName(r, primitive.id());
     if (primitive.runningOn().size() != 1) {
-      primitive.setCannotStartOn(
-          working.nodes().stream()
-              .filter(
-                  node -> pins.blockedStarts().contains(new Placement(name, node.name(), false)))
-              .toList());
+      for (WorkingNode node : working.nodes()) {
+        String reason = pins.blockedStarts().get(new Placement(name, node.name(), false));
+        if (reason != null) {
+          primitive.blockStart(node, reason);
+        }
+      }
       return;
     }
     WorkingNode node = primitive.runningOn().get(0);

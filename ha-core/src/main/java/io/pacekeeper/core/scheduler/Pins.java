@@ -7,6 +7,7 @@ import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -17,14 +18,14 @@ import java.util.Set;
  * @param sticky what prefers its node, or its promotion, to everything else; mandatory constraints
  *     still end it
  * @param fixed what the engine must not touch, because stickiness was not enough
- * @param blockedStarts the stopped instances that an order keeps from starting. The engine learns
- *     that too late, and would restart in every decision what starts after their clone.
+ * @param blockedStarts the stopped instances that an order keeps from starting, and why. The engine
+ *     learns that too late, and would restart in every decision what starts after their clone.
  */
 record Pins(
     Set<String> restless,
     Set<Placement> sticky,
     Set<Placement> fixed,
-    Set<Placement> blockedStarts) {
+    Map<Placement, String> blockedStarts) {
   static final Pins NONE = of(Set.of());
 
   /** An instance on a node, or its promotion there. */
@@ -41,7 +42,7 @@ record Pins(
   }
 
   static Pins of(Set<String> restless) {
-    return new Pins(restless, Set.of(), Set.of(), Set.of());
+    return new Pins(restless, Set.of(), Set.of(), Map.of());
   }
 
   Pins withSticky(Set<Placement> more) {
@@ -52,7 +53,7 @@ record Pins(
     return new Pins(restless, sticky, ImmutableSet.copyOf(Sets.union(fixed, more)), blockedStarts);
   }
 
-  Pins withOnlyBlockedStarts(Set<Placement> blocked) {
+  Pins withOnlyBlockedStarts(Map<Placement, String> blocked) {
     return new Pins(restless, sticky, fixed, blocked);
   }
 

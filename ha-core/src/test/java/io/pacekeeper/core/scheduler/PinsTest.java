@@ -81,6 +81,20 @@ class PinsTest {
   }
 
   @Test
+  void anInstanceThatCannotStartKeepsItsReasonWhileSomethingElseMoves() {
+    Cib cib =
+        cib(
+            "node n1\nnode n2",
+            "resource a cloned promotable\nresource b cloned interleave\nafter b a promoted",
+            "resource c\nlocation c n2 100",
+            "state a n1 started promotion=promoted\nstate a n2 started",
+            "state b n1 started\nstate c n1 started");
+
+    assertThat(Scheduler.explain(cib, "b", Scenario.NOW).summary())
+        .contains("waits for a, which cannot be promoted");
+  }
+
+  @Test
   void aShardStaysThatWouldBeCalledBackWhileItStops() {
     Cib cib =
         cib(

@@ -34,8 +34,9 @@ public final class ActionCreation {
   private void create(WorkingResource resource) {
     if (resource instanceof WorkingPrimitive primitive) {
       PrimitiveActions.create(working, primitive);
-      if (primitive.cannotStart()) {
-        primitive.actions().forEach(ActionCreation::dropIfActivating);
+      String blocked = primitive.whyStartIsBlocked();
+      if (blocked != null) {
+        primitive.actions().forEach(action -> dropIfActivating(action, blocked));
       }
     } else if (resource instanceof WorkingGroup group) {
       createGroup(group);
@@ -44,10 +45,11 @@ public final class ActionCreation {
     }
   }
 
-  private static void dropIfActivating(Action action) {
+  private static void dropIfActivating(Action action, String reason) {
     if (action.task().equals(Task.START) || action.task().equals(Task.PROMOTE)) {
       action.set(ActionFlag.OPTIONAL);
       action.clear(ActionFlag.RUNNABLE);
+      action.setReason(reason, false);
     }
   }
 

@@ -2,6 +2,7 @@ package io.pacekeeper.core.policy.working;
 
 import io.pacekeeper.core.policy.model.PrimitiveDefinition;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ public final class WorkingPrimitive extends WorkingResource {
   private long lockTime;
   private @Nullable String pendingTask;
   private @Nullable WorkingNode pendingNode;
-  private List<WorkingNode> cannotStartOn = List.of();
+  private Map<WorkingNode, String> blockedStarts = Map.of();
 
   /** Makes a primitive that nothing is known of yet. */
   public WorkingPrimitive(
@@ -53,14 +54,16 @@ public final class WorkingPrimitive extends WorkingResource {
     return List.of();
   }
 
-  /** Returns whether an earlier decision has shown that it cannot start on its assigned node. */
-  public boolean cannotStart() {
+  /** Returns why an earlier decision could not start it on its assigned node, or null. */
+  public @Nullable String whyStartIsBlocked() {
     WorkingNode node = assigned();
-    return node != null && cannotStartOn.contains(node);
+    return node == null ? null : blockedStarts.get(node);
   }
 
-  public void setCannotStartOn(List<WorkingNode> nodes) {
-    cannotStartOn = nodes;
+  /** Notes that it cannot start on a node, and the reason that the start had there. */
+  public void blockStart(WorkingNode node, String reason) {
+    blockedStarts = new HashMap<>(blockedStarts);
+    blockedStarts.put(node, reason);
   }
 
   /** Returns what it needs of a node's capacity, by name. */
