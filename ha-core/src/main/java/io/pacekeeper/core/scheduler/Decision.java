@@ -16,12 +16,10 @@ import io.pacekeeper.core.policy.working.OrderingFlags;
 import io.pacekeeper.core.policy.working.Reasons;
 import io.pacekeeper.core.policy.working.Role;
 import io.pacekeeper.core.policy.working.Task;
-import io.pacekeeper.core.policy.working.WorkingClone;
 import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.policy.working.WorkingSet;
-import io.pacekeeper.core.scheduler.Pins.Placement;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -32,7 +30,6 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +78,6 @@ final class Decision {
   private final @Nullable WorkingResource[] tops;
   private final int[] nodes;
   private final List<Step> steps = new ArrayList<>();
-  private final Map<Placement, String> blockedStarts = new HashMap<>();
 
   /** In a fixed order: where pseudo actions form a circle, it matters which step is asked first. */
   private final Map<Action, Step> stepOf = new LinkedHashMap<>();
@@ -165,6 +161,7 @@ final class Decision {
     Unpacked unpacked =
         Unpacking.unpack(input, KnownNodes.of(roster, nodes, history, independent), time(now));
     new EnginePins(roster, history).applyTo(unpacked.working());
+    history.pins().hindsight().applyTo(unpacked.working());
     return unpacked;
   }
 
@@ -207,23 +204,8 @@ final class Decision {
         boolean promoted = primitive.nextRole() == Role.PROMOTED;
         assigned.get(number).add(new Assigned(name, roster.node(node.name()), promoted));
       }
-      if (primitive.top() instanceof WorkingClone && primitive.runningOn().isEmpty()) {
-        readBlockedStart(primitive, number);
-      }
     } else {
       resource.children().forEach(this::read);
-    }
-  }
-
-  private void readBlockedStart(WorkingPrimitive instance, int resource) {
-    for (Action action : instance.actions()) {
-      WorkingNode node = action.node();
-      if (node != null && action.task().equals(Task.START) && !action.runnable()) {
-        String name = roster.reportName(resource, instance.id());
-        blockedStarts.put(
-            new Placement(name, node.name(), false),
-            Objects.requireNonNullElse(action.reason(), ""));
-      }
     }
   }
 
@@ -315,14 +297,6 @@ final class Decision {
   /** Returns all steps, unordered. */
   List<Step> steps() {
     return steps;
-  }
-
-  /**
-   * Returns the stopped instances of clones that were given a node, but cannot start there, each
-   * with the engine's reason.
-   */
-  Map<Placement, String> blockedStarts() {
-    return blockedStarts;
   }
 
   /** Returns the scores with the user's names; empty if they were not recorded. */

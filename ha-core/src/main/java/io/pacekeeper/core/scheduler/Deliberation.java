@@ -52,13 +52,29 @@ record Deliberation(
     return decided.endsOutOfOrder(unfixed).isEmpty() ? decided : unfixed;
   }
 
-  /** Decides about a cluster with these pins, and with the starts that they leave blocked. */
+  /** Decides about a cluster with these pins, and again if the engine learns something too late. */
   static Deliberation of(Roster roster, Instant now, Pins pins, boolean listScores) {
-    Deliberation first = once(roster, now, pins.withOnlyBlockedStarts(Map.of()), listScores);
-    Map<Placement, String> blocked = first.decision.blockedStarts();
-    return blocked.isEmpty() || first.steps.stream().noneMatch(first::isVoluntary)
-        ? first
-        : once(roster, now, pins.withOnlyBlockedStarts(blocked), listScores);
+    Hindsight known = Hindsight.NONE;
+    Deliberation decided = once(roster, now, pins.with(known), listScores);
+    if (decided.steps.stream().noneMatch(decided::isVoluntary)) {
+      return decided;
+    }
+    // Blocked starts come first, since a restart that only they cause is needless.
+    Map<String, String> blocked = Hindsight.of(decided.decision.working()).blockedStarts();
+    if (!blocked.isEmpty()) {
+      known = new Hindsight(blocked, Map.of());
+      decided = once(roster, now, pins.with(known), listScores);
+    }
+    // Each promotion that is added can restart the next promotable clone of a chain.
+    for (int i = 0; i < MOST_ROUNDS; i++) {
+      Hindsight more = known.withRestarts(Hindsight.of(decided.decision.working()).restarts());
+      if (more.equals(known)) {
+        break;
+      }
+      known = more;
+      decided = once(roster, now, pins.with(known), listScores);
+    }
+    return decided;
   }
 
   private static Deliberation once(Roster roster, Instant now, Pins pins, boolean listScores) {

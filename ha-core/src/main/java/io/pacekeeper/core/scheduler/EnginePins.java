@@ -9,7 +9,6 @@ import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.policy.working.WorkingSet;
-import io.pacekeeper.core.scheduler.Pins.Placement;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -42,28 +41,19 @@ final class EnginePins {
   /** Makes the pinned instances sticky, and the fixed ones unmanaged. */
   void applyTo(WorkingSet working) {
     if (!pins.isEmpty()) {
-      working.resources().forEach(resource -> apply(resource, working));
+      working.resources().forEach(this::apply);
     }
   }
 
-  private void apply(WorkingResource resource, WorkingSet working) {
-    resource.children().forEach(child -> apply(child, working));
-    if (!(resource instanceof WorkingPrimitive primitive)) {
-      return;
-    }
-    int r = roster.ofEngine(primitive.definition().id());
-    String name = roster.reportName(r, primitive.id());
-    if (primitive.runningOn().size() != 1) {
-      for (WorkingNode node : working.nodes()) {
-        String reason = pins.blockedStarts().get(new Placement(name, node.name(), false));
-        if (reason != null) {
-          primitive.blockStart(node, reason);
-        }
-      }
+  private void apply(WorkingResource resource) {
+    resource.children().forEach(this::apply);
+    if (!(resource instanceof WorkingPrimitive primitive) || primitive.runningOn().size() != 1) {
       return;
     }
     WorkingNode node = primitive.runningOn().get(0);
-    Place place = history.of(r).place(name, roster.node(node.name()));
+    int r = roster.ofEngine(primitive.definition().id());
+    Place place =
+        history.of(r).place(roster.reportName(r, primitive.id()), roster.node(node.name()));
     if (place != null && pins.fixes(place, roster)) {
       primitive.clear(ResourceFlag.MANAGED);
       stick(primitive, node);

@@ -7,7 +7,6 @@ import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -18,14 +17,10 @@ import java.util.Set;
  * @param sticky what prefers its node, or its promotion, to everything else; mandatory constraints
  *     still end it
  * @param fixed what the engine must not touch, because stickiness was not enough
- * @param blockedStarts the stopped instances that an order keeps from starting, and why. The engine
- *     learns that too late, and would restart in every decision what starts after their clone.
+ * @param hindsight what the engine has learned too late when it decided with these pins
  */
 record Pins(
-    Set<String> restless,
-    Set<Placement> sticky,
-    Set<Placement> fixed,
-    Map<Placement, String> blockedStarts) {
+    Set<String> restless, Set<Placement> sticky, Set<Placement> fixed, Hindsight hindsight) {
   static final Pins NONE = of(Set.of());
 
   /** An instance on a node, or its promotion there. */
@@ -42,23 +37,23 @@ record Pins(
   }
 
   static Pins of(Set<String> restless) {
-    return new Pins(restless, Set.of(), Set.of(), Map.of());
+    return new Pins(restless, Set.of(), Set.of(), Hindsight.NONE);
   }
 
   Pins withSticky(Set<Placement> more) {
-    return new Pins(restless, ImmutableSet.copyOf(Sets.union(sticky, more)), fixed, blockedStarts);
+    return new Pins(restless, ImmutableSet.copyOf(Sets.union(sticky, more)), fixed, hindsight);
   }
 
   Pins withFixed(Set<Placement> more) {
-    return new Pins(restless, sticky, ImmutableSet.copyOf(Sets.union(fixed, more)), blockedStarts);
+    return new Pins(restless, sticky, ImmutableSet.copyOf(Sets.union(fixed, more)), hindsight);
   }
 
-  Pins withOnlyBlockedStarts(Map<Placement, String> blocked) {
-    return new Pins(restless, sticky, fixed, blocked);
+  Pins with(Hindsight learned) {
+    return new Pins(restless, sticky, fixed, learned);
   }
 
   boolean isEmpty() {
-    return restless.isEmpty() && sticky.isEmpty() && fixed.isEmpty() && blockedStarts.isEmpty();
+    return restless.isEmpty() && sticky.isEmpty() && fixed.isEmpty();
   }
 
   /** Returns whether an instance stays on its node. */

@@ -39,6 +39,7 @@ import java.util.TreeMap;
  *   <li>A Java service that no node could start is tried again when its nodes say so.
  *   <li>What the application of a node has released goes to another node, if one can run it.
  *   <li>An instance of a clone that cannot start does not restart what starts after that clone.
+ *   <li>A promoted instance that an order restarts is promoted again by the same decision.
  *   <li>A live cluster comes to rest: what would move or restart only to come back to where it is
  *       stays there. What is stopped still starts.
  * </ul>

@@ -2,12 +2,15 @@ package io.pacekeeper.testkit.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Sets;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.Transition;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
 import io.pacekeeper.core.whatif.ClusterSimulation;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,6 +111,7 @@ class ClustersComeToRestTest {
   }
 
   private static boolean comesToRest(long seed, RandomCluster cluster) {
+    Set<String> restartedUnpromoted = Set.of();
     for (int i = 0; i < MOST_DECISIONS; i++) {
       Transition transition = cluster.decide();
       assertThat(transition)
@@ -116,9 +120,28 @@ class ClustersComeToRestTest {
       if (transition.actions().isEmpty()) {
         return true;
       }
+      Set<String> promoted = places(transition, Operation.PROMOTE);
+      assertThat(Sets.intersection(restartedUnpromoted, promoted))
+          .as("seed %s, promoted one decision after its restart", seed)
+          .isEmpty();
+      restartedUnpromoted =
+          promoted.isEmpty()
+              ? Sets.intersection(
+                  places(transition, Operation.DEMOTE), places(transition, Operation.START))
+              : Set.of();
       cluster.carryOut(transition);
     }
     return false;
+  }
+
+  private static Set<String> places(Transition transition, Operation operation) {
+    Set<String> places = new HashSet<>();
+    for (Transition.Action action : transition.actions()) {
+      if (action instanceof ResourceAction it && it.operation() == operation) {
+        places.add(it.resource() + " on " + it.node());
+      }
+    }
+    return places;
   }
 
   private static String describe(long seed, String fault, Cib cib) {

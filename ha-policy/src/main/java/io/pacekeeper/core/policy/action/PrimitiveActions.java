@@ -108,7 +108,11 @@ final class PrimitiveActions {
 
   private void judgeStaying(@Nullable WorkingNode current) {
     WorkingNode assigned = primitive.assigned();
-    if (primitive.has(ResourceFlag.FAILED)) {
+    String whyItRestarts = primitive.whyItRestarts();
+    if (whyItRestarts != null) {
+      needsStop = true;
+      actions.of(primitive, Task.START, assigned, false).setReason(whyItRestarts, false);
+    } else if (primitive.has(ResourceFlag.FAILED)) {
       if (primitive.has(ResourceFlag.MUST_STOP)) {
         needsStop = true;
       } else if (primitive.nextRole() == Role.PROMOTED) {

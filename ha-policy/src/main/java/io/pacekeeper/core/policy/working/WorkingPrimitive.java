@@ -2,7 +2,6 @@ package io.pacekeeper.core.policy.working;
 
 import io.pacekeeper.core.policy.model.PrimitiveDefinition;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,8 @@ public final class WorkingPrimitive extends WorkingResource {
   private long lockTime;
   private @Nullable String pendingTask;
   private @Nullable WorkingNode pendingNode;
-  private Map<WorkingNode, String> blockedStarts = Map.of();
+  private @Nullable String whyStartIsBlocked;
+  private @Nullable String whyItRestarts;
 
   /** Makes a primitive that nothing is known of yet. */
   public WorkingPrimitive(
@@ -54,16 +54,22 @@ public final class WorkingPrimitive extends WorkingResource {
     return List.of();
   }
 
-  /** Returns why an earlier decision could not start it on its assigned node, or null. */
+  /** Returns why it could not start in an earlier decision of the same input, or null. */
   public @Nullable String whyStartIsBlocked() {
-    WorkingNode node = assigned();
-    return node == null ? null : blockedStarts.get(node);
+    return whyStartIsBlocked;
   }
 
-  /** Notes that it cannot start on a node, and the reason that the start had there. */
-  public void blockStart(WorkingNode node, String reason) {
-    blockedStarts = new HashMap<>(blockedStarts);
-    blockedStarts.put(node, reason);
+  public void setWhyStartIsBlocked(@Nullable String reason) {
+    whyStartIsBlocked = reason;
+  }
+
+  /** Returns why an order restarted it in an earlier decision of the same input, or null. */
+  public @Nullable String whyItRestarts() {
+    return whyItRestarts;
+  }
+
+  public void setWhyItRestarts(@Nullable String reason) {
+    whyItRestarts = reason;
   }
 
   /** Returns what it needs of a node's capacity, by name. */

@@ -1,0 +1,78 @@
+package io.pacekeeper.core.scheduler;
+
+import io.pacekeeper.core.policy.working.Action;
+import io.pacekeeper.core.policy.working.Role;
+import io.pacekeeper.core.policy.working.Task;
+import io.pacekeeper.core.policy.working.WorkingClone;
+import io.pacekeeper.core.policy.working.WorkingPrimitive;
+import io.pacekeeper.core.policy.working.WorkingResource;
+import io.pacekeeper.core.policy.working.WorkingSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * What the engine learns about instances of clones only when it applies the orders. It has created
+ * their actions by then and, as Pacemaker, does not correct them. So it decides the same input
+ * again, and is told this beforehand. The keys are the engine's ids, and the values its reasons.
+ *
+ * @param blockedStarts the stopped instances that cannot start on the node that they got. Such a
+ *     start would restart in every decision what starts after the clone.
+ * @param restarts the promoted instances that an order restarts. They would be demoted under what
+ *     needs their promotion, and be promoted again only by the next decision.
+ */
+record Hindsight(Map<String, String> blockedStarts, Map<String, String> restarts) {
+  static final Hindsight NONE = new Hindsight(Map.of(), Map.of());
+
+  /** Returns what the engine has learned too late in a decision that it has finished. */
+  static Hindsight of(WorkingSet working) {
+    Hindsight found = new Hindsight(new HashMap<>(), new HashMap<>());
+    working.resources().stream().filter(WorkingClone.class::isInstance).forEach(found::read);
+    return found;
+  }
+
+  private void read(WorkingResource resource) {
+    resource.children().forEach(this::read);
+    if (!(resource instanceof WorkingPrimitive)) {
+      return;
+    }
+    for (Action action : resource.actions()) {
+      if (action.task().equals(Task.START) && !action.optional()) {
+        String reason = Objects.requireNonNullElse(action.reason(), "");
+        if (!action.runnable() && resource.runningOn().isEmpty()) {
+          blockedStarts.put(resource.id(), reason);
+        } else if (action.runnable() && lacksPromotion(resource)) {
+          restarts.put(resource.id(), reason);
+        }
+      }
+    }
+  }
+
+  private static boolean lacksPromotion(WorkingResource instance) {
+    return instance.role() == Role.PROMOTED
+        && instance.nextRole() == Role.PROMOTED
+        && instance.actions().stream()
+            .anyMatch(action -> action.task().equals(Task.PROMOTE) && action.optional());
+  }
+
+  Hindsight withRestarts(Map<String, String> more) {
+    Map<String, String> all = new HashMap<>(restarts);
+    all.putAll(more);
+    return new Hindsight(blockedStarts, all);
+  }
+
+  /** Tells the engine of it, before the engine decides. */
+  void applyTo(WorkingSet working) {
+    if (!equals(NONE)) {
+      working.resources().forEach(this::apply);
+    }
+  }
+
+  private void apply(WorkingResource resource) {
+    resource.children().forEach(this::apply);
+    if (resource instanceof WorkingPrimitive primitive) {
+      primitive.setWhyStartIsBlocked(blockedStarts.get(primitive.id()));
+      primitive.setWhyItRestarts(restarts.get(primitive.id()));
+    }
+  }
+}
