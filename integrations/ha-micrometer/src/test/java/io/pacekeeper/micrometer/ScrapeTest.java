@@ -191,7 +191,9 @@ class ScrapeTest {
         .contains("PacekeeperNotExactlyOneActive", "ledger has 0 started instances in shop")
         .doesNotContain("PacekeeperNoDc", "db has");
     assertThat(alerts(line -> without("pacekeeper_node_dc", "", line))).contains("PacekeeperNoDc");
-    assertThat(alerts(line -> without("pacekeeper_lease_remaining", "node1", line)))
+    assertThat(
+            alerts(
+                line -> line.replaceAll("^(pacekeeper_lease_remaining.*node1.*) \\S+$", "$1 0.1")))
         .contains("PacekeeperLeaseRunningOut");
     assertThat(
             alerts(
