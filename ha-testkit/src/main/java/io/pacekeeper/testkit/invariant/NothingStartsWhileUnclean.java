@@ -13,6 +13,7 @@ import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -112,9 +113,24 @@ public final class NothingStartsWhileUnclean implements Invariant {
               ? !state.phase().isPossiblyActive()
               : !state.isPossiblyPromoted();
       if (entry.getValue().compareTo(report.consumed()) <= 0 && over) {
-        ordered.remove(entry.getKey());
-        of(accounted, report.incarnation()).put(entry.getKey(), entry.getValue());
+        close(report.incarnation(), entry.getKey());
       }
+    }
+    // A node drops the promotion of what is stopped and not to be started, whenever it reads it.
+    for (Right right : List.copyOf(ordered.keySet())) {
+      ResourceState state =
+          report.resources().getOrDefault(right.resource(), ResourceState.STOPPED);
+      if (!state.phase().isPossiblyActive()
+          && !ordered.containsKey(new Right(Operation.START, right.resource()))) {
+        close(report.incarnation(), right);
+      }
+    }
+  }
+
+  private void close(String incarnation, Right right) {
+    OrderNumber number = of(open, incarnation).remove(right);
+    if (number != null) {
+      of(accounted, incarnation).put(right, number);
     }
   }
 
