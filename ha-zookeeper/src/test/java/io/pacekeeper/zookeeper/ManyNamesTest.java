@@ -86,7 +86,7 @@ class ManyNamesTest {
     String root = ZooKeeperOptions.of(server.connectString(), CLUSTER).paths().root();
     await()
         .atMost(PATIENCE)
-        .during(Duration.ofSeconds(3))
+        .during(Duration.ofSeconds(25)) // The DC deletes a lease that is new to it within 20 s.
         .untilAsserted(
             () -> {
               assertThat(dc.status().nodes()).hasSize(2);

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.roster;
 
+import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.ElectedDocument;
@@ -8,7 +9,9 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.node.Documents;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -27,14 +30,27 @@ final class FormerLeases {
   /** The rest is left to the next transaction. */
   private static final int MOST_STEPS = 500;
 
-  private FormerLeases() {}
+  /**
+   * How long the DC knows a lease before it may delete it. Documents arrive one by one, so the
+   * others of that node may still be on their way.
+   */
+  private static final long SETTLING = Duration.ofSeconds(10).toNanos();
+
+  /** The leases that were created up to this transaction have been known for long enough. */
+  private long settled = -1;
+
+  /** The same will hold for those up to this one, at that time. */
+  private long settling = -1;
+
+  private long settlesAtNanos = Long.MAX_VALUE;
 
   /**
    * Returns the steps that delete them.
    *
    * @param listed the nodes that the cluster lists
    */
-  static List<Transaction.Step> deletions(Documents documents, Set<String> listed) {
+  List<Transaction.Step> deletions(Documents documents, Set<String> listed, Moment now) {
+    settle(documents.all(Kind.LEASE), now);
     List<Stored> former = new ArrayList<>(documents.all(Kind.LEASE));
     Set<String> incarnations =
         listed.stream()
@@ -47,6 +63,7 @@ final class FormerLeases {
     former.sort(Comparator.comparingLong(Stored::modified));
     List<Stored> needless = new ArrayList<>(former.subList(0, Math.max(0, former.size() - KEPT)));
 
+    needless.removeIf(lease -> lease.created() > settled);
     // These follow their lease. So does a declaration that a late write has brought back.
     for (Kind kind : List.of(Kind.ELECTED, Kind.DECLARED)) {
       for (Stored stored : documents.all(kind)) {
@@ -62,6 +79,24 @@ final class FormerLeases {
         .limit(MOST_STEPS)
         .<Transaction.Step>map(stored -> new Transaction.Delete(stored.key(), stored.version()))
         .toList();
+  }
+
+  private void settle(Collection<Stored> leases, Moment now) {
+    if (settling > settled && now.nanos() - settlesAtNanos < 0) {
+      return;
+    }
+    settled = settling;
+    settlesAtNanos = Long.MAX_VALUE;
+    long newest = leases.stream().mapToLong(Stored::created).max().orElse(-1);
+    if (leases.size() > KEPT && newest > settled) {
+      settling = newest;
+      settlesAtNanos = now.nanos() + SETTLING;
+    }
+  }
+
+  /** Returns when more leases may be deleted, though nothing else has changed. */
+  long wakeAtNanos() {
+    return settlesAtNanos;
   }
 
   private static boolean isAllThatIsLeft(Documents documents, Stored stored, Set<String> listed) {

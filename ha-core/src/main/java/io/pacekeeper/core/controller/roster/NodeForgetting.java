@@ -66,6 +66,7 @@ public final class NodeForgetting {
   private record Noticed(long modified, Moment at) {}
 
   private final NodeContext self;
+  private final FormerLeases formerLeases = new FormerLeases();
   private final Map<String, Noticed> noticed = new HashMap<>();
   private long wakeAtNanos = Long.MAX_VALUE;
 
@@ -90,7 +91,8 @@ public final class NodeForgetting {
         || config.featureSet() < FeatureSet.DELETED_LEASES) {
       return forgotten;
     }
-    List<Transaction.Step> steps = FormerLeases.deletions(self.documents, nodes.keySet());
+    List<Transaction.Step> steps = formerLeases.deletions(self.documents, nodes.keySet(), now);
+    wakeAtNanos = WakeTimes.earlier(wakeAtNanos, formerLeases.wakeAtNanos());
     // If the same is left to do, it has failed. To repeat it at once would keep the DC from
     // resting.
     if (!steps.isEmpty() && steps.equals(deletions) && now.nanos() - retryAtNanos < 0) {

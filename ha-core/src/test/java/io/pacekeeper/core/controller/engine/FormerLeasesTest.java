@@ -14,6 +14,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.ElectedDocument;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.DeathCertificate;
@@ -26,6 +27,10 @@ import org.junit.jupiter.api.Test;
 /** The DC deletes the leases of former nodes, and a name can return all the same. */
 class FormerLeasesTest {
   private static final int KEPT = 32;
+
+  /** After so many seconds at the latest, the DC may delete a lease that is new to it. */
+  private static final int SETTLED = 21;
+
   private static final Release RELEASE = release(service("ledger"));
   private static final JoinOptions OLDER =
       new JoinOptions(false, FeatureSet.OLDEST, FeatureSet.DELETED_LEASES - 1);
@@ -41,7 +46,7 @@ class FormerLeasesTest {
     for (int i = 0; i < count; i++) {
       cluster.write(DocumentKey.lease("pod" + i), RELEASED);
     }
-    shop.pass(1);
+    shop.pass(SETTLED);
   }
 
   private List<String> names(Kind kind) {
@@ -59,6 +64,21 @@ class FormerLeasesTest {
   }
 
   @Test
+  void aLeaseStaysWhoseReportReachesTheDcSecondsLater() {
+    shop.start(RELEASE, "n1", "n2");
+    shop.leave("n2");
+    ReportDocument report = cluster.read(DocumentKey.report("n2"), ReportDocument.class);
+    for (int i = 0; i <= KEPT; i++) {
+      cluster.write(DocumentKey.lease("pod" + i), RELEASED);
+    }
+    shop.pass(5);
+    cluster.write(DocumentKey.report("pod0"), report);
+
+    shop.pass(120);
+    assertThat(shop.known()).containsExactly("n1");
+  }
+
+  @Test
   void noLeaseIsDeletedBeforeTheLastNodeIsUpgraded() {
     cluster.add("old", LeaseOptions.ofLength(Duration.ofSeconds(8)), OLDER).connect();
     shop.pass(2);
@@ -67,7 +87,7 @@ class FormerLeasesTest {
     assertThat(names(Kind.LEASE)).hasSize(2 + KEPT + 5);
 
     shop.leave("old");
-    shop.pass(1);
+    shop.pass(11);
     assertThat(names(Kind.LEASE)).hasSize(2 + KEPT);
   }
 

@@ -56,6 +56,7 @@ class KindsOfNodesTest {
     }
     shop.start(WEB, "web41");
 
+    shop.pass(21);
     assertThat(shop.cluster.store).doesNotContainKey(DocumentKey.lease("web3"));
     assertThatTheWorkerIsMissed();
   }
