@@ -54,9 +54,9 @@ class KindsOfNodesTest {
       shop.start(WEB, "web" + (i + 2));
       shop.leave("web" + i);
     }
+    shop.pass(21);
     shop.start(WEB, "web41");
 
-    shop.pass(21);
     assertThat(shop.cluster.store).doesNotContainKey(DocumentKey.lease("web3"));
     assertThatTheWorkerIsMissed();
   }
