@@ -14,6 +14,8 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Instant;
@@ -70,6 +72,9 @@ public final class NothingStartsBeforeWhatItNeeds implements Invariant {
 
   private final Map<Need, NavigableSet<Long>> ordered = new HashMap<>();
   private final Set<Done> done = new HashSet<>();
+
+  /** The stops that were ordered, and that their node has given up before they began. */
+  private final Set<Done> dropped = new HashSet<>();
 
   /** Who has done what it names, and has not undone it. */
   private final Map<Need, Set<String>> holding = new HashMap<>();
@@ -152,6 +157,9 @@ public final class NothingStartsBeforeWhatItNeeds implements Invariant {
                 ? change.after().as(OrdersDocument.class)
                 : null;
         learn(change.key().node(), orders);
+        if (change.after() != null && change.after().document() instanceof ReportDocument report) {
+          forgetDroppedStops(change.key().node(), report);
+        }
       }
     } else if (happening instanceof Happening.OperationEnded ended && ended.failure() == null) {
       Need need = need(ended.operation(), ended.resource());
@@ -162,6 +170,7 @@ public final class NothingStartsBeforeWhatItNeeds implements Invariant {
       holding.values().forEach(processes -> processes.remove(ended.process()));
     } else if (happening instanceof Happening.OperationBegan began
         && (began.operation() == Operation.STOP || began.operation() == Operation.DEMOTE)) {
+      dropped.remove(new Done(need(began.operation(), began.resource()), began.token()));
       undo(began.process(), Operation.PROMOTE, began.resource());
       if (began.operation() == Operation.STOP) {
         undo(began.process(), Operation.START, began.resource());
@@ -218,6 +227,20 @@ public final class NothingStartsBeforeWhatItNeeds implements Invariant {
     }
   }
 
+  /** A node drops a stop that waits for another one which has failed, and says that it runs. */
+  private void forgetDroppedStops(String node, ReportDocument report) {
+    report
+        .resources()
+        .forEach(
+            (name, state) -> {
+              Need stop = need(Operation.STOP, name);
+              Long token = newest(stop.on(node), report.consumed().token());
+              if (token != null && state.phase() == ResourceState.Phase.STARTED) {
+                dropped.add(new Done(stop, token));
+              }
+            });
+  }
+
   private void require(Need need, Happening.OperationBegan began) {
     require(need, !holding.getOrDefault(need, Set.of()).isEmpty(), began);
   }
@@ -260,7 +283,9 @@ public final class NothingStartsBeforeWhatItNeeds implements Invariant {
   /** Returns whether it had been ordered that it is undone. */
   private boolean isUndone(Need need, long since, long order) {
     Long undoing = newest(need.undoing(), order);
-    return undoing != null && undoing > since;
+    return undoing != null
+        && undoing > since
+        && !dropped.contains(new Done(need.undoing().on(ANYWHERE), undoing));
   }
 
   private @Nullable Long newest(Need need, long order) {
