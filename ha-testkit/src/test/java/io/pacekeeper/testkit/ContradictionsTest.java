@@ -18,7 +18,7 @@ class ContradictionsTest {
 
   /** Histories that once found endless moves, or starts without what must start first. */
   private static final long[] FOUND_BEFORE = {
-    5067, 2840, 2888, 3132, 3259, 5208, 7758, 8060, 8111, 9174, 4430, 5968, 6327
+    5067, 2840, 2888, 3132, 3259, 5208, 7758, 8060, 8111, 9174, 4430, 5968, 6327, 8582
   };
 
   @Test

@@ -346,7 +346,7 @@ public final class Chaos {
     return stored != null && termOf(stored) == newestTerm;
   }
 
-  private static long termOf(Stored stored) {
+  static long termOf(Stored stored) {
     TermDocument term = stored.as(TermDocument.class);
     OrdersDocument orders = stored.as(OrdersDocument.class);
     ElectedDocument elected = stored.as(ElectedDocument.class);

@@ -99,11 +99,22 @@ final class MembershipChanges {
               DocumentKey.orders(node),
               DocumentKey.report(node),
               DocumentKey.fencing(node))) {
-        if (store.log().get(key) != null) {
+        Stored stored = store.log().get(key);
+        if (stored != null && !isLastTraceOfTerm(stored)) {
           store.delete(key);
         }
       }
     }
+  }
+
+  /** Other faults may have destroyed the rest. Without any trace, no cluster can know the term. */
+  private boolean isLastTraceOfTerm(Stored stored) {
+    return Chaos.termOf(stored) > 0
+        && store.log().documents().values().stream()
+            .noneMatch(
+                other ->
+                    !other.key().equals(stored.key())
+                        && Chaos.termOf(other) >= Chaos.termOf(stored));
   }
 
   private SortedMap<String, Integer> nodes() {
