@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.NodeObserver;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.runtime.lease.HaltGuard;
@@ -29,6 +32,12 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 class PausedJvmTest {
   private static final Duration LEASE = Duration.ofSeconds(4);
+
+  /**
+   * When a thread of the paused JVM began its operation, which is before it checks the lease. The
+   * time of the call would not do: the signal can stop a thread between the check and the call.
+   */
+  private static final ThreadLocal<Long> BEGUN = new ThreadLocal<>();
 
   @TempDir Path folder;
   private Process process;
@@ -129,7 +138,16 @@ class PausedJvmTest {
                 .monitor(Duration.ofMillis(1), Duration.ofSeconds(10))
                 .build());
       }
-      builder.join().whenClosed().toCompletableFuture().join();
+      HaNode node = builder.join();
+      node.addObserver(
+          new NodeObserver() {
+            @Override
+            public Running begins(String resource, Operation operation) {
+              BEGUN.set(System.nanoTime());
+              return (outcome, thrown) -> {};
+            }
+          });
+      node.whenClosed().toCompletableFuture().join();
     }
   }
 
@@ -148,7 +166,10 @@ class PausedJvmTest {
 
     @Override
     public boolean monitor() {
-      System.out.println("monitor " + System.nanoTime());
+      Long begun = BEGUN.get();
+      if (begun != null) {
+        System.out.println("monitor " + begun);
+      }
       return true;
     }
   }
