@@ -31,12 +31,12 @@ final class FormerLeases {
   private static final int MOST_STEPS = 500;
 
   /**
-   * How long the DC knows a lease before it may delete it. Documents arrive one by one, so the
-   * others of that node may still be on their way.
+   * How long the DC knows that a lease is over before it may delete it. Documents arrive one by
+   * one, so the others of that node may still be on their way.
    */
   private static final long SETTLING = Duration.ofSeconds(10).toNanos();
 
-  /** The leases that were created up to this transaction have been known for long enough. */
+  /** The leases that had ended by this transaction have been known as over for long enough. */
   private long settled = -1;
 
   /** The same will hold for those up to this one, at that time. */
@@ -63,7 +63,7 @@ final class FormerLeases {
     former.sort(Comparator.comparingLong(Stored::modified));
     List<Stored> needless = new ArrayList<>(former.subList(0, Math.max(0, former.size() - KEPT)));
 
-    needless.removeIf(lease -> lease.created() > settled);
+    needless.removeIf(lease -> lease.modified() > settled);
     // These follow their lease. So does a declaration that a late write has brought back.
     for (Kind kind : List.of(Kind.ELECTED, Kind.DECLARED)) {
       for (Stored stored : documents.all(kind)) {
@@ -87,7 +87,8 @@ final class FormerLeases {
     }
     settled = settling;
     settlesAtNanos = Long.MAX_VALUE;
-    long newest = leases.stream().mapToLong(Stored::created).max().orElse(-1);
+    long newest =
+        leases.stream().filter(FormerLeases::isOver).mapToLong(Stored::modified).max().orElse(-1);
     if (leases.size() > KEPT && newest > settled) {
       settling = newest;
       settlesAtNanos = now.nanos() + SETTLING;
@@ -97,6 +98,10 @@ final class FormerLeases {
   /** Returns when more leases may be deleted, though nothing else has changed. */
   long wakeAtNanos() {
     return settlesAtNanos;
+  }
+
+  private static boolean isOver(Stored stored) {
+    return stored.document() instanceof LeaseDocument lease && lease.state().isOver();
   }
 
   private static boolean isAllThatIsLeft(Documents documents, Stored stored, Set<String> listed) {

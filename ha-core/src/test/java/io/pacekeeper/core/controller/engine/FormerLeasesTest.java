@@ -79,6 +79,25 @@ class FormerLeasesTest {
   }
 
   @Test
+  void soDoesTheOldLeaseOfANameThatHasReturnedAndLeftAgain() {
+    shop.start(RELEASE, "n1", "n2");
+    shop.leave("n2");
+    ReportDocument report = cluster.read(DocumentKey.report("n2"), ReportDocument.class);
+    shop.pass(60);
+    namesPass(KEPT);
+    cluster.write(DocumentKey.lease("pod31"), RELEASED);
+    for (int i = 0; i < KEPT; i++) {
+      cluster.write(DocumentKey.lease("next" + i), RELEASED);
+    }
+
+    shop.pass(5);
+    cluster.write(DocumentKey.report("pod31"), report);
+    shop.pass(120);
+
+    assertThat(shop.known()).containsExactly("n1");
+  }
+
+  @Test
   void noLeaseIsDeletedBeforeTheLastNodeIsUpgraded() {
     cluster.add("old", LeaseOptions.ofLength(Duration.ofSeconds(8)), OLDER).connect();
     shop.pass(2);
