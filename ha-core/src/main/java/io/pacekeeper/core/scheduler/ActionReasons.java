@@ -8,6 +8,7 @@ import io.pacekeeper.api.TicketConstraint;
 import io.pacekeeper.core.cib.Tickets;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.PlacementStrategy;
+import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.scheduler.Decision.Assigned;
 import io.pacekeeper.core.scheduler.Decision.Step;
@@ -209,8 +210,10 @@ final class ActionReasons {
   private String demote(Step step) {
     int r = step.resource();
     for (Assigned assigned : decision.assigned(r)) {
+      Place other = history.of(r).place(assigned.name(), assigned.node());
+      boolean isPromoted = other != null && other.promotion().stage() == Stage.PROMOTED;
       boolean here = assigned.name().equals(step.name()) && assigned.node() == step.node();
-      if (assigned.promoted() && !here) {
+      if (assigned.promoted() && !here && !isPromoted) {
         return roster.nodeName(assigned.node()) + " is to be promoted";
       }
     }
