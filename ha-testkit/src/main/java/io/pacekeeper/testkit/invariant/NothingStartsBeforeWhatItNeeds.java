@@ -170,7 +170,8 @@ public final class NothingStartsBeforeWhatItNeeds implements Invariant {
       holding.values().forEach(processes -> processes.remove(ended.process()));
     } else if (happening instanceof Happening.OperationBegan began
         && (began.operation() == Operation.STOP || began.operation() == Operation.DEMOTE)) {
-      dropped.remove(new Done(need(began.operation(), began.resource()), began.token()));
+      Need ending = need(began.operation(), began.resource()).on(node(began.process()));
+      dropped.removeIf(one -> one.need().equals(ending));
       undo(began.process(), Operation.PROMOTE, began.resource());
       if (began.operation() == Operation.STOP) {
         undo(began.process(), Operation.START, began.resource());
@@ -233,9 +234,11 @@ public final class NothingStartsBeforeWhatItNeeds implements Invariant {
         .resources()
         .forEach(
             (name, state) -> {
-              Need stop = need(Operation.STOP, name);
-              Long token = newest(stop.on(node), report.consumed().token());
-              if (token != null && state.phase() == ResourceState.Phase.STARTED) {
+              Need stop = need(Operation.STOP, name).on(node);
+              Long token = newest(stop, report.consumed().token());
+              if (token != null
+                  && state.phase() == ResourceState.Phase.STARTED
+                  && state.token() < token) {
                 dropped.add(new Done(stop, token));
               }
             });
@@ -283,9 +286,13 @@ public final class NothingStartsBeforeWhatItNeeds implements Invariant {
   /** Returns whether it had been ordered that it is undone. */
   private boolean isUndone(Need need, long since, long order) {
     Long undoing = newest(need.undoing(), order);
-    return undoing != null
-        && undoing > since
-        && !dropped.contains(new Done(need.undoing().on(ANYWHERE), undoing));
+    return undoing != null && undoing > since && !isDropped(need.undoing(), undoing);
+  }
+
+  private boolean isDropped(Need stop, long token) {
+    return dropped.stream()
+        .filter(one -> one.token() == token)
+        .anyMatch(one -> one.need().equals(stop) || one.need().on(ANYWHERE).equals(stop));
   }
 
   private @Nullable Long newest(Need need, long order) {
