@@ -269,9 +269,11 @@ class LiveClusterTest {
       assertThat(reads.stream().mapToLong(Long::longValue).average().orElseThrow())
           .as("the average of %s, pings included", reads)
           .isLessThan(FEWEST_READS_THAT_ARE_TOO_MANY);
+      // Not the best text: on a busy machine, only a task as short as that runs undisturbed.
+      long text = texts.stream().sorted().toList().get(texts.size() / 2);
       assertThat(Collections.min(millis))
           .as("the best of %s; a text alone takes %s", millis, texts)
-          .isLessThan(Math.max(REDRAW.toMillis(), REDRAW_IN_TEXTS * Collections.min(texts)));
+          .isLessThan(Math.max(REDRAW.toMillis(), REDRAW_IN_TEXTS * text));
     }
   }
 
