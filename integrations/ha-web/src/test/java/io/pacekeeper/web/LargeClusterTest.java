@@ -73,7 +73,7 @@ class LargeClusterTest {
               .connect();
       closer.register(admin::close);
       store(admin);
-      Set<ObjectName> others = connections();
+      Set<ObjectName> others = connections(zooKeeper);
       PageServer server =
           PageServer.start(ClusterPage.builder(zooKeeper.connectString()).build(), 0);
       closer.register(server::close);
@@ -95,17 +95,17 @@ class LargeClusterTest {
 
       AtomicInteger changes = new AtomicInteger();
       LongSupplier update = () -> standby(browser, admin, changes.incrementAndGet() % 2 == 1);
-      long before = requests(others);
+      long before = requests(zooKeeper, others);
       assertThat(median("update, 1 viewer", update)).isLessThan(1000);
-      long ofOne = requests(others) - before;
+      long ofOne = requests(zooKeeper, others) - before;
       for (int viewer = 1; viewer < 20; viewer++) {
         InputStream events = closer.register(new Visitor(server).watch()).getInputStream();
         new Thread(new FutureTask<>(() -> events.transferTo(OutputStream.nullOutputStream())))
             .start();
       }
-      before = requests(others);
+      before = requests(zooKeeper, others);
       assertThat(median("update, 20 viewers", update)).isLessThan(1000);
-      long ofTwenty = requests(others) - before;
+      long ofTwenty = requests(zooKeeper, others) - before;
       System.out.println(
           "requests to ZooKeeper: " + ofOne + " for 1 viewer, " + ofTwenty + " for 20");
       assertThat(ofTwenty).isPositive().isLessThan(ofOne * 3 / 2);
@@ -174,14 +174,22 @@ class LargeClusterTest {
     return all[ROUNDS / 2];
   }
 
-  private static Set<ObjectName> connections() throws JMException {
+  /** Returns the connections of this server. Other tests have servers in this JVM, too. */
+  private static Set<ObjectName> connections(EmbeddedZooKeeper server) throws JMException {
+    String port = server.connectString().replaceAll(".*:", "");
     return ManagementFactory.getPlatformMBeanServer()
-        .queryNames(new ObjectName("org.apache.ZooKeeperService:name1=Connections,*"), null);
+        .queryNames(
+            new ObjectName(
+                "org.apache.ZooKeeperService:name0=StandaloneServer_port"
+                    + port
+                    + ",name1=Connections,*"),
+            null);
   }
 
-  private static long requests(Set<ObjectName> except) throws JMException {
+  private static long requests(EmbeddedZooKeeper server, Set<ObjectName> except)
+      throws JMException {
     long sum = 0;
-    for (ObjectName connection : Sets.difference(connections(), except)) {
+    for (ObjectName connection : Sets.difference(connections(server), except)) {
       sum +=
           (Long)
               ManagementFactory.getPlatformMBeanServer()
