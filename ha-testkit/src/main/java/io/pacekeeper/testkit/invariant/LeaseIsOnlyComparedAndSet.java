@@ -80,7 +80,9 @@ public final class LeaseIsOnlyComparedAndSet implements Invariant {
       Happening.Change change, LeaseDocument after, String process, String who, World world) {
     String former = holders.getOrDefault(change.key(), after.incarnation());
     boolean own = world.processOf(former).equals(process) && after.state() == State.RELEASED;
-    boolean excused = world.wasLiedAbout(former);
+    // The DC writes an ended lease again when it forgets the node, which may not yet have heard
+    // that its release was committed.
+    boolean excused = over.contains(former) || world.wasLiedAbout(former);
     require(own || excused || !world.mayBeActive(former), who + ": " + former + " may be active");
     over.add(former);
     over.add(after.incarnation());
