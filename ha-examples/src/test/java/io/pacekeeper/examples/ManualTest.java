@@ -117,6 +117,15 @@ class ManualTest {
         .allMatch(tests()::contains);
   }
 
+  @Test
+  void everyExampleOnThePageAboutConstraintsIsOneThatRuns() throws IOException {
+    String page = Files.readString(DOCS.resolve("constraints.md"));
+    assertThat(matches(JAVA_BLOCK, page))
+        .hasSize(7)
+        .map(ManualTest::withoutSpace)
+        .allMatch(tests()::contains);
+  }
+
   private static String withoutSpace(String text) {
     return text.replaceAll("\\s", "");
   }
