@@ -155,7 +155,8 @@ public final class NodeLoop {
     }
   }
 
-  private void perform(Effect effect, Moment begun) {
+  /** Passes an effect to its handler. Not private, so that a test can pass one of each kind. */
+  void perform(Effect effect, Moment begun) {
     if (effect instanceof Effect.ToLayer toLayer) {
       handlers.layer().execute(toLayer);
     } else if (effect instanceof Effect.RunOperation run) {
@@ -193,6 +194,8 @@ public final class NodeLoop {
       handlers.guard().halt(halt.reason());
     } else if (effect instanceof Effect.Finished finished) {
       handlers.finished().accept(finished.reason());
+    } else {
+      throw new IllegalArgumentException("unhandled effect: " + effect);
     }
   }
 }

@@ -95,7 +95,7 @@ class NodeLoopTest {
     }
   }
 
-  private static ControllerOptions options() {
+  static ControllerOptions options() {
     return new ControllerOptions(
         "node1",
         "host",

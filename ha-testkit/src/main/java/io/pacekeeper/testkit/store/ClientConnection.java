@@ -174,6 +174,8 @@ final class ClientConnection {
     } else if (request instanceof Effect.Refresh) {
       answers.add(new Answer(request, 0, null));
       answer();
+    } else {
+      throw new IllegalArgumentException("unhandled effect: " + request);
     }
   }
 

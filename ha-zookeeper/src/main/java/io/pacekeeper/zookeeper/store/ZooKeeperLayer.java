@@ -141,6 +141,8 @@ public final class ZooKeeperLayer implements ClusterLayer {
       refresh.keys().stream().sorted().forEach(started.watcher()::refresh);
     } else if (effect instanceof Effect.Watch watch) {
       started.watcher().watch(watch.interest());
+    } else {
+      throw new IllegalArgumentException("unhandled effect: " + effect);
     }
   }
 

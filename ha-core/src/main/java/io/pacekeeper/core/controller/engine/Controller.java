@@ -139,7 +139,7 @@ public final class Controller {
     agentDevices = new AgentDevices(self);
   }
 
-  /** Takes in several inputs, one after the other, and returns the effects of all. */
+  /** Takes in one input, and returns what is to be done. */
   public List<Effect> step(Input input, Moment now) {
     return step(List.of(input), now);
   }
@@ -181,8 +181,7 @@ public final class Controller {
     } else if (input instanceof Input.Changed changed) {
       news(changed.stored().key(), documents.put(changed.stored()), now);
     } else if (input instanceof Input.Removed gone) {
-      boolean known = documents.remove(gone.key());
-      news(gone.key(), known ? News.CONTENT : News.NONE, now);
+      news(gone.key(), documents.remove(gone.key()) ? News.CONTENT : News.NONE, now);
     } else if (input instanceof Input.Committed committed) {
       committed(committed);
     } else if (input instanceof Input.Conflicted conflicted) {
@@ -247,12 +246,18 @@ public final class Controller {
       if (duties != null) {
         duties.fenced(fenced, now);
       }
-    } else if (input instanceof Input.DecisionReady && duties != null) {
-      duties.changed();
+    } else if (input instanceof Input.DecisionReady) {
+      if (duties != null) {
+        duties.changed();
+      }
     } else if (input instanceof Input.Proved proved) {
       requests.proved(proved, now);
-    } else if (input instanceof Input.LeaveRequested leave && self.leaveReason() == null) {
-      self.setLeaveReason(leave.reason());
+    } else if (input instanceof Input.LeaveRequested leave) {
+      if (self.leaveReason() == null) {
+        self.setLeaveReason(leave.reason());
+      }
+    } else if (!(input instanceof Input.Tick)) { // A tick only asks for the step itself.
+      throw new IllegalArgumentException("unhandled input: " + input);
     }
   }
 

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -38,6 +39,28 @@ public final class MemoryCluster {
   private static final int MOST_ROUNDS = 5_000;
 
   private static final Instant WALL = Instant.parse("2026-01-01T00:00:00Z");
+
+  /**
+   * The effects that do nothing here. Operations return at once, and there is no application,
+   * guard, gauge or fencing device. An {@link Observer} still sees them.
+   */
+  private static final Set<Class<? extends Effect>> IGNORED =
+      Set.of(
+          Effect.InterruptOperation.class,
+          Effect.AskBegun.class,
+          Effect.RevokeActivation.class,
+          Effect.Measure.class,
+          Effect.Fence.class,
+          Effect.UseDevices.class,
+          Effect.InterruptFencing.class,
+          Effect.Prove.class,
+          Effect.Guard.class,
+          Effect.Publish.class,
+          Effect.Located.class,
+          Effect.Known.class,
+          Effect.Scheduled.class,
+          Effect.Halt.class,
+          Effect.Finished.class);
 
   /** Sees each step of a controller. */
   public interface Observer {
@@ -179,6 +202,8 @@ public final class MemoryCluster {
       actor.inbox.add(new Input.ThreadsAnswered(ask.question()));
     } else if (effect instanceof Effect.Refresh refresh) {
       refresh.keys().forEach(key -> actor.inbox.add(news(key)));
+    } else if (!IGNORED.contains(effect.getClass())) {
+      throw new IllegalArgumentException("unhandled effect: " + effect);
     }
   }
 

@@ -1,0 +1,103 @@
+package io.pacekeeper.core.controller.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+import com.google.common.collect.ImmutableSortedMap;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.fencing.FencingAction;
+import io.pacekeeper.api.fencing.FencingResult;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.fencing.FencingCall;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The controller throws on an input that it has no case for, and that would halt a node. Java 17
+ * cannot check that the cases are complete, so this test does.
+ */
+class EveryInputTest {
+  private static final List<Input> SAMPLES =
+      List.of(
+          new Input.Connected(1),
+          new Input.Disconnected(),
+          new Input.NotAdmitted("wrong password"),
+          new Input.ReadDone(999, List.of()),
+          new Input.ReadFailed(999, "not connected"),
+          new Input.Changed(new Stored(DocumentKey.HISTORY, 0, 1, 0, 1, null, "no JSON")),
+          new Input.Removed(DocumentKey.HISTORY),
+          new Input.Committed(999, List.of()),
+          new Input.Conflicted(999, DocumentKey.TERM),
+          new Input.Refused(999, "too large"),
+          new Input.Uncertain(999),
+          new Input.OperationReturned(999, null),
+          new Input.OperationRefused(999),
+          new Input.OperationExits(999),
+          new Input.OperationBegun(999),
+          new Input.ThreadsAnswered(999),
+          new Input.Fenced(
+              new FencingCall(
+                  999, "pdu", FencingAction.OFF, "n2", "life1", "2", Duration.ofSeconds(1)),
+              FencingResult.failed("no power")),
+          new Input.Proved("request", false, "no secret"),
+          new Input.DeviceChanged("pdu", "no power"),
+          new Input.ServiceFailed("ledger", 1, "no disk"),
+          new Input.ServiceReleased("ledger", 1),
+          new Input.ServicePublished("ledger", 1, ImmutableSortedMap.of()),
+          new Input.PromotionScoreSet("ledger", 1, 5),
+          new Input.ResourceAdded(ResourceDefinition.ofDefaults("mail")),
+          new Input.ResourceRemoved("mail"),
+          new Input.EligibilityChanged(null),
+          new Input.GuardChanged(""),
+          new Input.LeaveRequested("the application ends"),
+          new Input.Measured(1, 2),
+          new Input.AttributeSet("zone", "west"),
+          new Input.LocationsWanted(),
+          new Input.DecisionReady(),
+          new Input.Tick());
+
+  private final MemoryCluster cluster = new MemoryCluster((node, step) -> step.get());
+  private final Controller controller =
+      new SoloNode(ResourceDefinition.ofDefaults("ledger")).controller;
+
+  @Test
+  void everyKindOfInputHasASample() {
+    assertThat(kindsOf(Input.class))
+        .as("add a sample here, and a case to Controller")
+        .containsExactlyInAnyOrderElementsOf(
+            SAMPLES.stream().<Class<?>>map(Input::getClass).toList());
+  }
+
+  @Test
+  void aNodeThatHasNotJoinedTakesEveryInput() {
+    takesEveryInputTwice();
+  }
+
+  @Test
+  void theDcTakesEveryInput() {
+    cluster.add("n1", controller);
+    cluster.pass(Duration.ofSeconds(3), () -> true);
+    assertThat(cluster.documents())
+        .extracting(Stored::document)
+        .hasAtLeastOneElementOfType(TermDocument.class);
+
+    takesEveryInputTwice();
+  }
+
+  /** The second time, the node is leaving already and has heard everything before. */
+  private void takesEveryInputTwice() {
+    List<Input> twice = Stream.concat(SAMPLES.stream(), SAMPLES.stream()).toList();
+    assertThatNoException().isThrownBy(() -> controller.step(twice, cluster.now()));
+  }
+
+  private static Stream<Class<?>> kindsOf(Class<?> type) {
+    return type.isSealed()
+        ? Stream.of(type.getPermittedSubclasses()).flatMap(EveryInputTest::kindsOf)
+        : Stream.of(type);
+  }
+}

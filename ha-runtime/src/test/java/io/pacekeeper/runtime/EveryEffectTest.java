@@ -1,0 +1,128 @@
+package io.pacekeeper.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+import com.google.common.reflect.Reflection;
+import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.fencing.FencingAction;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.engine.Controller;
+import io.pacekeeper.core.controller.engine.MemoryCluster;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.fencing.FencingCall;
+import io.pacekeeper.runtime.fencing.Fencer;
+import io.pacekeeper.runtime.health.HealthGauges;
+import io.pacekeeper.runtime.lease.HaltGuard;
+import io.pacekeeper.runtime.operation.OperationRunner;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Whoever carries out effects throws on one that it has no case for, and that would halt a node.
+ * Java 17 cannot check that the cases are complete, so this test does.
+ */
+class EveryEffectTest {
+  private static final FencingCall CALL =
+      new FencingCall(1, "pdu", FencingAction.OFF, "node2", "life1", "2", Duration.ofSeconds(1));
+
+  private static final List<Effect> SAMPLES =
+      List.of(
+          new Effect.Commit(1, Transaction.of(new Transaction.Check(DocumentKey.TERM, 0))),
+          new Effect.Read(2, new Effect.Interest("node1", true)),
+          new Effect.Refresh(Set.of(DocumentKey.TERM)),
+          new Effect.Watch(new Effect.Interest("node1", true)),
+          new Effect.RunOperation(1, Operation.START, "ledger", 1, "it must run"),
+          new Effect.InterruptOperation(1),
+          new Effect.AskBegun(1),
+          new Effect.RevokeActivation("ledger", 1),
+          new Effect.AskThreads(1),
+          new Effect.Measure(),
+          new Effect.Fence(CALL),
+          new Effect.UseDevices(List.of()),
+          new Effect.InterruptFencing(CALL),
+          new Effect.Prove("request", "challenge", "process"),
+          new Effect.Guard(1, 2, true, "life1"),
+          new Effect.Publish(new ClusterEvent.ConnectionRestored("node1")),
+          new Effect.Located(List.of()),
+          new Effect.Known(null),
+          new Effect.Scheduled(null),
+          new Effect.Halt("a stop has failed"),
+          new Effect.Finished("the node has left"));
+
+  private final Controller controller = new Controller(NodeLoopTest.options());
+  private final List<String> calls = new ArrayList<>();
+
+  @Test
+  void everyKindOfEffectHasASample() {
+    assertThat(kindsOf(Effect.class))
+        .as("add a sample here, and a case to NodeLoop and MemoryCluster")
+        .containsExactlyInAnyOrderElementsOf(
+            SAMPLES.stream().<Class<?>>map(Effect::getClass).toList());
+  }
+
+  @Test
+  void theLoopPassesEveryEffectToOneHandler() {
+    NodeLoop.Handlers handlers =
+        new NodeLoop.Handlers(
+            recording(ClusterLayer.class),
+            recording(OperationRunner.class),
+            recording(Fencer.class),
+            recording(HaltGuard.class),
+            recording(HealthGauges.class),
+            event -> calls.add("events"),
+            (run, took) -> calls.add("runs"),
+            located -> calls.add("located"),
+            known -> calls.add("known"),
+            reason -> calls.add("finished"));
+    NodeLoop loop = new NodeLoop(controller, handlers, Clock.system(), () -> {});
+
+    for (Effect effect : SAMPLES) {
+      calls.clear();
+      loop.perform(effect, Clock.system().now());
+      assertThat(calls).as("the calls for %s", effect).hasSize(1);
+    }
+  }
+
+  @Test
+  void theClusterOfTheWarmupTakesEveryEffect() {
+    Iterator<List<Effect>> steps = List.of(SAMPLES).iterator();
+    MemoryCluster cluster =
+        new MemoryCluster((node, step) -> steps.hasNext() ? steps.next() : List.of());
+    cluster.add("node1", controller);
+
+    assertThatNoException().isThrownBy(() -> cluster.pass(Duration.ofMillis(1), () -> true));
+    assertThat(steps).isExhausted();
+  }
+
+  @Test
+  void aLayerGetsOnlyTheRequestsThatItsContractTests() {
+    assertThat(kindsOf(Effect.ToLayer.class))
+        .as("add a test to ClusterLayerContract, and mind that layers of users lack the new case")
+        .containsExactlyInAnyOrder(
+            Effect.Commit.class, Effect.Read.class, Effect.Refresh.class, Effect.Watch.class);
+  }
+
+  private <T> T recording(Class<T> type) {
+    return Reflection.newProxy(
+        type,
+        (proxy, method, arguments) -> {
+          calls.add(method.getName());
+          return method.getReturnType() == Input.Measured.class ? new Input.Measured(1, 2) : null;
+        });
+  }
+
+  private static Stream<Class<?>> kindsOf(Class<?> type) {
+    return type.isSealed()
+        ? Stream.of(type.getPermittedSubclasses()).flatMap(EveryEffectTest::kindsOf)
+        : Stream.of(type);
+  }
+}
