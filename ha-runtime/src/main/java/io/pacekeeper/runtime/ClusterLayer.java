@@ -4,6 +4,8 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -12,8 +14,80 @@ import org.jspecify.annotations.Nullable;
  * A node's connection to the store of its cluster. {@code ha-zookeeper} implements it for
  * ZooKeeper, {@code ha-testkit} in memory.
  *
- * <p>The store must provide linearizable and durable writes, atomic transactions, and ephemeral
- * documents that disappear with their session. Notifications of changes may be late or get lost.
+ * <p>This is all that a node assumes of a store. {@code ClusterLayerContract} in {@code ha-testkit}
+ * tests it, as far as a test can that has no hold on the store's replication.
+ *
+ * <h2>Commits</h2>
+ *
+ * <ul>
+ *   <li>A transaction is atomic, and its steps apply in order: it may delete a document and create
+ *       it again. A step compares exactly the version that it names; none stands for "any".
+ *   <li>Commits are linearizable and durable. One that was answered as committed, or whose result
+ *       anybody has read, is never undone, not even when the store fails over. Leases and fencing
+ *       tokens are safe only if this holds.
+ *   <li>A commit is sent once and never repeated. {@code Committed}, {@code Conflicted} and {@code
+ *       Refused} must be certain. In doubt the answer is {@code Uncertain}.
+ *   <li>An uncertain commit may still take effect, but not after a later commit of its session.
+ *   <li>If the layer {@linkplain #comparesLeases compares leases}, a transaction also conflicts
+ *       with each of its {@linkplain Transaction#leases leases} that is missing or has another
+ *       {@code created}, even if no step names that lease. The comparison is part of the atomic
+ *       commit. A lease that was only written since is no conflict.
+ * </ul>
+ *
+ * <h2>Versions and transaction numbers</h2>
+ *
+ * <ul>
+ *   <li>A document's {@link Stored#version version} is 0 when it is created, also if one of that
+ *       name existed before. Each {@code Set} adds exactly one, even if the content is the same:
+ *       that is how a lease is renewed. A {@code Check} changes nothing.
+ *   <li>Each transaction that writes has one positive number. It becomes {@link Stored#modified
+ *       modified} of every document that it writes, and {@link Stored#created created} of every one
+ *       that it creates. All layers report the same numbers.
+ *   <li>The numbers follow the order of the commits <em>across all documents and sessions</em> of a
+ *       cluster, and across restarts of the store. They may have gaps. Nodes compare the numbers of
+ *       different documents, for example to find which member joined first, or whether a plan is
+ *       newer than a report. A counter for each document will not do, nor will a number that is
+ *       drawn in another order than that of the commits.
+ * </ul>
+ *
+ * <h2>Reads</h2>
+ *
+ * <ul>
+ *   <li>A read returns exactly the existing documents of its {@link Effect.Interest interest}, or
+ *       it fails. A document whose content cannot be decoded is returned with a {@link
+ *       Stored#problem problem}, never left out, and can be overwritten by its version.
+ *   <li>A read sees the earlier commits of its session, and all commits that precede those. It also
+ *       sees what other sessions have committed since, unless the store is changing its leader:
+ *       ZooKeeper can be stale then. A node that must be sure commits before it reads.
+ *   <li>A read need not be a snapshot. Each document is whole, but a transaction that is committed
+ *       during the read may show in some documents and not in others.
+ * </ul>
+ *
+ * <h2>Notifications</h2>
+ *
+ * <ul>
+ *   <li>A watch reports changes as {@code Changed} and {@code Removed}, whoever made them. It is in
+ *       place when a later read is answered, and outlasts broken connections and sessions.
+ *   <li>Notifications may be late, repeated or lost, and may skip versions. So may the answers to a
+ *       {@code Refresh}. That only costs time: a node reads everything again after each {@code
+ *       Connected}, and at intervals.
+ *   <li>The notifications of one document keep their order, because {@code Removed} has no number
+ *       to sort it by. Those of different documents may come in any order.
+ * </ul>
+ *
+ * <h2>Sessions</h2>
+ *
+ * <ul>
+ *   <li>A layer has one session at a time. Its id is not 0, and no other session ever has it. The
+ *       layer reports {@code Disconnected} when it loses its connection, and {@code Connected} each
+ *       time it has one.
+ *   <li>A session survives a broken connection. It ends when the layer is closed, or when the store
+ *       has not heard of it for some time; then the layer begins a new one by itself. Safety does
+ *       not depend on how long that takes.
+ *   <li>An {@linkplain DocumentKey.Kind#isEphemeral ephemeral} document has the session that
+ *       created it as its {@link Stored#owner owner}, and is deleted when that session ends.
+ *       Another session may delete it earlier. All other documents have the owner 0, and stay.
+ * </ul>
  */
 @ToolApi
 public interface ClusterLayer extends AutoCloseable {
@@ -34,7 +108,8 @@ public interface ClusterLayer extends AutoCloseable {
 
   /**
    * Executes a request of the controller without blocking. The requests of a session take effect in
-   * order. Each one is answered exactly once, even after a disconnect.
+   * order, but their answers may come in another. Until the layer is closed, each commit and each
+   * read is answered exactly once, even without a connection.
    */
   void execute(Effect.ToLayer effect);
 

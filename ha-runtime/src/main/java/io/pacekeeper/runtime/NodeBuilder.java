@@ -78,7 +78,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
   /**
    * Creates a connection to the cluster's store, without starting it. Called each time the node
-   * starts.
+   * starts. Beside that layer, a node opens a short-lived second one for each change that its
+   * application administers, so each call must return a new layer with a session of its own.
    *
    * @param cluster the cluster's name
    * @param node the node's name

@@ -1,31 +1,25 @@
 package io.pacekeeper.testkit;
 
+import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.document.FencingDocument;
-import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.runtime.ClusterLayer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -35,51 +29,7 @@ import org.junit.jupiter.api.Test;
  * <p>Each test starts with an empty store. All layers of a test belong to the same cluster.
  */
 @ToolApi
-public abstract class ClusterLayerContract {
-  private static final DocumentKey TERM = DocumentKey.TERM;
-  private static final String NODE = "node1";
-
-  private final List<LayerProbe> probes = new ArrayList<>();
-
-  /** Creates a layer on the store of this test, without starting it. */
-  protected abstract ClusterLayer newLayer() throws Exception;
-
-  /**
-   * Breaks the connection of a layer. The layer must be able to reconnect with the same session.
-   */
-  protected abstract void breakConnection(ClusterLayer layer) throws Exception;
-
-  /** Makes the store expire the session of a layer. */
-  protected abstract void expireSession(ClusterLayer layer) throws Exception;
-
-  /** Makes the store unreachable for all layers. */
-  protected abstract void stopStore() throws Exception;
-
-  /** Makes the store reachable again, with its documents. */
-  protected abstract void startStore() throws Exception;
-
-  /** Overwrites an existing document with unreadable content, without using a layer. */
-  protected abstract void corrupt(DocumentKey key) throws Exception;
-
-  /** Deletes an existing document, without using a layer. */
-  protected abstract void delete(DocumentKey key) throws Exception;
-
-  /** Closes the store, after all layers of the test. */
-  protected void closeStore() throws Exception {}
-
-  /** Returns how long to wait for an answer or a notification. */
-  protected Duration patience() {
-    return Duration.ofSeconds(20);
-  }
-
-  @AfterEach
-  final void closeLayersAndStore() throws Exception {
-    for (LayerProbe probe : probes) {
-      probe.layer().close();
-    }
-    closeStore();
-  }
-
+public abstract class ClusterLayerContract extends TransactionContract {
   @Test
   void aLayerTellsItsSessionWhenItIsConnected() throws Exception {
     LayerProbe a = probe();
@@ -102,91 +52,6 @@ public abstract class ClusterLayerContract {
       read.put(stored.key(), stored.document());
     }
     assertEquals(samples, read);
-  }
-
-  @Test
-  void theVersionOfAnAnswerIsTheOneToCompareNext() throws Exception {
-    LayerProbe a = connected();
-    Stored created = a.committed(new Transaction.Create(TERM, term(1))).get(0);
-    assertEquals(0, created.version(), "a document begins with version 0");
-    assertEquals(created.created(), created.modified());
-    Stored set = a.committed(new Transaction.Set(TERM, created.version(), term(2))).get(0);
-    assertEquals(1, set.version(), "a write raises the version by one");
-    assertEquals(created.created(), set.created());
-    assertTrue(set.modified() > created.modified(), "later writes have larger transactions");
-    assertEquals(term(2), set.document());
-    Stored again = a.committed(new Transaction.Set(TERM, set.version(), term(3))).get(0);
-    assertEquals(List.of(again), a.readAll(), "an answer reads as the store does");
-  }
-
-  @Test
-  void anAnswerHasWhatWasWrittenInTheOrderOfTheSteps() throws Exception {
-    LayerProbe a = connected();
-    a.committed(new Transaction.Create(TERM, term(1)));
-    DocumentKey last = DocumentKey.fencing("node2");
-    List<Stored> written =
-        a.committed(
-            new Transaction.Check(TERM, 0),
-            new Transaction.Create(DocumentKey.node("node9"), node(true)),
-            new Transaction.Set(TERM, 0, term(2)),
-            new Transaction.Create(last, new FencingDocument(List.of())));
-    assertEquals(
-        List.of(DocumentKey.node("node9"), TERM, last), written.stream().map(Stored::key).toList());
-    assertEquals(List.of(0, 1, 0), written.stream().map(Stored::version).toList());
-    assertEquals(1, written.stream().map(Stored::modified).distinct().count());
-    a.committed(new Transaction.Delete(last, 0));
-    assertEquals(2, a.readAll().size());
-  }
-
-  @Test
-  void aConflictNamesTheDocumentAndNothingIsWritten() throws Exception {
-    LayerProbe a = connected();
-    DocumentKey absent = DocumentKey.report(NODE);
-    Stored first = a.committed(new Transaction.Create(TERM, term(1))).get(0);
-    Document report = SampleDocuments.oneOfEachKind().get(absent);
-    assertNotNull(report);
-    List<Transaction.Step> wrong =
-        List.of(
-            new Transaction.Set(TERM, 1, term(2)),
-            new Transaction.Set(TERM, -1, term(2)),
-            new Transaction.Check(TERM, 7),
-            new Transaction.Check(TERM, -1),
-            new Transaction.Delete(TERM, 7),
-            new Transaction.Delete(TERM, -1),
-            new Transaction.Create(TERM, term(2)),
-            new Transaction.Set(absent, 0, report),
-            new Transaction.Check(absent, 0),
-            new Transaction.Delete(absent, 0));
-    for (Transaction.Step step : wrong) {
-      Transaction.Step harmless = new Transaction.Create(DocumentKey.node(NODE), node(false));
-      for (Transaction transaction :
-          List.of(Transaction.of(step, harmless), Transaction.of(harmless, step))) {
-        Input answer = a.commit(transaction);
-        assertEquals(
-            step.key(), a.as(Input.Conflicted.class, answer).key(), () -> "conflict of " + step);
-        assertEquals(List.of(first), a.readAll(), () -> "nothing is written by " + step);
-      }
-    }
-  }
-
-  @Test
-  void aTransactionThatRestsOnADeletedLeaseFailsAlthoughTheVersionMatches() throws Exception {
-    LayerProbe a = connected();
-    LayerProbe b = connected();
-    assumeTrue(a.layer().comparesLeases());
-    Transaction.Step take =
-        new Transaction.Create(DocumentKey.lease(NODE), SampleDocuments.lease());
-    Stored former = a.committed(take).get(0);
-    b.readAll();
-    b.committed(new Transaction.Delete(former.key(), 0));
-    Stored current = b.committed(take).get(0);
-
-    Transaction renewal =
-        Transaction.of(new Transaction.Set(former.key(), 0, SampleDocuments.lease()));
-    a.as(Input.Conflicted.class, a.commit(renewal.restingOn(former)));
-    assertEquals(List.of(current), a.readAll());
-    a.as(Input.Conflicted.class, a.commit(renewal.restingOn(former)));
-    a.as(Input.Committed.class, a.commit(renewal.restingOn(current)));
   }
 
   @Test
@@ -218,7 +83,9 @@ public abstract class ClusterLayerContract {
     LayerProbe a = connected();
     LayerProbe b = connected();
     b.watchAll();
-    a.committed(new Transaction.Create(DocumentKey.member(NODE), SampleDocuments.member()));
+    Stored first =
+        a.committed(new Transaction.Create(DocumentKey.member(NODE), SampleDocuments.member()))
+            .get(0);
     long former = a.session();
     expireSession(a.layer());
     a.hears(Input.Disconnected.class, hint -> true);
@@ -228,6 +95,30 @@ public abstract class ClusterLayerContract {
         a.committed(new Transaction.Create(DocumentKey.member(NODE), SampleDocuments.member()))
             .get(0);
     assertEquals(a.session(), again.owner());
+    assertLater(first, again);
+  }
+
+  @Test
+  void aSessionTakesWithItOnlyTheEphemeralDocumentsThatItStillOwns() throws Exception {
+    LayerProbe a = connected();
+    LayerProbe b = connected();
+    Map<DocumentKey, Document> samples = SampleDocuments.oneOfEachKind();
+    DocumentKey member = DocumentKey.member(NODE);
+    DocumentKey host = DocumentKey.host(NODE);
+    DocumentKey lease = DocumentKey.lease(NODE);
+    samples.keySet().retainAll(Set.of(member, host, lease));
+    samples.forEach((key, sample) -> a.committed(new Transaction.Create(key, sample)));
+    b.watchAll();
+    Stored replaced =
+        b.committed(
+                new Transaction.Delete(member, 0),
+                new Transaction.Create(member, SampleDocuments.member()))
+            .get(0);
+    assertEquals(b.session(), replaced.owner());
+
+    a.layer().close();
+    b.hears(Input.Removed.class, hint -> hint.key().equals(host));
+    assertEquals(Set.of(member, lease), keys(b.readAll()));
   }
 
   @Test
@@ -286,10 +177,42 @@ public abstract class ClusterLayerContract {
     long read = a.sendRead(new Effect.Interest(NODE, false));
     assertEquals(
         Set.of(DocumentKey.lease(NODE), DocumentKey.member("node2")),
-        Set.copyOf(
-            a.as(Input.ReadDone.class, a.answer(read)).documents().stream()
-                .map(Stored::key)
-                .toList()));
+        keys(a.as(Input.ReadDone.class, a.answer(read)).documents()));
+  }
+
+  @Test
+  void everyInterestSelectsItsDocumentsOfEveryKind() throws Exception {
+    LayerProbe a = connected();
+    Map<DocumentKey, Document> samples = SampleDocuments.oneOfEachKind();
+    samples.forEach((key, sample) -> a.committed(new Transaction.Create(key, sample)));
+    for (Effect.Interest interest :
+        List.of(
+            new Effect.Interest(NODE, false),
+            new Effect.Interest("node2", false),
+            new Effect.Interest("node2", false, true),
+            new Effect.Interest("node2", true))) {
+      assertEquals(
+          samples.keySet().stream().filter(interest::includes).collect(toSet()),
+          keys(a.as(Input.ReadDone.class, a.answer(a.sendRead(interest))).documents()),
+          interest::toString);
+    }
+  }
+
+  @Test
+  void noOlderNotificationOfADocumentFollowsANewerOne() throws Exception {
+    LayerProbe a = connected();
+    LayerProbe b = connected();
+    b.watchAll();
+    for (int i = 1; i <= 10; i++) {
+      a.committed(new Transaction.Create(TERM, term(i)));
+      a.committed(new Transaction.Delete(TERM, 0));
+    }
+    Input newest = new Input.Changed(a.committed(new Transaction.Create(TERM, term(11))).get(0));
+    b.hears(Input.Changed.class, newest::equals);
+
+    Stored marker = a.committed(new Transaction.Create(DocumentKey.node(NODE), node(true))).get(0);
+    assertEquals(
+        new Input.Changed(marker), b.hears(Input.FromLayer.class, hint -> !hint.equals(newest)));
   }
 
   @Test
@@ -405,15 +328,24 @@ public abstract class ClusterLayerContract {
       }
     }
     LayerProbe b = connected();
-    Set<DocumentKey> there = Set.copyOf(b.readAll().stream().map(Stored::key).toList());
-    assertTrue(there.containsAll(mustBeThere), "what was committed is there");
+    assertTrue(keys(b.readAll()).containsAll(mustBeThere), "what was committed is there");
+    a.hears(Input.Disconnected.class, hint -> true);
+    a.connected();
     a.expectNoSecondAnswer();
+
+    // A commit settles the uncertain ones before it: none of them happens afterwards.
+    Stored settling = a.committed(new Transaction.Create(TERM, term(1))).get(0);
+    for (Stored stored : a.readAll()) {
+      if (!stored.equals(settling)) {
+        assertLater(stored, settling);
+      }
+    }
   }
 
   @Test
   void whatIsAskedOfAStoreThatIsAwayIsAnsweredOnce() throws Exception {
     LayerProbe a = connected();
-    a.committed(new Transaction.Create(TERM, term(1)));
+    Stored before = a.committed(new Transaction.Create(TERM, term(1))).get(0);
     stopStore();
     a.hears(Input.Disconnected.class, hint -> true);
     long write = a.send(Transaction.of(new Transaction.Set(TERM, 0, term(2))));
@@ -430,16 +362,13 @@ public abstract class ClusterLayerContract {
     Stored now = a.readAll().get(0);
     assertEquals(
         answer instanceof Input.Committed ? 1 : now.version(), now.version(), "told truly");
-    a.committed(new Transaction.Set(TERM, now.version(), term(3)));
+    assertLater(before, a.committed(new Transaction.Set(TERM, now.version(), term(3))).get(0));
     a.expectNoSecondAnswer();
   }
 
   @Test
   void whatIsAskedBeforeTheFirstConnectionIsAnsweredOnce() throws Exception {
-    ClusterLayer layer = newLayer();
-    LayerProbe a = new LayerProbe(layer, patience());
-    probes.add(a);
-    layer.start(a::take);
+    LayerProbe a = probe();
     long request = a.send(Transaction.of(new Transaction.Create(TERM, term(1))));
     assertNotNull(a.answer(request));
     a.expectNoSecondAnswer();
@@ -455,29 +384,7 @@ public abstract class ClusterLayerContract {
     a.layer().close();
   }
 
-  private LayerProbe probe() throws Exception {
-    ClusterLayer layer = newLayer();
-    LayerProbe probe = new LayerProbe(layer, patience());
-    probes.add(probe);
-    layer.start(probe::take);
-    return probe;
-  }
-
-  private LayerProbe connected() throws Exception {
-    LayerProbe probe = probe();
-    probe.connected();
-    return probe;
-  }
-
-  private static Effect.Interest everything() {
-    return new Effect.Interest(NODE, true);
-  }
-
-  private static TermDocument term(long term) {
-    return new TermDocument(term, NODE, "a");
-  }
-
-  private static NodeDocument node(boolean standby) {
-    return new NodeDocument(standby, false, new TreeMap<>(), null);
+  private static Set<DocumentKey> keys(List<Stored> documents) {
+    return documents.stream().map(Stored::key).collect(toSet());
   }
 }

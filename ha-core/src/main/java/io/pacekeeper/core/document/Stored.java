@@ -3,13 +3,16 @@ package io.pacekeeper.core.document;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A document as it was read from the store, readable or not.
+ * A document as it was read from the store, readable or not. {@code ClusterLayer} in {@code
+ * ha-runtime} states what a store promises of these values.
  *
  * @param key which document
  * @param version its version, which every write compares; grows by one with each write
- * @param modified the store's transaction that wrote it; of two readings the larger is the newer
+ * @param modified the number of the transaction that wrote it last. A larger number is a later
+ *     transaction, also among different documents
  * @param owner the session that holds an ephemeral document; 0 for a persistent one
- * @param created the store's transaction that created it
+ * @param created the number of the transaction that created it, in the same order as {@code
+ *     modified}
  * @param document the content, or null if it is unreadable
  * @param problem why it is unreadable, or null
  */
