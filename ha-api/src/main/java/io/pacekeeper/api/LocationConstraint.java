@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param node the node's name, or null if there is a rule
  * @param rule the rule, or null if there is a node
- * @param score the strength, from {@code -INFINITY} (never there) to {@code INFINITY} (only there)
+ * @param score the strength, from {@code -INFINITY} (never there) to {@code INFINITY} (there
+ *     whenever possible)
  * @param role the role to which the preference applies; with {@link Role#PROMOTED} it decides only
  *     where an instance is promoted
  */

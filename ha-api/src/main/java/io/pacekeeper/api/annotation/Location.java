@@ -32,7 +32,7 @@ public @interface Location {
 
   /**
    * The strength of the preference, from {@code -Score.INFINITY} (never there) to {@code
-   * Score.INFINITY} (only there).
+   * Score.INFINITY} (there whenever possible).
    */
   int score();
 
