@@ -1,5 +1,6 @@
 package io.pacekeeper.api;
 
+import io.pacekeeper.api.admin.ClusterAdmin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -207,6 +208,17 @@ public interface HaNode extends AutoCloseable {
    * @throws IllegalStateException if the node is not started
    */
   Explanation explain(String resource);
+
+  /**
+   * Returns the administrator of this node's cluster, which moves, stops and repairs services on
+   * any node. Each change opens a connection of its own with this node's credentials, so the node
+   * need not be started. The history shows the name of the application as the author. So all its
+   * nodes are one owner of holds such as a standby, unless they name {@linkplain
+   * io.pacekeeper.api.admin.Change.Hold#ownedBy another}.
+   */
+  default ClusterAdmin admin() {
+    throw new UnsupportedOperationException("this node cannot administer its cluster");
+  }
 
   /** Adds a listener that receives every event from now on. */
   void addListener(ClusterListener listener);

@@ -3,7 +3,7 @@ package io.pacekeeper.cli;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.demo.DemoFailure;
 import io.pacekeeper.cli.shared.ExitStatus;
-import io.pacekeeper.cli.shared.SpellingSuggestion;
+import io.pacekeeper.core.admin.SpellingSuggestion;
 import java.io.PrintWriter;
 import java.util.Locale;
 import picocli.CommandLine;

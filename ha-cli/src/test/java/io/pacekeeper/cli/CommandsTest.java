@@ -207,7 +207,7 @@ class CommandsTest {
     Run run = Run.pk(Map.of(), "status", "--zookeeper", "127.0.0.1:1", "--timeout", "1s");
 
     assertComplaint(
-        run, "pk: ZooKeeper at 127.0.0.1:1 cannot be reached within 1000 ms: connection refused");
+        run, "pk: ZooKeeper at 127.0.0.1:1 cannot be reached within 1s: connection refused");
     assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(8));
   }
 

@@ -52,7 +52,7 @@ class DailyWorkTest {
     assertThat(shop.refusedWithoutTrace("resource", "move", "ledger", "node2"))
         .isEqualTo(
             "nothing changed: ledger would not stay on node2 after the move, but go to node1"
-                + " (location node1 100); use --sticky to keep it there with a constraint");
+                + " (location node1 100); to keep it there with a constraint, make the move sticky (in pk: --sticky)");
 
     assertThat(shop.done("resource", "move", "ledger", "node2", "--sticky", "--wait"))
         .startsWith("moving ledger to node2, where it will stay: cli-prefer-ledger\n")
@@ -122,8 +122,7 @@ class DailyWorkTest {
         .isEqualTo("search stays disabled: still requested by bob (index)\n");
     assertThat(shop.refused("resource", "enable", "search", "--owner", "ann"))
         .isEqualTo(
-            "search stays disabled: requested by bob (index); use --owner NAME or --everybody to"
-                + " end it");
+            "search stays disabled: requested by bob (index); to end that, name its owner or everybody (in pk: --owner NAME or --everybody)");
     assertThat(shop.active).doesNotContainKey("search");
     assertThat(shop.done("resource", "enable", "search", "--everybody", "--wait"))
         .startsWith("search is no longer disabled\n")
@@ -165,7 +164,7 @@ class DailyWorkTest {
     shop.failing.add("stop billing");
     assertThat(shop.refused("resource", "restart", "billing"))
         .isEqualTo(
-            "billing is blocked because it failed to stop on %s; see pk status, then run pk resource cleanup billing"
+            "billing is blocked because it failed to stop on %s; see pk status, then run pk resource cleanup billing; the restart was cancelled"
                 .formatted(home));
     assertThat(shop.active).containsEntry("billing", home);
     shop.done("resource", "cleanup", "billing", "--node", home);

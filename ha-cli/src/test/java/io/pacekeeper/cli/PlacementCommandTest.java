@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
-import io.pacekeeper.cli.shared.ConfigChecks;
+import io.pacekeeper.core.admin.ConfigChecks;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.HealthOptions;

@@ -120,6 +120,14 @@ final class ShopCluster implements AutoCloseable {
     await().atMost(PATIENCE).until(() -> home(resource).equals(node));
   }
 
+  String connectString() {
+    return zooKeeper.connectString();
+  }
+
+  HaNode node(int index) {
+    return nodes.get(index);
+  }
+
   @Override
   public void close() {
     failing.clear();

@@ -270,7 +270,7 @@ class ArchitectureTest {
         .whereLayer("agents")
         .mayOnlyAccessLayers("api", "core", "runtime")
         .whereLayer("web")
-        .mayOnlyAccessLayers("api", "policy", "core", "zookeeper")
+        .mayOnlyAccessLayers("api", "policy", "core", "runtime", "zookeeper")
         .whereLayer("micrometer")
         .mayOnlyAccessLayers("api")
         .whereLayer("spring")

@@ -3,6 +3,7 @@ package io.pacekeeper.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.AlertScript;
+import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.api.annotation.HaResource;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.core.cib.ClusterProperty;
@@ -122,6 +123,19 @@ class ManualTest {
     String page = Files.readString(DOCS.resolve("constraints.md"));
     assertThat(matches(JAVA_BLOCK, page))
         .hasSize(7)
+        .map(ManualTest::withoutSpace)
+        .allMatch(tests()::contains);
+  }
+
+  @Test
+  void thePageAboutAdministeringFromJavaNamesEveryChangeAndItsExampleRuns() throws IOException {
+    String page = Files.readString(DOCS.resolve("administering-from-java.md"));
+
+    assertThat(ClusterAdmin.class.getMethods())
+        .extracting(Method::getName)
+        .allMatch(page::contains);
+    assertThat(matches(JAVA_BLOCK, page))
+        .hasSize(1)
         .map(ManualTest::withoutSpace)
         .allMatch(tests()::contains);
   }

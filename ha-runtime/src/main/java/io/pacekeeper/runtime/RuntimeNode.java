@@ -11,6 +11,7 @@ import io.pacekeeper.api.LocalStatus;
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceListener;
+import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.core.scheduler.SchedulerRun;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.runtime.annotation.AnnotatedResource;
@@ -251,6 +252,11 @@ final class RuntimeNode implements HaNode {
   @Override
   public Explanation explain(String resource) {
     return view().explain(resource);
+  }
+
+  @Override
+  public ClusterAdmin admin() {
+    return settings.admin();
   }
 
   @Override

@@ -2,10 +2,12 @@ package io.pacekeeper.runtime;
 
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.core.protocol.FeatureSet;
+import io.pacekeeper.runtime.admin.Waiting;
 import io.pacekeeper.runtime.companion.CompanionLaunch;
 import io.pacekeeper.runtime.external.AgentSettings;
 import io.pacekeeper.runtime.fencing.FencingSettings;
@@ -83,6 +85,11 @@ record RuntimeSettings(
   /** Returns what the log knows of this node. */
   LogContext log() {
     return new LogContext(cluster, node);
+  }
+
+  ClusterAdmin admin() {
+    return new LayerConnections(layers, readTimeout, Waiting.inRealTime(clock::now))
+        .admin(cluster, node, options);
   }
 
   private static String host() {

@@ -6,6 +6,7 @@ import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.Names;
 import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
@@ -17,7 +18,8 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.runtime.Clock;
+import io.pacekeeper.runtime.admin.Administration;
+import io.pacekeeper.runtime.admin.StoreConnection;
 import io.pacekeeper.zookeeper.connection.Credentials;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.store.BlockingLayer;
@@ -27,6 +29,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +46,6 @@ public final class ZooKeeperClusterClient implements AutoCloseable {
   private final String cluster;
   private final Duration timeout;
   private final BlockingLayer layer;
-  private final Clock clock = Clock.system();
 
   private ZooKeeperClusterClient(ZooKeeperOptions options, Duration timeout, BlockingLayer layer) {
     this.options = options;
@@ -92,6 +94,28 @@ public final class ZooKeeperClusterClient implements AutoCloseable {
     return layer.mayRead();
   }
 
+  /**
+   * Returns the administrator of the cluster, which uses this connection. The history shows the
+   * user of this JVM as the author.
+   */
+  public ClusterAdmin admin() {
+    return new Administration(
+        new Administration.Connections() {
+          @Override
+          public <T> T use(Function<StoreConnection, T> work) {
+            return work.apply(store());
+          }
+        },
+        cluster,
+        System.getProperty("user.name"),
+        null);
+  }
+
+  /** Returns the connection on which Pacekeeper's own tools carry out verbs. */
+  public StoreConnection store() {
+    return layer.store();
+  }
+
   /** Returns who may do what with the cluster. */
   public ClusterAccess access() {
     return new ClusterAccess(options, layer, this);
@@ -104,13 +128,12 @@ public final class ZooKeeperClusterClient implements AutoCloseable {
 
   /** Returns all documents of the cluster, read in one session after a sync. */
   public List<Stored> documents() {
-    return layer.read();
+    return layer.store().read();
   }
 
   /** Returns the cluster as its documents show it now. */
   public ClusterView view() {
-    List<Stored> documents = documents();
-    return ClusterView.of(documents, clock.now().wall());
+    return layer.store().view();
   }
 
   /** Returns the cluster's status now. */
@@ -138,7 +161,7 @@ public final class ZooKeeperClusterClient implements AutoCloseable {
    * @throws HaException if it is not allowed, or too large
    */
   public CommitResult commit(Transaction transaction) {
-    Input.FromLayer answer = layer.commit(transaction);
+    Input.FromLayer answer = layer.store().commit(transaction);
     if (answer instanceof Input.Committed committed) {
       return new CommitResult.Written(committed.written());
     } else if (answer instanceof Input.Conflicted conflicted) {
@@ -177,7 +200,7 @@ public final class ZooKeeperClusterClient implements AutoCloseable {
         return true;
       }
       uncertain |= result instanceof CommitResult.Unknown;
-      layer.awaitConnected();
+      layer.store().awaitConnected();
     }
     throw new HaException(
         "%s could not be changed in %s attempts: other clients keep changing it"
@@ -255,7 +278,7 @@ public final class ZooKeeperClusterClient implements AutoCloseable {
    * wake up somebody who then reads.
    */
   public void watch(Runnable onChange) {
-    layer.watch(Objects.requireNonNull(onChange, "onChange"));
+    layer.store().watch(Objects.requireNonNull(onChange, "onChange"));
   }
 
   /** Begins to follow the cluster, by a connection of its own that is to be closed. */

@@ -62,9 +62,7 @@ class TlsTest {
                 assertThatThrownBy(plain::connect)
                     .isInstanceOf(HaException.class)
                     .hasMessageStartingWith(
-                        "ZooKeeper at "
-                            + server.connectString()
-                            + " cannot be reached within 3000 ms: ")
+                        "ZooKeeper at " + server.connectString() + " cannot be reached within 3s: ")
                     .hasMessageContaining("TLS"));
     ZooKeeperClusterClient.Builder nobody = client();
     server

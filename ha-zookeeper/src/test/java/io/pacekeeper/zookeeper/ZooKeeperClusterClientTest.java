@@ -183,7 +183,7 @@ class ZooKeeperClusterClientTest {
                     .timeout(Duration.ofMillis(300))
                     .connect())
         .isInstanceOf(HaException.class)
-        .hasMessage("ZooKeeper at 127.0.0.1:1 cannot be reached within 300 ms: connection refused");
+        .hasMessage("ZooKeeper at 127.0.0.1:1 cannot be reached within 300ms: connection refused");
     try (LayerUser second =
         new LayerUser(ZooKeeperOptions.of(server.connectString(), "work").withChroot(chroot))
             .connect()) {

@@ -4,7 +4,7 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ConfigEdit;
-import io.pacekeeper.cli.shared.ResourceTarget;
+import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.cib.DefinitionChanges;
 import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.status.ClusterView;

@@ -1,11 +1,11 @@
 package io.pacekeeper.cli.agents;
 
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ConfigEdit;
 import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;

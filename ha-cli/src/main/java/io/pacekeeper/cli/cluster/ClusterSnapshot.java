@@ -1,8 +1,8 @@
 package io.pacekeeper.cli.cluster;
 
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.NodeSelection;
+import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;

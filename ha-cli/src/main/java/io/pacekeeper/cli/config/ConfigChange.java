@@ -2,10 +2,11 @@ package io.pacekeeper.cli.config;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.agents.ResourceDefaults;
-import io.pacekeeper.cli.resource.MoveConstraints;
 import io.pacekeeper.cli.resource.ResourceEdit;
-import io.pacekeeper.cli.shared.ClusterLookup;
-import io.pacekeeper.cli.shared.ConfigChecks;
+import io.pacekeeper.core.admin.ClusterLookup;
+import io.pacekeeper.core.admin.ConfigChecks;
+import io.pacekeeper.core.admin.MoveConstraints;
+import io.pacekeeper.core.admin.SetProperties;
 import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ResourceLocation;
@@ -33,7 +34,7 @@ final class ConfigChange {
     DeclaredProperties.ofAdministrators(before)
         .keySet()
         .forEach(name -> properties.putIfAbsent(name, ""));
-    ConfigDocument withProperties = PropertyCommand.changed(before, properties);
+    ConfigDocument withProperties = SetProperties.changed(before, properties);
     wanted
         .resources()
         .forEach(
@@ -62,7 +63,7 @@ final class ConfigChange {
       throw new HaException("there can be at most " + ConstraintCommand.MOST + " constraints");
     }
     return ConfigChecks.options(
-        client,
+        client.documents(),
         withProperties.withOverrides(wanted.resources()).withConstraints(wanted.constraints()));
   }
 }

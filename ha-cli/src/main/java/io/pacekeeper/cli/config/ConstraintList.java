@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.cli.config.ConstraintEntry.Kind;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
-import io.pacekeeper.cli.shared.ResourceTarget;
+import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.io.PrintWriter;

@@ -1,10 +1,10 @@
 package io.pacekeeper.cli.config;
 
-import io.pacekeeper.cli.resource.MoveConstraints;
-import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.RootCommand;
+import io.pacekeeper.core.admin.ClusterLookup;
+import io.pacekeeper.core.admin.MoveConstraints;
 import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;

@@ -1,26 +1,23 @@
 package io.pacekeeper.cli.config;
 
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.cli.shared.ClusterLookup;
-import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.CommandInput;
-import io.pacekeeper.cli.shared.ConfigChecks;
-import io.pacekeeper.cli.shared.Confirmations;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.RootCommand;
+import io.pacekeeper.cli.shared.VerbRunner;
+import io.pacekeeper.core.admin.ClusterLookup;
+import io.pacekeeper.core.admin.SetProperties;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.cib.IneffectiveSettings;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
-import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -48,73 +45,6 @@ public final class PropertyCommand extends CommandGroup {
 
   PropertyCommand() {
     super("list");
-  }
-
-  /**
-   * Gives properties these values, an empty one being the default, and shows what has changed.
-   *
-   * @return the exit status
-   */
-  private int change(CommandSpec command, SortedMap<String, String> wanted) {
-    // What is not possible is said before anybody is asked for anything.
-    changed(ConfigDocument.EMPTY, wanted);
-    try (ZooKeeperClusterClient client = pk.connect()) {
-      ConfigDocument[] seen = new ConfigDocument[2];
-      boolean written =
-          client.change(
-              DocumentKey.CONFIG,
-              ConfigDocument.EMPTY,
-              before -> {
-                seen[0] = before;
-                seen[1] = changed(before, wanted);
-                return seen[1].equals(before)
-                    ? before
-                    : ConfigChecks.options(client, seen[1])
-                        .with(CommandAuthor.note(command, describe(wanted)));
-              });
-      PrintWriter out = command.commandLine().getOut();
-      for (String name : wanted.keySet()) {
-        out.println(outcome(name, written ? seen[0] : seen[1], seen[1]));
-      }
-      Confirmations.await(command, client);
-    }
-    return ExitStatus.DONE;
-  }
-
-  private static String outcome(String name, ConfigDocument before, ConfigDocument after) {
-    String was = ClusterProperty.of(name).value(before.options());
-    String value = ClusterProperty.of(name).value(after.options());
-    if (!value.equals(was)) {
-      return "%s: %s (was %s)".formatted(name, value, was);
-    }
-    boolean isSet = DeclaredProperties.ofAdministrators(after).containsKey(name);
-    if (isSet == DeclaredProperties.ofAdministrators(before).containsKey(name)) {
-      return name + " is already " + value + "; nothing changed";
-    }
-    return "%s is already %s; from now on code %s change it"
-        .formatted(name, value, isSet ? "does not" : "can");
-  }
-
-  /** Sets properties, and unsets those with an empty value. */
-  static ConfigDocument changed(ConfigDocument config, SortedMap<String, String> wanted) {
-    return CommandInput.checked(
-        () -> {
-          ConfigDocument changed = config;
-          for (Map.Entry<String, String> entry : wanted.entrySet()) {
-            changed =
-                entry.getValue().isEmpty()
-                    ? DeclaredProperties.unset(changed, entry.getKey())
-                    : DeclaredProperties.set(changed, entry.getKey(), entry.getValue());
-          }
-          return changed;
-        });
-  }
-
-  private static String describe(SortedMap<String, String> wanted) {
-    return wanted.entrySet().stream()
-        .map(entry -> entry.getKey() + "=" + entry.getValue())
-        .reduce((one, other) -> one + " " + other)
-        .orElse("nothing");
   }
 
   /** {@code pk property list}. */
@@ -180,7 +110,6 @@ public final class PropertyCommand extends CommandGroup {
   @Command(name = "set", sortOptions = false, description = "Sets properties of the cluster.")
   static final class Set implements Callable<Integer> {
     @Spec private CommandSpec spec;
-    @ParentCommand private PropertyCommand parent;
 
     @Parameters(
         arity = "1..*",
@@ -190,7 +119,7 @@ public final class PropertyCommand extends CommandGroup {
 
     @Override
     public Integer call() {
-      return parent.change(spec, CommandInput.pairs(settings));
+      return new VerbRunner(spec).run(new SetProperties(CommandInput.pairs(settings)));
     }
   }
 
@@ -201,7 +130,6 @@ public final class PropertyCommand extends CommandGroup {
       description = "Restores the value from code, or else the default.")
   static final class Unset implements Callable<Integer> {
     @Spec private CommandSpec spec;
-    @ParentCommand private PropertyCommand parent;
 
     @Parameters(arity = "1..*", paramLabel = "NAME", description = "The properties.")
     private List<String> names;
@@ -215,7 +143,7 @@ public final class PropertyCommand extends CommandGroup {
         }
         wanted.put(name, "");
       }
-      return parent.change(spec, wanted);
+      return new VerbRunner(spec).run(new SetProperties(wanted));
     }
   }
 

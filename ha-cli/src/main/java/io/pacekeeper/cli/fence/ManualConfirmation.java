@@ -1,8 +1,8 @@
 package io.pacekeeper.cli.fence;
 
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.DisplayText;
+import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;

@@ -2,8 +2,8 @@ package io.pacekeeper.cli.fence;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.fencing.FencingAction;
-import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.DisplayText;
+import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;

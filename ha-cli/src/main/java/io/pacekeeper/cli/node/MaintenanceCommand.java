@@ -1,17 +1,13 @@
 package io.pacekeeper.cli.node;
 
-import io.pacekeeper.api.HaException;
-import io.pacekeeper.cli.shared.ClaimEditor;
 import io.pacekeeper.cli.shared.ClaimOptions;
-import io.pacekeeper.cli.shared.ClusterLookup;
-import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandGroup;
-import io.pacekeeper.cli.shared.Confirmations;
-import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.ReleaseOptions;
 import io.pacekeeper.cli.shared.RootCommand;
-import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.cli.shared.VerbRunner;
+import io.pacekeeper.core.admin.Claimable;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,15 +38,10 @@ public final class MaintenanceCommand extends CommandGroup {
 
     @Override
     public Integer call() {
-      Claim claim = options.claim();
-      try (ZooKeeperClusterClient client = parent.pk.connectToUpToDate()) {
-        String said =
-            ClaimEditor.clusterMaintenance(client.cluster())
-                .claim(client, claim, CommandAuthor.note(spec, "maintenance of the cluster"));
-        spec.commandLine().getOut().println(said);
-        Confirmations.await(spec, client);
+      try (ZooKeeperClusterClient client = parent.pk.connect()) {
+        return new VerbRunner(spec)
+            .run(client, options.verb(Claimable.CLUSTER_MAINTENANCE, List.of(client.cluster())));
       }
-      return ExitStatus.DONE;
     }
   }
 
@@ -66,19 +57,10 @@ public final class MaintenanceCommand extends CommandGroup {
 
     @Override
     public Integer call() {
-      try (ZooKeeperClusterClient client = parent.pk.connectToUpToDate()) {
-        String said =
-            ClaimEditor.clusterMaintenance(client.cluster())
-                .release(client, options, CommandAuthor.note(spec, "maintenance of the cluster"));
-        if (ClusterLookup.config(client.view()).options().maintenanceMode()) {
-          throw new HaException(
-              client.cluster()
-                  + " stays in maintenance because of its property; run pk property unset"
-                  + " maintenance-mode");
-        }
-        spec.commandLine().getOut().println(said);
+      try (ZooKeeperClusterClient client = parent.pk.connect()) {
+        return new VerbRunner(spec)
+            .run(client, options.verb(Claimable.CLUSTER_MAINTENANCE, List.of(client.cluster())));
       }
-      return ExitStatus.DONE;
     }
   }
 }

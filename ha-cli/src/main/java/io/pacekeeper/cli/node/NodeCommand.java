@@ -1,30 +1,18 @@
 package io.pacekeeper.cli.node;
 
-import io.pacekeeper.api.ClusterStatus.ResourceStatus;
-import io.pacekeeper.api.HaException;
-import io.pacekeeper.cli.resource.ResourceProgress;
-import io.pacekeeper.cli.shared.ClaimEditor;
+import io.pacekeeper.api.ChangeRefusedException;
 import io.pacekeeper.cli.shared.ClaimOptions;
-import io.pacekeeper.cli.shared.ClusterLookup;
-import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandGroup;
-import io.pacekeeper.cli.shared.CommandInput;
-import io.pacekeeper.cli.shared.Confirmations;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.NodeSelection;
 import io.pacekeeper.cli.shared.ReleaseOptions;
 import io.pacekeeper.cli.shared.RootCommand;
-import io.pacekeeper.core.document.ChangeNote;
-import io.pacekeeper.core.document.Claim;
-import io.pacekeeper.core.document.NodeDocument;
-import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.cli.shared.VerbRunner;
+import io.pacekeeper.core.admin.Claimable;
+import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
-import java.io.PrintWriter;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,14 +49,14 @@ public final class NodeCommand extends CommandGroup {
 
   /** A command that requests a state for nodes. */
   private abstract static class Claiming implements Callable<Integer> {
-    private final Function<String, ClaimEditor<NodeDocument>> state;
+    private final Claimable state;
 
     @Spec private CommandSpec spec;
     @ParentCommand private NodeCommand parent;
     @Mixin private NodeSelection nodes;
     @Mixin private ClaimOptions options;
 
-    Claiming(Function<String, ClaimEditor<NodeDocument>> state) {
+    Claiming(Claimable state) {
       this.state = state;
     }
 
@@ -78,77 +66,25 @@ public final class NodeCommand extends CommandGroup {
     }
 
     @Override
-    public final Integer call() throws InterruptedException {
+    public Integer call() {
       nodes.requireGiven(spec);
-      String patience = patience();
-      Duration limit = patience == null ? null : CommandInput.duration("--wait", patience);
-      Claim claim = options.claim();
-      // An older node would not end it.
-      boolean ends = claim.until() != null;
-      try (ZooKeeperClusterClient client =
-          ends ? parent.pk.connectToUpToDate() : parent.connect()) {
-        List<String> names = names(client, nodes);
-        for (String node : names) {
-          ChangeNote note = CommandAuthor.note(spec, spec.name() + " of " + node);
-          spec.commandLine().getOut().println(state.apply(node).claim(client, claim, note));
-        }
-        Confirmations.await(spec, client, names);
-        if (limit != null) {
-          awaitEmpty(client, names, limit);
-        }
+      VerbRunner runner = new VerbRunner(spec, patience());
+      try (ZooKeeperClusterClient client = parent.connect()) {
+        return runner.run(client, options.verb(state, names(client, nodes)));
       }
-      return ExitStatus.DONE;
-    }
-
-    private void awaitEmpty(ZooKeeperClusterClient client, List<String> names, Duration limit)
-        throws InterruptedException {
-      PrintWriter out = spec.commandLine().getOut();
-      ClusterView view = client.view();
-      List<String> moving = active(view, names);
-      ResourceProgress waiting = new ResourceProgress(client, out);
-      waiting.begin(view, moving);
-      List<String> left = new ArrayList<>();
-      boolean empty =
-          waiting.await(
-              moving,
-              limit,
-              later -> {
-                left.clear();
-                left.addAll(active(later, names));
-                return left.isEmpty();
-              });
-      String all = String.join(", ", names);
-      if (!empty) {
-        throw new HaException(
-            "%s %s still active on %s after %s ms; the standby stays in force; to see why, run pk resource explain %s"
-                .formatted(
-                    String.join(", ", left),
-                    left.size() == 1 ? "is" : "are",
-                    all,
-                    limit.toMillis(),
-                    left.get(0)));
-      }
-      out.println("no resource is active on " + all);
-    }
-
-    private static List<String> active(ClusterView view, List<String> nodes) {
-      return view.status().resources().stream()
-          .filter(resource -> resource.active().stream().anyMatch(at -> nodes.contains(at.node())))
-          .map(ResourceStatus::id)
-          .toList();
     }
   }
 
   /** A command that withdraws the request for a state of nodes. */
   private abstract static class Releasing implements Callable<Integer> {
-    private final Function<String, ClaimEditor<NodeDocument>> state;
+    private final Claimable state;
 
     @Spec private CommandSpec spec;
     @ParentCommand private NodeCommand parent;
     @Mixin private NodeSelection nodes;
     @Mixin private ReleaseOptions options;
 
-    Releasing(Function<String, ClaimEditor<NodeDocument>> state) {
+    Releasing(Claimable state) {
       this.state = state;
     }
 
@@ -158,10 +94,9 @@ public final class NodeCommand extends CommandGroup {
       int status = ExitStatus.DONE;
       try (ZooKeeperClusterClient client = parent.connect()) {
         for (String node : names(client, nodes)) {
-          ChangeNote note = CommandAuthor.note(spec, spec.name() + " of " + node);
           try {
-            spec.commandLine().getOut().println(state.apply(node).release(client, options, note));
-          } catch (HaException e) {
+            new VerbRunner(spec).run(client, options.verb(state, List.of(node)));
+          } catch (ChangeRefusedException e) {
             // The others are released all the same.
             spec.commandLine().getErr().println("pk: " + e.getMessage());
             status = ExitStatus.FAILED;
@@ -187,7 +122,7 @@ public final class NodeCommand extends CommandGroup {
     private @Nullable String patience;
 
     Standby() {
-      super(ClaimEditor::standby);
+      super(Claimable.STANDBY);
     }
 
     @Override
@@ -204,7 +139,7 @@ public final class NodeCommand extends CommandGroup {
           "Lets resources run on a node again, unless somebody else still wants it in standby.")
   static final class Unstandby extends Releasing {
     Unstandby() {
-      super(ClaimEditor::standby);
+      super(Claimable.STANDBY);
     }
   }
 
@@ -215,7 +150,7 @@ public final class NodeCommand extends CommandGroup {
       description = "Starts, stops and monitors nothing on a node. What runs there keeps running.")
   static final class Maintenance extends Claiming {
     Maintenance() {
-      super(ClaimEditor::maintenance);
+      super(Claimable.NODE_MAINTENANCE);
     }
   }
 
@@ -227,7 +162,7 @@ public final class NodeCommand extends CommandGroup {
           "Manages what runs on a node again, unless somebody else still wants it in maintenance.")
   static final class Unmaintenance extends Releasing {
     Unmaintenance() {
-      super(ClaimEditor::maintenance);
+      super(Claimable.NODE_MAINTENANCE);
     }
   }
 }

@@ -1,12 +1,12 @@
 package io.pacekeeper.cli.node;
 
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.Confirmations;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;

@@ -12,8 +12,9 @@ import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.ExplanationOutput;
-import io.pacekeeper.cli.shared.ResourceTarget;
 import io.pacekeeper.cli.shared.RootCommand;
+import io.pacekeeper.core.admin.Activities;
+import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.io.PrintWriter;
@@ -101,9 +102,9 @@ public final class ResourceCommand extends CommandGroup {
     }
 
     private static void show(ClusterView view, String id, PrintWriter out) {
-      List<Activity> places = ResourceProgress.activities(view, id);
+      List<Activity> places = Activities.of(view, id);
       for (Activity place : places) {
-        boolean certain = ResourceProgress.isStarted(place);
+        boolean certain = Activities.isStarted(place);
         out.println(
             certain
                 ? "resource %s is running on: %s".formatted(id, place.node())

@@ -6,10 +6,14 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.cli.agents.ResourceGroups;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandInput;
-import io.pacekeeper.cli.shared.ConfigChecks;
 import io.pacekeeper.cli.shared.ConfigEdit;
 import io.pacekeeper.cli.shared.ExitStatus;
-import io.pacekeeper.cli.shared.ResourceTarget;
+import io.pacekeeper.cli.shared.VerbRunner;
+import io.pacekeeper.core.admin.Activities;
+import io.pacekeeper.core.admin.ConfigChecks;
+import io.pacekeeper.core.admin.Goal;
+import io.pacekeeper.core.admin.Plan;
+import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.cib.FailedProbes;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.Overrides;
@@ -59,7 +63,7 @@ final class ResourceDelete implements Callable<Integer> {
   private String wait;
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() {
     Duration limit = CommandInput.duration("--wait", wait);
     try (ZooKeeperClusterClient client = ConfigEdit.connect(spec)) {
       ClusterView view = client.view();
@@ -80,12 +84,17 @@ final class ResourceDelete implements Callable<Integer> {
             ids.forEach(id -> edit.set(id, Map.of("target-role", "Stopped")));
             requireStoppable(now, ids);
           });
-      ResourceProgress progress = new ResourceProgress(client, spec.commandLine().getOut());
-      progress.begin(view, ids);
-      if (!progress.await(ids, limit, now -> ids.stream().allMatch(id -> isEnded(now, id)))) {
-        throw new HaException(
-            names + " did not stop within " + wait + ", so nothing was deleted: see pk status");
-      }
+      Goal stopped =
+          Goal.of(
+              ids,
+              limit,
+              now -> ids.stream().allMatch(id -> isEnded(now, id)),
+              now ->
+                  names
+                      + " did not stop within "
+                      + wait
+                      + ", so nothing was deleted: see pk status");
+      new VerbRunner(spec).run(client, (now, caller) -> Plan.saying().awaiting(stopped, null));
       ConfigEdit.apply(spec, "deleted " + names, (edit, now) -> delete(edit, now, ids));
       for (String id : ids) {
         client.change(
@@ -116,7 +125,7 @@ final class ResourceDelete implements Callable<Integer> {
 
   /** A probe that fails may do so for ever, and deleting a resource is one way to end that. */
   private static boolean isEnded(ClusterView view, String id) {
-    return ResourceProgress.activities(view, id).stream()
+    return Activities.of(view, id).stream()
         .allMatch(
             activity -> {
               NodeState node = view.cib().nodes().get(activity.node());

@@ -2,9 +2,10 @@ package io.pacekeeper.cli.resource;
 
 import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.cli.shared.ClusterLookup;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.core.admin.Activities;
+import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -93,8 +94,7 @@ final class ResourceForget implements Callable<Integer> {
                   having.size() == 1 ? "has" : "have",
                   resource));
     }
-    List<String> places =
-        ResourceProgress.activities(view, resource).stream().map(Activity::node).toList();
+    List<String> places = Activities.of(view, resource).stream().map(Activity::node).toList();
     if (!places.isEmpty()) {
       throw new HaException(
           "%s is not forgotten, because it may be active on %s; wait until pk status shows it as stopped"

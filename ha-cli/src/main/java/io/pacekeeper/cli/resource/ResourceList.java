@@ -4,7 +4,7 @@ import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.cli.shared.ExitStatus;
-import io.pacekeeper.cli.shared.ResourceTarget;
+import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.io.PrintWriter;

@@ -1,17 +1,14 @@
 package io.pacekeeper.cli.shared;
 
-import io.pacekeeper.api.HaException;
-import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.core.admin.AddClaim;
+import io.pacekeeper.core.admin.Claimable;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Who wants something, why, and for how long. */
 public final class ClaimOptions {
-  private static final int LONGEST_OWNER = 64;
-  private static final int LONGEST_REASON = 200;
-
   @Option(
       names = "--owner",
       paramLabel = "NAME",
@@ -28,32 +25,9 @@ public final class ClaimOptions {
           "How long, such as 30m or 2h; then it ends by itself. By default it does not end.")
   private @Nullable String duration;
 
-  /** Returns the claim, which begins now. */
-  public Claim claim() {
-    Instant now = Instant.now();
+  /** Returns the verb that claims a state. */
+  public AddClaim verb(Claimable state, List<String> names) {
     Duration length = duration == null ? null : CommandInput.duration("--for", duration);
-    return new Claim(
-        owner(owner),
-        text("reason", reason == null ? "" : reason, LONGEST_REASON),
-        now,
-        length == null ? null : now.plus(length));
-  }
-
-  /** Returns the owner that was named; by default the user. */
-  static String owner(@Nullable String named) {
-    String owner = text("owner", named == null ? CommandAuthor.name() : named, LONGEST_OWNER);
-    if (owner.isBlank()) {
-      throw new HaException("the owner's name must not be empty");
-    }
-    return owner;
-  }
-
-  private static String text(String what, String text, int longest) {
-    if (text.length() > longest || text.chars().anyMatch(Character::isISOControl)) {
-      throw new HaException(
-          "--%s takes one line of at most %s characters, not %s"
-              .formatted(what, longest, text.length()));
-    }
-    return text;
+    return new AddClaim(state, names, owner, reason == null ? "" : reason, length);
   }
 }

@@ -5,6 +5,7 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingTopology;
+import io.pacekeeper.core.admin.ConfigChecks;
 import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;

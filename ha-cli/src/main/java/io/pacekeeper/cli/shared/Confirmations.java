@@ -1,6 +1,6 @@
 package io.pacekeeper.cli.shared;
 
-import io.pacekeeper.zookeeper.ConfirmationWait;
+import io.pacekeeper.runtime.admin.ConfirmationWait;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.io.PrintWriter;
 import java.util.Collection;
@@ -31,7 +31,7 @@ public final class Confirmations {
     PrintWriter out = spec.commandLine().getOut();
     out.flush();
     ConfirmationWait.await(
-        client,
+        client.store(),
         affected,
         ((RootCommand) spec.root().userObject()).timeout(),
         notice -> {

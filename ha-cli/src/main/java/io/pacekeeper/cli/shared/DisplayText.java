@@ -3,25 +3,22 @@ package io.pacekeeper.cli.shared;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.pacekeeper.core.admin.Requester;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Values as all commands show them. */
 public final class DisplayText {
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss z", Locale.ROOT);
-
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private DisplayText() {}
 
   /** Returns a moment in the time zone of this host. */
   public static String time(Instant moment) {
-    return TIME.format(moment.atZone(ZoneId.systemDefault()));
+    return Requester.time(moment, ZoneId.systemDefault());
   }
 
   /** Returns a constant in lower case. */

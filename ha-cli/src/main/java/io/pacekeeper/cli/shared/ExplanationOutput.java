@@ -8,6 +8,7 @@ import io.pacekeeper.api.Explanation.NodeCase;
 import io.pacekeeper.api.Explanation.Promotion;
 import io.pacekeeper.api.Explanation.Term;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.admin.ClusterLookup;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -31,14 +31,6 @@ public final class Interruption implements AutoCloseable {
     }
   }
 
-  /** Returns whether this JVM is to end. The calling thread can wait again after this. */
-  public static boolean isRequested() {
-    if (requested) {
-      Thread.interrupted();
-    }
-    return requested;
-  }
-
   /** Reports that the command has ended and printed everything. */
   public static void commandEnded() {
     ENDED.countDown();
@@ -46,7 +38,9 @@ public final class Interruption implements AutoCloseable {
 
   @Override
   public void close() {
-    if (!requested) {
+    if (requested) {
+      Thread.interrupted(); // The command still has to close its connection.
+    } else {
       try {
         Runtime.getRuntime().removeShutdownHook(hook);
       } catch (IllegalStateException ending) {

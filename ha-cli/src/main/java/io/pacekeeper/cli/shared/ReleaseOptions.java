@@ -1,5 +1,8 @@
 package io.pacekeeper.cli.shared;
 
+import io.pacekeeper.core.admin.Claimable;
+import io.pacekeeper.core.admin.EndClaims;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -14,13 +17,8 @@ public final class ReleaseOptions {
   @Option(names = "--everybody", description = "Ends everybody's requests.")
   private boolean everybody;
 
-  /** Returns whose claim ends, or null for everybody's. */
-  @Nullable String owner() {
-    return everybody ? null : ClaimOptions.owner(owner);
-  }
-
-  /** Returns whether no owner was named: then a claim without an owner ends, too. */
-  boolean isOwnerMissing() {
-    return owner == null;
+  /** Returns the verb that ends claims to a state. */
+  public EndClaims verb(Claimable state, List<String> names) {
+    return new EndClaims(state, names, owner, everybody);
   }
 }

@@ -1,5 +1,6 @@
 package io.pacekeeper.cli.shared;
 
+import io.pacekeeper.core.admin.ConfigChecks;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.time.Duration;
 import java.util.Map;
@@ -12,9 +13,6 @@ import picocli.CommandLine.Spec;
 
 /** The root of all commands: its options select the cluster and the credentials. */
 public abstract class RootCommand extends CommandGroup {
-  /** The first feature set whose nodes follow directives, constraints and requests. */
-  private static final int CLAIMS_AND_REQUESTS = 2;
-
   @Spec private CommandSpec spec;
 
   @Option(
@@ -109,7 +107,7 @@ public abstract class RootCommand extends CommandGroup {
   public ZooKeeperClusterClient connectToUpToDate() {
     ZooKeeperClusterClient client = connect();
     try {
-      client.requireFeatureSet(CLAIMS_AND_REQUESTS);
+      client.requireFeatureSet(ConfigChecks.CLAIMS_AND_REQUESTS);
       return client;
     } catch (RuntimeException e) {
       client.close();

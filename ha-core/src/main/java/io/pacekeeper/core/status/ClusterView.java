@@ -89,6 +89,11 @@ public final class ClusterView {
     return ClusterHistory.of(documents.all());
   }
 
+  /** Returns all documents, with their versions. */
+  public List<Stored> stored() {
+    return List.copyOf(documents.all());
+  }
+
   DocumentSet documents() {
     return documents;
   }

@@ -5,8 +5,10 @@ import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.runtime.Clock;
 import io.pacekeeper.runtime.ClusterLayer;
+import io.pacekeeper.runtime.LayerConnections;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.runtime.NodeSetup;
+import io.pacekeeper.runtime.admin.Waiting;
 import io.pacekeeper.testkit.store.NetworkConditions;
 import io.pacekeeper.testkit.store.SimulatedStore;
 import io.pacekeeper.testkit.store.StoreClient;
@@ -14,9 +16,12 @@ import io.pacekeeper.testkit.time.Timeline;
 import io.pacekeeper.testkit.time.VirtualTimeline;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -30,6 +35,7 @@ import java.util.function.Supplier;
 final class MemoryWorld implements World {
   private static final Instant BEGINNING = Instant.parse("2026-01-01T00:00:00Z");
   private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(5);
   private static final long CONNECT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** How long, in real time, a test waits for what threads of its own may still do. */
@@ -42,6 +48,7 @@ final class MemoryWorld implements World {
   private final SimulatedStore store =
       new SimulatedStore(timeline, new QuietNetwork(), SESSION_TIMEOUT);
   private final Duration patience;
+  private final Set<String> cutOff = new HashSet<>();
   private final ReentrantLock turn = new ReentrantLock();
   private final Queue<Runnable> fromOthers = new ConcurrentLinkedQueue<>();
 
@@ -210,7 +217,48 @@ final class MemoryWorld implements World {
   @Override
   public StoreLink connect(NodeSetup setup, Timeline process) {
     StoreClient client = new StoreClient(store, process, setup.node());
-    return new MemoryLink(store, client);
+    cutOff.remove(setup.node());
+    return new MemoryLink(store, client, setup.node(), cutOff);
+  }
+
+  @Override
+  public LayerConnections adminConnections(NodeSetup setup) {
+    return new LayerConnections(
+        () -> newAdminLayer(setup.node()), ADMIN_TIMEOUT, new VirtualWaiting());
+  }
+
+  private ClusterLayer newAdminLayer(String node) {
+    if (!isTest()) {
+      throw new IllegalStateException(
+          "a change lets time pass, which a thread of a service cannot do in memory: apply it in the test, or run the cluster on ZooKeeper");
+    }
+    StoreClient client = new StoreClient(store, timeline, node + "-admin");
+    if (cutOff.contains(node)) {
+      client.breakConnection(0, 0, 0, MemoryLink.FOR_GOOD);
+    }
+    return client;
+  }
+
+  private final class VirtualWaiting implements Waiting {
+    @Override
+    public Moment now() {
+      return clock().now();
+    }
+
+    @Override
+    public boolean until(Future<?> future, Duration timeout) {
+      turn.lock();
+      try {
+        return runAll(timeout, future::isDone);
+      } finally {
+        turn.unlock();
+      }
+    }
+
+    @Override
+    public void pause(Duration length) {
+      advance(length);
+    }
   }
 
   @Override
@@ -223,16 +271,20 @@ final class MemoryWorld implements World {
     store.close();
   }
 
-  private record MemoryLink(SimulatedStore store, StoreClient layer) implements StoreLink {
+  private record MemoryLink(
+      SimulatedStore store, StoreClient layer, String node, Set<String> unreachable)
+      implements StoreLink {
     private static final long FOR_GOOD = TimeUnit.DAYS.toNanos(3_650);
 
     @Override
     public void cutOff() {
+      unreachable.add(node);
       layer.breakConnection(0, 0, 0, FOR_GOOD);
     }
 
     @Override
     public void reconnect() {
+      unreachable.remove(node);
       layer.makeReachable();
     }
 

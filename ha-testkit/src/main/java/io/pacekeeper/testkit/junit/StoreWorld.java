@@ -7,9 +7,11 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.runtime.Clock;
 import io.pacekeeper.runtime.ClusterLayer;
 import io.pacekeeper.runtime.ClusterReader;
+import io.pacekeeper.runtime.LayerConnections;
 import io.pacekeeper.runtime.LocalStore;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.runtime.NodeSetup;
+import io.pacekeeper.runtime.admin.Waiting;
 import io.pacekeeper.testkit.time.RealTimeline;
 import io.pacekeeper.testkit.time.Timeline;
 import java.time.Duration;
@@ -172,6 +174,11 @@ final class StoreWorld implements World {
       reading = created;
     }
     return reading.read(READ_TIMEOUT);
+  }
+
+  @Override
+  public LayerConnections adminConnections(NodeSetup setup) {
+    return new LayerConnections(() -> open(setup), READ_TIMEOUT, Waiting.inRealTime(clock::now));
   }
 
   private static ClusterLayer open(NodeSetup setup) {

@@ -1,9 +1,11 @@
 package io.pacekeeper.testkit.junit;
 
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.runtime.NodeSetup;
+import io.pacekeeper.runtime.admin.Administration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 public final class TestCluster implements AutoCloseable {
   /** The name of the cluster. */
   static final String NAME = "test";
+
+  private static final String ADMIN = "test-admin";
 
   /** In real time, how long a callback may take. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -143,6 +147,16 @@ public final class TestCluster implements AutoCloseable {
    */
   public HaNode node(String name) {
     return known(name);
+  }
+
+  /**
+   * Returns an administrator outside of all nodes, named {@code test}. Its changes let time pass
+   * while they wait.
+   */
+  public ClusterAdmin admin() {
+    NodeBuilder<?> builder = world.newBuilder(ADMIN);
+    builder.cluster(NAME).node(ADMIN);
+    return new Administration(world.adminConnections(NodeSetup.of(builder)), NAME, "test", null);
   }
 
   private TestNode known(String name) {

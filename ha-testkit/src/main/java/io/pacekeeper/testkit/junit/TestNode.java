@@ -12,6 +12,7 @@ import io.pacekeeper.api.LocalStatus;
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceListener;
+import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.runtime.LocalView;
@@ -272,6 +273,11 @@ final class TestNode implements HaNode {
   @Override
   public Explanation explain(String resource) {
     return view().explain(resource);
+  }
+
+  @Override
+  public ClusterAdmin admin() {
+    return world.adminConnections(setup).admin(setup.cluster(), name(), setup.options());
   }
 
   private ClusterView view() {

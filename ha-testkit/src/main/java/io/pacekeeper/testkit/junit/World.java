@@ -2,6 +2,7 @@ package io.pacekeeper.testkit.junit;
 
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.runtime.Clock;
+import io.pacekeeper.runtime.LayerConnections;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.runtime.NodeSetup;
 import io.pacekeeper.testkit.time.Timeline;
@@ -50,6 +51,9 @@ interface World extends AutoCloseable {
 
   /** Connects a node with the store. */
   StoreLink connect(NodeSetup setup, Timeline timeline);
+
+  /** Returns the connections for the changes of an administrator, on the network of this node. */
+  LayerConnections adminConnections(NodeSetup setup);
 
   /** Returns all documents of the cluster. */
   List<Stored> documents();

@@ -4,8 +4,13 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Ascii;
 import com.google.common.hash.Hashing;
+import io.pacekeeper.api.ChangeRefusedException;
+import io.pacekeeper.api.ChangeRefusedException.Reason;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.core.admin.Requester;
+import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.runtime.admin.ChangeRun;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
@@ -14,10 +19,12 @@ import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -31,6 +38,10 @@ final class PageServlet extends HttpServlet {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterPage.class);
   private static final int MOST_BODY_BYTES = 4096;
   private static final int LONGEST_LOG_LINE = 500;
+
+  /** Longer than the default lease with its margin. */
+  private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(25);
+
   private static final Map<String, String> HEADERS =
       Map.of(
           "Content-Security-Policy",
@@ -74,6 +85,8 @@ final class PageServlet extends HttpServlet {
       answer(request, caller, response);
     } catch (Refusal e) {
       refuse(request, caller, response, e.status(), e);
+    } catch (ChangeRefusedException e) {
+      refuse(request, caller, response, status(e.reason()), e);
     } catch (HaException e) {
       boolean denied = String.valueOf(e.getMessage()).contains("permission denied");
       refuse(
@@ -87,6 +100,15 @@ final class PageServlet extends HttpServlet {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private static int status(Reason reason) {
+    return switch (reason) {
+      case INVALID -> HttpServletResponse.SC_BAD_REQUEST;
+      case UNKNOWN_NAME -> HttpServletResponse.SC_NOT_FOUND;
+      case NOT_POSSIBLE -> HttpServletResponse.SC_CONFLICT;
+      case NOT_ALLOWED -> HttpServletResponse.SC_FORBIDDEN;
+    };
   }
 
   private void answer(HttpServletRequest request, Caller caller, HttpServletResponse response)
@@ -157,19 +179,29 @@ final class PageServlet extends HttpServlet {
       throw new Refusal(HttpServletResponse.SC_FORBIDDEN, "readOnly");
     }
     JsonNode body = body(request);
-    ClusterView view = session.client.view();
-    OperatorAction action = OperatorAction.of(body, session.author(), view);
-    List<String> lines = action.preview(view);
+    Verb verb = PageVerbs.of(body);
+    Requester author =
+        new Requester(
+            session.author(),
+            "the web page",
+            null,
+            UUID.randomUUID().toString(),
+            ZoneId.systemDefault(),
+            null);
+    List<String> lines = verb.preview(session.client.view(), author);
     String digest =
         Hashing.sha256().hashString(lines.toString(), StandardCharsets.UTF_8).toString();
     if (confirmed) {
       if (!digest.equals(body.path("digest").asText())) {
         throw new Refusal(HttpServletResponse.SC_PRECONDITION_FAILED, "outdatedPreview");
       }
-      action.carryOut(session.client, view);
-      LOG.info(
-          "{}", line(action.note().what() + " by " + session.author() + " from " + caller.name()));
-      action.awaitNodes(session.client, notice -> LOG.warn("{}", notice));
+      String by = " (by " + session.author() + " from " + caller.name() + ")";
+      new ChangeRun(
+              session.client.store(),
+              author,
+              CONFIRMATION_TIMEOUT,
+              message -> LOG.info("{}", line(message + by)))
+          .run(verb);
     }
     return new Preview(lines, digest);
   }

@@ -5,6 +5,7 @@ import { state } from './state.js';
 const details = byId('details');
 const dialog = byId('action');
 const DURATIONS = { untilEnded: 0, oneHour: 60, oneDay: 1440 };
+const MOVE_DURATIONS = { noConstraint: '', ...DURATIONS };
 
 let shown, busy, outdated;
 
@@ -67,9 +68,9 @@ export function showNode(name) {
 }
 
 function fields({ verb }) {
-  const options = Object.entries(DURATIONS).map(([name, minutes]) => new Option(text(name), minutes));
+  const options = Object.entries(verb === 'move' ? MOVE_DURATIONS : DURATIONS).map(([name, minutes]) => new Option(text(name), minutes));
   return [
-    ['move', 'ban', 'standby', 'disable'].includes(verb) && el('label', text('duration'), having(el('select', options), { name: 'minutes' })),
+    ['move', 'ban', 'standby', 'disable'].includes(verb) && el('label', text(verb === 'move' ? 'move.duration' : 'duration'), having(el('select', options), { name: 'minutes' })),
     ['standby', 'disable'].includes(verb) && el('label', text('reason'), having(el('input'), { name: 'reason', maxLength: 200 })),
   ];
 }
@@ -81,16 +82,28 @@ function preview(action) {
   const form = el('form', effects, error, state.viewer.mayChange ? [fields(action), confirm] : el('p.quiet', text('readOnly')));
   let digest;
 
-  const load = () => ask('preview', action).then(answer => {
+  const request = () => {
+    const chosen = Object.fromEntries(new FormData(form));
+    return { ...action, ...chosen, ...(action.verb === 'move' && { sticky: Boolean(chosen.minutes) }) };
+  };
+  const load = () => ask('preview', request()).then(answer => {
     digest = answer.digest;
     fill(effects, el('p', text(answer.lines ? 'wouldDo' : 'wouldDoNothing')), answer.lines && el('ul.steps', answer.lines.map(line => el('li', line))));
     confirm.disabled = false;
   }, refusal => { fill(effects); fill(error, refusal.message); });
 
+  // A move that is refused without a constraint may be possible with one.
+  form.onchange = event => {
+    if (action.verb !== 'move' || event.target.name !== 'minutes') return;
+    confirm.disabled = true;
+    fill(error);
+    load();
+  };
   form.onsubmit = event => {
     event.preventDefault();
     confirm.disabled = true;
-    ask('change', { ...action, ...Object.fromEntries(new FormData(form)), digest })
+    fill(effects, el('p', text('changing')));
+    ask('change', { ...request(), digest })
       .then(closeDialogs, refusal => { fill(error, refusal.message); load(); });
   };
   open(dialog, text(`${action.verb}.title`, action.resource, action.node), 'cancel', form);

@@ -1,6 +1,8 @@
 // Texts, requests and elements. Values only ever become text nodes, never markup.
 const texts = await (await fetch('texts.json')).json();
 const REQUEST_TIMEOUT_MS = 30_000;
+// A move waits for its resource, two minutes at most.
+const CHANGE_TIMEOUT_MS = 150_000;
 
 export const INFINITY = 1_000_000;
 export const byId = id => document.getElementById(id);
@@ -9,7 +11,7 @@ export const text = (key, ...values) => texts[key].replace(/\{(\d)}/g, (_, index
 /** Returns the server's answer. Throws an error with its sentence and status. */
 export async function ask(path, body) {
   const post = body && { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
-  const response = await fetch(path, { ...post, signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) })
+  const response = await fetch(path, { ...post, signal: AbortSignal.timeout(path === 'change' ? CHANGE_TIMEOUT_MS : REQUEST_TIMEOUT_MS) })
     .catch(() => { throw new Error(text('noServer')); });
   if (!response.ok) throw Object.assign(new Error(await response.text()), { status: response.status });
   return response.json();

@@ -79,6 +79,8 @@ class BrowserTest {
 
     browser.click(LEDGER);
     browser.click("[title='Move ledger to node3?']");
+    browser.sees("#action .bad", "would not stay on node3");
+    browser.click("#action option[value='0']");
     browser.sees("#action .steps", "ledger", "node1", "node3");
     assertThat(shop.node("node1").isActive("ledger")).isTrue();
     browser.click(CONFIRM);

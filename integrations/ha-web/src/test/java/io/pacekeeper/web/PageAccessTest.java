@@ -143,6 +143,19 @@ class PageAccessTest {
     assertThat(shop.node("node3").status().toText()).contains("by ann via the web page");
   }
 
+  @Test
+  void aMoveThatWouldNotLastIsRefusedAsInPk() throws IOException {
+    Visitor.Answer answer =
+        new Visitor(server)
+            .as("ann")
+            .post(
+                "/preview",
+                Map.of("verb", "move", "resource", "mailer", "node", "node2", "sticky", "false"));
+
+    assertThat(answer.status()).isEqualTo(409);
+    assertThat(answer.body()).contains("mailer would not stay on node2");
+  }
+
   /** While the cluster is busy, a preview may be outdated at once. */
   private static void confirm(Visitor visitor, String verb, String node) {
     assertThat(
@@ -161,8 +174,9 @@ class PageAccessTest {
                 .body())
         .contains("nothing was done");
     assertThat(ann.change("move", "mailer", "node1").body())
-        .startsWith("mailer cannot move to node1");
-    assertThat(ann.change("disable", "leger", "").body()).startsWith("The cluster has no leger");
+        .contains("mailer cannot move to node1");
+    assertThat(ann.change("disable", "leger", "").body())
+        .startsWith("unknown resource leger (did you mean ledger?)");
     for (String body : List.of("", "{", "[".repeat(3000), "{\"verb\":\"delete\"}")) {
       assertThat(ann.ask("POST /change", body).status()).isEqualTo(400);
     }

@@ -1,12 +1,7 @@
-package io.pacekeeper.cli.resource;
+package io.pacekeeper.core.admin;
 
-import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.Cib;
-import io.pacekeeper.core.document.ChangeNote;
-import io.pacekeeper.core.document.Claim;
-import io.pacekeeper.core.document.DirectivesDocument;
-import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.Transition;
@@ -26,21 +21,12 @@ final class StopEffects {
   private StopEffects() {}
 
   /** Complains if others would stop, move or be demoted, which they would not do anyway. */
-  static void requireNone(
-      ClusterView view, Collection<String> resources, Claim claim, ChangeNote note) {
-    DirectivesDocument stopped = MoveConstraints.directives(view);
-    for (String resource : resources) {
-      stopped =
-          stopped.withStopped(
-              resource,
-              Claim.with(DirectivesDocument.of(stopped.stopped(), resource), claim),
-              note);
-    }
-    Set<String> others = stops(view.with(DocumentKey.DIRECTIVES, stopped).cib(), view.now());
+  static void requireNone(ClusterView view, ClusterView disabled, Collection<String> resources) {
+    Set<String> others = stops(disabled.cib(), view.now());
     others.removeAll(resources);
     others.removeAll(stops(view.cib(), view.now()));
     if (!others.isEmpty()) {
-      throw new HaException(
+      throw Refusals.notPossible(
           "nothing changed: %s would stop or move, too; to disable %s all the same, leave out --safe"
               .formatted(String.join(", ", others), String.join(", ", resources)));
     }

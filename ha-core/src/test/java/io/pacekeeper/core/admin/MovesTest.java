@@ -1,4 +1,4 @@
-package io.pacekeeper.core.status;
+package io.pacekeeper.core.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

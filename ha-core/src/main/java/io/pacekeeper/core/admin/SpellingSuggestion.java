@@ -1,4 +1,4 @@
-package io.pacekeeper.cli.shared;
+package io.pacekeeper.core.admin;
 
 import java.util.Collection;
 import java.util.Comparator;

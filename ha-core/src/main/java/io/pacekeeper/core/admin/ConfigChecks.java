@@ -1,6 +1,5 @@
-package io.pacekeeper.cli.shared;
+package io.pacekeeper.core.admin;
 
-import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.FeatureNeeds;
@@ -8,23 +7,23 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.core.status.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Checks a configuration before it is written. */
 public final class ConfigChecks {
+  /** The first feature set whose nodes follow directives, constraints and requests. */
+  public static final int CLAIMS_AND_REQUESTS = 2;
+
   private ConfigChecks() {}
 
   /**
    * Returns the configuration.
    *
-   * @throws HaException if its options would be wrong for the nodes that run
+   * @throws io.pacekeeper.api.ChangeRefusedException if its options would be wrong for the nodes
+   *     that run
    */
-  public static ConfigDocument options(ZooKeeperClusterClient client, ConfigDocument config) {
-    return options(client.documents(), config);
-  }
-
   public static ConfigDocument options(List<Stored> documents, ConfigDocument config) {
     features(config);
     for (Stored stored : documents) {
@@ -33,7 +32,7 @@ public final class ConfigChecks {
           && lease != null
           && !lease.state().isOver()
           && lease.length().compareTo(config.options().maxLease()) > 0) {
-        throw new HaException(
+        throw Refusals.notPossible(
             "max-lease=%s is shorter than the lease of %s (%s): if that lease were deleted, the resources of %s could run twice"
                 .formatted(
                     AttributeValue.durationOf(config.options().maxLease()),
@@ -48,16 +47,32 @@ public final class ConfigChecks {
   /**
    * Returns a configuration in which nothing is said that nodes of an older version do not heed.
    *
-   * @throws HaException if something is, with what has to be done
+   * @throws io.pacekeeper.api.ChangeRefusedException if something is, with what has to be done
    */
   public static ConfigDocument features(ConfigDocument config) {
-    int needed = FeatureNeeds.of(config);
+    requireFeatureSet(config, FeatureNeeds.of(config));
+    return config;
+  }
+
+  /** Refuses a change unless all nodes follow directives, constraints and requests. */
+  static void requireDirectives(ClusterView view) {
+    requireFeatureSet(view, CLAIMS_AND_REQUESTS);
+  }
+
+  static void requireFeatureSet(ClusterView view, int needed) {
+    for (Stored stored : view.stored()) {
+      if (stored.document() instanceof ConfigDocument config) {
+        requireFeatureSet(config, needed);
+      }
+    }
+  }
+
+  private static void requireFeatureSet(ConfigDocument config, int needed) {
     if (config.featureSet() < needed) {
-      throw new HaException(
+      throw Refusals.notPossible(
           "the cluster is at feature set %s, and this needs %s: upgrade all nodes first"
               .formatted(config.featureSet(), needed));
     }
-    return config;
   }
 
   /** Complains if a change contradicts the rest of the configuration, or cannot hold. */
@@ -65,7 +80,7 @@ public final class ConfigChecks {
     List<String> warnings = new ArrayList<>(EffectiveResources.of(after).warnings());
     warnings.removeAll(EffectiveResources.of(before).warnings());
     if (!warnings.isEmpty()) {
-      throw new HaException("nothing changed: " + warnings.get(0));
+      throw Refusals.notPossible("nothing changed: " + warnings.get(0));
     }
     return after;
   }

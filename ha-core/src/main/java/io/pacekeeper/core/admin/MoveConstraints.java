@@ -1,13 +1,10 @@
-package io.pacekeeper.cli.resource;
+package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.Explanation;
-import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TargetRole;
-import io.pacekeeper.cli.shared.CommandInput;
-import io.pacekeeper.cli.shared.ResourceTarget;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.DirectivesDocument;
@@ -17,9 +14,7 @@ import io.pacekeeper.core.scheduler.Inspection;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.status.Forecast;
-import io.pacekeeper.core.status.Moves;
 import io.pacekeeper.core.whatif.ClusterSimulation;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,33 +69,24 @@ public final class MoveConstraints {
     return left.removeIf(which) ? directives.withLocations(left, note) : directives;
   }
 
-  /** Writes one constraint. */
-  static void put(ZooKeeperClusterClient client, ResourceLocation location, ChangeNote note) {
-    client.change(
-        DocumentKey.DIRECTIVES,
-        DirectivesDocument.EMPTY,
-        before ->
-            before.locations().contains(location) ? before : Moves.with(before, location, note));
+  /** Returns the directives with a constraint; the same if they have it already. */
+  static DirectivesDocument with(
+      DirectivesDocument directives, ResourceLocation location, ChangeNote note) {
+    return directives.locations().contains(location)
+        ? directives
+        : Moves.with(directives, location, note);
   }
 
-  /** Takes one constraint back, unless somebody has put another one of its name in its place. */
-  static void takeBack(ZooKeeperClusterClient client, ResourceLocation location, ChangeNote note) {
-    client.change(
-        DocumentKey.DIRECTIVES,
-        DirectivesDocument.EMPTY,
-        before -> without(before, location::equals, note));
-  }
-
+  /** Returns what operators want. */
   public static DirectivesDocument directives(ClusterView view) {
-    DirectivesDocument directives =
-        CommandInput.checked(() -> view.document(DocumentKey.DIRECTIVES, DirectivesDocument.class));
-    return directives == null ? DirectivesDocument.EMPTY : directives;
+    return ClusterLookup.document(
+        view, DocumentKey.DIRECTIVES, DirectivesDocument.class, DirectivesDocument.EMPTY);
   }
 
   /** Complains if a resource, or the first member of a group, is disabled. */
   static void requireWanted(ResourceTarget target) {
     if (target.first().targetRole() == TargetRole.STOPPED) {
-      throw new HaException(
+      throw Refusals.notPossible(
           "%s is disabled; run pk resource enable %s first"
               .formatted(target.name(), target.name()));
     }
@@ -109,7 +95,7 @@ public final class MoveConstraints {
   /** Complains if a resource is a clone, whose instances run on many nodes. */
   static void requireSingle(ResourceTarget target) {
     if (target.first().cloning() != null) {
-      throw new HaException(
+      throw Refusals.notPossible(
           "%s is a clone, and its instances do not move; to keep them away from a node, run pk resource ban %s NODE"
               .formatted(target.name(), target.name()));
     }
@@ -126,7 +112,7 @@ public final class MoveConstraints {
       Explanation why =
           Scheduler.explain(moved.cib(), resource, view.now(), directives.locations());
       Inspection.Held held = Scheduler.inspect(moved.cib(), view.now()).held().get(resource);
-      throw new HaException(
+      throw Refusals.notPossible(
           "nothing changed: %s cannot move to %s: %s"
               .formatted(
                   resource,
@@ -142,13 +128,13 @@ public final class MoveConstraints {
   static String home(ClusterView view, ResourceTarget target) {
     List<String> nodes =
         target.ids().stream()
-            .flatMap(id -> ResourceProgress.activities(view, id).stream())
+            .flatMap(id -> Activities.of(view, id).stream())
             .map(Activity::node)
             .distinct()
             .sorted()
             .toList();
     if (nodes.size() != 1) {
-      throw new HaException(
+      throw Refusals.notPossible(
           nodes.isEmpty()
               ? target.name() + " is not active; name a node"
               : "%s is or may be active on %s; name one of them"
@@ -164,7 +150,7 @@ public final class MoveConstraints {
     ClusterView banned = view.with(DocumentKey.DIRECTIVES, Moves.with(directives(view), ban, note));
     String node = banned.forecast().nodeOf(ban.resource());
     if (node == null || node.equals(here)) {
-      throw new HaException(
+      throw Refusals.notPossible(
           "nothing changed: %s cannot run on any node but %s; to see why, run pk resource explain %s"
               .formatted(target.name(), here, target.name()));
     }
@@ -181,8 +167,8 @@ public final class MoveConstraints {
     String back = Forecast.of(there, view.now()).nodeOf(resource);
     if (!node.equals(back)) {
       Explanation why = Scheduler.explain(there, resource, view.now());
-      throw new HaException(
-          "nothing changed: %s would not stay on %s after the move, but go to %s%s; use --sticky to keep it there with a constraint"
+      throw Refusals.notPossible(
+          "nothing changed: %s would not stay on %s after the move, but go to %s%s; to keep it there with a constraint, make the move sticky (in pk: --sticky)"
               .formatted(
                   resource,
                   node,

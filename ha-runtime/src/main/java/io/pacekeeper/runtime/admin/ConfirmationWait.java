@@ -1,12 +1,10 @@
-package io.pacekeeper.zookeeper;
+package io.pacekeeper.runtime.admin;
 
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.node.NodeConfirmations;
-import io.pacekeeper.runtime.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -14,10 +12,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Waits after a change until no operation that it forbids can begin on any node. */
-@ToolApi
 public final class ConfirmationWait {
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(5);
-  private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
   private static final Duration NOTICE_AFTER = Duration.ofSeconds(3);
 
   /** Added to the longest lease, so that the default timeout sees every silent lease end. */
@@ -33,17 +28,17 @@ public final class ConfirmationWait {
    * @throws HaException if it cannot tell; the message says that the change is stored
    */
   public static void await(
-      ZooKeeperClusterClient client,
+      StoreConnection store,
       Predicate<String> affected,
       @Nullable Duration timeout,
       Consumer<String> notices) {
-    Clock clock = Clock.system();
-    long begin = clock.now().nanos();
+    Waiting clock = store.waiting();
     NodeConfirmations nodes = null;
     boolean noticed = false;
-    for (Duration pause = FIRST_PAUSE; ; pause = longer(pause)) {
+    for (Polling polling = new Polling(clock); ; pause(polling)) {
+      Duration waited = polling.elapsed();
       long sent = clock.now().nanos();
-      List<Stored> documents = read(client);
+      List<Stored> documents = read(store);
       Moment answered = clock.now();
       nodes = nodes == null ? new NodeConfirmations(documents, affected) : nodes;
       nodes.update(documents, sent, answered.nanos(), answered.wall());
@@ -52,7 +47,6 @@ public final class ConfirmationWait {
       }
       String open = String.join(", ", nodes.open());
       Duration limit = timeout == null ? nodes.longestLease().plus(BEYOND_LEASE) : timeout;
-      Duration waited = Duration.ofNanos(sent - begin);
       if (waited.compareTo(limit) >= 0) {
         throw new HaException(
             "the change is stored, but %s did not confirm it within %s, so an operation that it forbids may still begin there; check with pk status, and repeat the command"
@@ -62,7 +56,6 @@ public final class ConfirmationWait {
         noticed = true;
         notices.accept("waiting for " + open + " to confirm the change or to lose the lease");
       }
-      sleep(pause);
     }
     if (!nodes.older().isEmpty()) {
       notices.accept(
@@ -71,9 +64,9 @@ public final class ConfirmationWait {
     }
   }
 
-  private static List<Stored> read(ZooKeeperClusterClient client) {
+  private static List<Stored> read(StoreConnection store) {
     try {
-      return client.documents();
+      return store.read();
     } catch (HaException e) {
       throw new HaException(
           "the change is stored, but it is not known whether the nodes have it: " + e.getMessage(),
@@ -81,14 +74,9 @@ public final class ConfirmationWait {
     }
   }
 
-  private static Duration longer(Duration pause) {
-    Duration doubled = pause.multipliedBy(2);
-    return doubled.compareTo(LONGEST_PAUSE) < 0 ? doubled : LONGEST_PAUSE;
-  }
-
-  private static void sleep(Duration pause) {
+  private static void pause(Polling polling) {
     try {
-      Thread.sleep(pause.toMillis());
+      polling.pause();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new HaException("the change is stored, but the wait for the nodes was interrupted", e);

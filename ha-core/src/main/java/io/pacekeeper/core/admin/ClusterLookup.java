@@ -1,13 +1,17 @@
-package io.pacekeeper.cli.shared;
+package io.pacekeeper.core.admin;
 
+import io.pacekeeper.api.ChangeRefusedException;
+import io.pacekeeper.api.ChangeRefusedException.Reason;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.status.ClusterView;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -20,7 +24,8 @@ public final class ClusterLookup {
   /**
    * Returns a resource as it is defined now.
    *
-   * @throws HaException if there is none of that name, with the resources that there are
+   * @throws io.pacekeeper.api.ChangeRefusedException if there is none of that name, with the
+   *     resources that there are
    */
   public static ResourceDefinition resource(ClusterView view, String id) {
     // What cannot be read would show no resource at all.
@@ -35,7 +40,8 @@ public final class ClusterLookup {
   /**
    * Complains unless the cluster has a node.
    *
-   * @throws HaException if it has none of that name, with the nodes that it has
+   * @throws io.pacekeeper.api.ChangeRefusedException if it has none of that name, with the nodes
+   *     that it has
    */
   public static void requireNode(ClusterView view, String node) {
     if (!view.cib().nodes().containsKey(node)) {
@@ -45,15 +51,20 @@ public final class ClusterLookup {
 
   /** Returns the configuration; complains if it is there and cannot be read. */
   public static ConfigDocument config(ClusterView view) {
-    ConfigDocument config =
-        CommandInput.checked(() -> view.document(DocumentKey.CONFIG, ConfigDocument.class));
-    return config == null ? ConfigDocument.EMPTY : config;
+    return document(view, DocumentKey.CONFIG, ConfigDocument.class, ConfigDocument.EMPTY);
+  }
+
+  static <D extends Document> D document(
+      ClusterView view, DocumentKey key, Class<D> type, D absent) {
+    return Refusals.checked(
+        Reason.NOT_POSSIBLE, () -> Objects.requireNonNullElse(view.document(key, type), absent));
   }
 
   /**
    * Complains unless any document of the cluster is about a node.
    *
-   * @throws HaException if there is none, with the nodes that are known
+   * @throws io.pacekeeper.api.ChangeRefusedException if there is none, with the nodes that are
+   *     known
    */
   public static void requireNode(List<Stored> documents, String node) {
     SortedSet<String> nodes = new TreeSet<>();
@@ -75,6 +86,7 @@ public final class ClusterLookup {
             : "known %ss: %s%s"
                 .formatted(
                     kind, String.join(", ", first), more > 0 ? " and " + more + " more" : "");
-    return new HaException("unknown %s %s%s; %s".formatted(kind, name, suggestion, all));
+    return new ChangeRefusedException(
+        Reason.UNKNOWN_NAME, "unknown %s %s%s; %s".formatted(kind, name, suggestion, all));
   }
 }

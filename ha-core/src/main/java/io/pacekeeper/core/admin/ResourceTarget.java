@@ -1,7 +1,6 @@
-package io.pacekeeper.cli.shared;
+package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.GroupMembership;
-import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.status.ClusterView;
 import java.util.Comparator;
@@ -27,7 +26,8 @@ public record ResourceTarget(String name, boolean isGroup, List<ResourceDefiniti
   /**
    * Returns what has this name.
    *
-   * @throws HaException if nothing has, with the resources and groups that there are
+   * @throws io.pacekeeper.api.ChangeRefusedException if nothing has, with the resources and groups
+   *     that there are
    */
   public static ResourceTarget of(ClusterView view, String name) {
     // What cannot be read would show no resource at all.
@@ -101,11 +101,11 @@ public record ResourceTarget(String name, boolean isGroup, List<ResourceDefiniti
    * Returns the id of the only resource.
    *
    * @param why why it cannot be a group, as a part of a sentence
-   * @throws HaException if this is a group, with its members
+   * @throws io.pacekeeper.api.ChangeRefusedException if this is a group, with its members
    */
   public String single(String why) {
     if (isGroup) {
-      throw new HaException(
+      throw Refusals.notPossible(
           "%s is a group, %s: name one of its members: %s"
               .formatted(name, why, String.join(", ", ids())));
     }

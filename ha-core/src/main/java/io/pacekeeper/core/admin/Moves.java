@@ -1,6 +1,5 @@
-package io.pacekeeper.core.status;
+package io.pacekeeper.core.admin;
 
-import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.ResourceLocation;
@@ -44,7 +43,7 @@ public final class Moves {
     all.removeIf(other -> other.id().equals(location.id()) && !areTwoBans(location, other));
     all.add(location);
     if (all.size() > MOST) {
-      throw new HaException(
+      throw Refusals.notPossible(
           "there can be at most %s moves and bans; remove some with pk resource clear"
               .formatted(MOST));
     }

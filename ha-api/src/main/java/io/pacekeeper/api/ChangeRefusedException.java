@@ -1,0 +1,35 @@
+package io.pacekeeper.api;
+
+/**
+ * A change of the cluster was refused, and nothing was changed. The message says why, and what
+ * would help.
+ *
+ * @see io.pacekeeper.api.admin.ClusterAdmin
+ */
+public final class ChangeRefusedException extends HaException {
+  private static final long serialVersionUID = 1;
+
+  /** Why a change was refused. Later versions may add reasons. */
+  public enum Reason {
+    /** A value is not valid in any cluster, such as a negative duration. */
+    INVALID,
+    /** The cluster has no resource, node or ticket of that name. */
+    UNKNOWN_NAME,
+    /** It is not possible in the cluster as it is now. */
+    NOT_POSSIBLE,
+    /** The store does not accept it, usually because the caller lacks a role. */
+    NOT_ALLOWED
+  }
+
+  private final Reason reason;
+
+  public ChangeRefusedException(Reason reason, String message) {
+    super(message);
+    this.reason = reason;
+  }
+
+  /** Returns why it was refused. */
+  public Reason reason() {
+    return reason;
+  }
+}

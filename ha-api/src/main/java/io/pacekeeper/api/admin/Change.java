@@ -1,0 +1,105 @@
+package io.pacekeeper.api.admin;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A change of the cluster that has not been made yet. It is immutable, and can be applied more than
+ * once.
+ *
+ * <p>The methods below read the cluster and block, so do not call them in a callback of a service.
+ * They throw a {@link io.pacekeeper.api.ChangeRefusedException} if the change is refused, and then
+ * nothing has changed. After any other {@link io.pacekeeper.api.HaException}, such as for a timeout
+ * or an interrupted thread, the message says what stays in force.
+ */
+public interface Change {
+  /**
+   * Returns what the cluster would start, stop, move or fence after this change, one line each. It
+   * changes nothing.
+   */
+  List<String> preview();
+
+  /**
+   * Makes the change, and returns when no operation that it forbids can begin on any node. What
+   * already runs may still be stopping: use {@link #applyAndWait} to wait for that.
+   *
+   * <p>A restart, a rebalance, a cleanup and a move that is not sticky take several steps, so they
+   * always wait: 20 seconds for the answers to a cleanup, and two minutes for each other step. If a
+   * step fails or takes longer, it is undone.
+   */
+  Outcome apply();
+
+  /**
+   * Makes the change, and waits until the cluster has carried it out: until a resource has moved,
+   * stopped or started, a node in standby is empty, or the nodes have confirmed a maintenance.
+   * After any other change it waits until nothing at all starts or stops any more.
+   *
+   * @param timeout how long to wait for each step, and for the nodes to confirm
+   */
+  Outcome applyAndWait(Duration timeout);
+
+  /** What a change has done. */
+  interface Outcome {
+    /** Returns false if the cluster was like that already. */
+    boolean changed();
+
+    /** Returns what happened, in sentences for people. */
+    List<String> messages();
+  }
+
+  /** A move of a resource. */
+  interface Move extends Change {
+    /** Returns a move that keeps the resource on its new node until it is cleared. */
+    Change sticky();
+
+    /** Returns a move that keeps the resource on its new node for this long. */
+    Change sticky(Duration length);
+  }
+
+  /** A ban of a resource from a node. */
+  interface Ban extends Change {
+    /** Returns a ban that ends by itself after this time. */
+    Change lasting(Duration length);
+  }
+
+  /**
+   * A request for a state such as standby. The state lasts while anybody wants it, so one owner
+   * cannot end what another still needs.
+   */
+  interface Hold extends Change {
+    /**
+     * Returns the request with a reason, which the status shows: one line of 200 characters at
+     * most.
+     */
+    Hold because(String reason);
+
+    /** Returns a request that ends by itself after this time. */
+    Hold lasting(Duration length);
+
+    /** Returns the request of another owner than the author of the change. */
+    Hold ownedBy(String owner);
+  }
+
+  /** The end of a {@link Hold}. By default it ends that of the author of the change. */
+  interface Release extends Change {
+    /** Returns a change that ends the request of this owner. */
+    Change ownedBy(String owner);
+
+    /** Returns a change that ends the requests of all owners. */
+    Change ofEverybody();
+  }
+
+  /** A cleanup on all nodes that are online. */
+  interface Cleanup extends Change {
+    /** Returns a cleanup on this node only. */
+    Change on(String node);
+  }
+
+  /** A change of a ticket. */
+  interface Ticket extends Change {
+    /**
+     * Returns a change that is made even if no resource needs the ticket, or if it fences nodes.
+     */
+    Change forced();
+  }
+}

@@ -1,0 +1,106 @@
+package io.pacekeeper.api.admin;
+
+/**
+ * Administers a cluster, as {@code pk} does. Each method describes a {@link Change}; nothing
+ * happens until you apply it:
+ *
+ * <pre>{@code
+ * node.admin().move("ledger", "node2").apply();
+ * node.admin().standby("node1").because("new kernel").applyAndWait(Duration.ofMinutes(1));
+ * }</pre>
+ *
+ * <p>A value that is never valid, such as a negative duration, throws a {@link
+ * io.pacekeeper.api.ChangeRefusedException} as soon as you pass it.
+ *
+ * <p>A resource can be named by its id or by its group. A change has the rights of the credentials
+ * that the node or client was built with. Objects of this type are immutable and thread-safe.
+ * Applications use this interface and do not implement it: later versions add methods.
+ */
+public interface ClusterAdmin {
+  /**
+   * Returns an administrator whose changes the history shows under this name. The name is also the
+   * owner of each {@link Change.Hold}. It gives no rights.
+   */
+  ClusterAdmin as(String author);
+
+  /**
+   * Moves a resource and its group to a node. It leaves no constraint behind, so it is refused if
+   * the resource would not stay there.
+   */
+  Change.Move move(String resource, String node);
+
+  /** Moves a resource and its group to the best other node. See {@link #move(String, String)}. */
+  Change.Move move(String resource);
+
+  /** Keeps a resource away from a node, until it is {@linkplain #clear cleared}. */
+  Change.Ban ban(String resource, String node);
+
+  /** Ends the sticky moves and the bans of a resource. */
+  Change clear(String resource);
+
+  /** Ends the sticky move and the ban of a resource that name this node. */
+  Change clear(String resource, String node);
+
+  /** Stops a resource, and everything that depends on it, until it is enabled again. */
+  Change.Hold disable(String resource);
+
+  /** Lets the cluster run a resource again, unless somebody else has disabled it, too. */
+  Change.Release enable(String resource);
+
+  /** Stops a resource and starts it again, in order with what depends on it. */
+  Change restart(String resource);
+
+  /** Forgets the failures of a resource, so that the cluster tries again. */
+  Change.Cleanup cleanup(String resource);
+
+  /** Forgets the failures of all resources. */
+  Change.Cleanup cleanupAll();
+
+  /** Moves everything away from a node, and starts nothing on it. */
+  Change.Hold standby(String node);
+
+  /** Lets resources run on a node again, unless somebody else still wants it in standby. */
+  Change.Release endStandby(String node);
+
+  /** Leaves a resource as it is: the cluster does not start, stop or monitor it. */
+  Change.Hold resourceMaintenance(String resource);
+
+  /** Ends the maintenance of a resource, unless somebody else still wants it. */
+  Change.Release endResourceMaintenance(String resource);
+
+  /** Leaves everything on a node as it is. */
+  Change.Hold nodeMaintenance(String node);
+
+  /** Ends the maintenance of a node, unless somebody else still wants it. */
+  Change.Release endNodeMaintenance(String node);
+
+  /** Leaves everything in the cluster as it is. */
+  Change.Hold clusterMaintenance();
+
+  /** Ends the maintenance of the cluster, unless somebody else still wants it. */
+  Change.Release endClusterMaintenance();
+
+  /** Grants a ticket, or ends its standby. Make sure that no other cluster holds it. */
+  Change.Ticket grantTicket(String ticket);
+
+  /** Stops or demotes what needs a ticket in order, whatever its loss policy. */
+  Change standbyTicket(String ticket);
+
+  /** Revokes a ticket. The loss policy of each resource applies. */
+  Change.Ticket revokeTicket(String ticket);
+
+  /**
+   * Sets a property of the cluster, such as {@code placement-strategy}. An empty value unsets it.
+   */
+  Change setProperty(String name, String value);
+
+  /** Gives a property the value that the code declares, or else its default. */
+  Change unsetProperty(String name);
+
+  /**
+   * Moves the resources that would be placed better without their stickiness, one at a time.
+   *
+   * @param maxMoves how many moves to make at most
+   */
+  Change rebalance(int maxMoves);
+}

@@ -1,0 +1,130 @@
+package io.pacekeeper.core.admin;
+
+import io.pacekeeper.api.ClusterStatus.Activity;
+import io.pacekeeper.api.ClusterStatus.FailedOperation;
+import io.pacekeeper.api.ClusterStatus.Phase;
+import io.pacekeeper.api.ClusterStatus.ResourceStatus;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.core.document.PromotionState.Stage;
+import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.status.ClusterView;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Where resources are active. The numbered instances of a clone count for their resource. */
+public final class Activities {
+  private Activities() {}
+
+  /** Returns where a resource is or could be active. */
+  public static List<Activity> of(ClusterView view, String resource) {
+    return instances(view, resource).flatMap(status -> status.active().stream()).toList();
+  }
+
+  private static Stream<ResourceStatus> instances(ClusterView view, String resource) {
+    return view.status().resources().stream()
+        .filter(status -> InstanceName.resource(status.id()).equals(resource));
+  }
+
+  /** Returns the resources that are or could be active on these nodes. */
+  static List<String> on(ClusterView view, Collection<String> nodes) {
+    return view.status().resources().stream()
+        .filter(status -> status.active().stream().anyMatch(at -> nodes.contains(at.node())))
+        .map(status -> InstanceName.resource(status.id()))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns whether a node says that it is active, and that is not only what it said last. */
+  public static boolean isStarted(Activity activity) {
+    return activity.phase() == Phase.STARTED && activity.confirmed();
+  }
+
+  /** Returns whether a resource has started, and none of its instances is still starting. */
+  static boolean isStarted(ClusterView view, String resource) {
+    List<Activity> all = of(view, resource);
+    return all.stream().anyMatch(Activities::isStarted)
+        && all.stream().noneMatch(Activities::isUnderWay);
+  }
+
+  static boolean isStopped(ClusterView view, String resource) {
+    return of(view, resource).isEmpty();
+  }
+
+  /** Returns whether resources are active on a node, and could be nowhere else. */
+  static boolean areOnlyOn(ClusterView view, List<String> resources, String node) {
+    return resources.stream()
+        .map(resource -> of(view, resource))
+        .allMatch(
+            all -> all.size() == 1 && isStarted(all.get(0)) && all.get(0).node().equals(node));
+  }
+
+  /** Returns whether nothing is under way, and the scheduler has nothing more to do. */
+  static boolean isAtRest(ClusterView view) {
+    return view.cib().nodes().values().stream()
+            .flatMap(node -> node.resources().values().stream())
+            .map(state -> state.promotion().stage())
+            .noneMatch(
+                stage ->
+                    stage == Stage.PROMOTING || stage == Stage.DEMOTING || stage == Stage.UNKNOWN)
+        && view.status().resources().stream()
+            .flatMap(status -> status.active().stream())
+            .noneMatch(Activities::isUnderWay)
+        && view.forecast().actions().isEmpty();
+  }
+
+  private static boolean isUnderWay(Activity activity) {
+    return activity.phase() == Phase.STARTING
+        || activity.phase() == Phase.STOPPING
+        || activity.phase() == Phase.UNKNOWN;
+  }
+
+  static List<FailedOperation> failures(ClusterView view, String resource) {
+    return view.status().failures().stream()
+        .filter(failure -> InstanceName.resource(failure.resource()).equals(resource))
+        .toList();
+  }
+
+  /** Returns a line for each activity and each failure of these resources. */
+  static Map<Object, String> progress(ClusterView view, Collection<String> resources) {
+    Map<Object, String> lines = new LinkedHashMap<>();
+    for (String resource : resources) {
+      for (ResourceStatus status : instances(view, resource).toList()) {
+        for (Activity activity : status.active()) {
+          lines.put(
+              List.of(status.id(), activity),
+              "%s: %s on %s".formatted(status.id(), word(activity.phase()), activity.node()));
+        }
+      }
+      for (FailedOperation failure : failures(view, resource)) {
+        lines.put(
+            failure,
+            "%s: %s failed on %s: %s"
+                .formatted(
+                    failure.resource(),
+                    word(failure.operation()),
+                    failure.node(),
+                    failure.reason()));
+      }
+    }
+    return lines;
+  }
+
+  /** Only an administrator can end a block, so there is nothing to wait for. */
+  static void requireNotBlocked(ClusterView view, String resource) {
+    for (Activity activity : of(view, resource)) {
+      if (activity.phase() == Phase.BLOCKED) {
+        throw new HaException(
+            "%s is blocked because it failed to stop on %s; see pk status, then run pk resource cleanup %s"
+                .formatted(resource, activity.node(), resource));
+      }
+    }
+  }
+
+  private static String word(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
+  }
+}

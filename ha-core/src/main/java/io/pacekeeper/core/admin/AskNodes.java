@@ -1,0 +1,254 @@
+package io.pacekeeper.core.admin;
+
+import io.pacekeeper.api.ClusterStatus.Membership;
+import io.pacekeeper.api.ClusterStatus.NodeStatus;
+import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.controller.resources.AdministratorRequests;
+import io.pacekeeper.core.document.AnswersDocument;
+import io.pacekeeper.core.document.AnswersDocument.Answer;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.NodeRequest;
+import io.pacekeeper.core.document.RequestsDocument;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.status.ClusterView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends a request to the JVMs of nodes, and waits for their answers. Afterwards the requests are
+ * deleted, answered or not, so that no node carries one out when nobody waits for it any more.
+ *
+ * @param resource the resource or group; null for all
+ * @param node null for all nodes that are online
+ * @param argument the operation of a {@link NodeRequest.Kind#RUN}, otherwise empty
+ */
+public record AskNodes(
+    NodeRequest.Kind kind, @Nullable String resource, @Nullable String node, String argument)
+    implements Verb {
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
+
+  /** Returns the verb that forgets failures. */
+  public static AskNodes cleanup(@Nullable String resource, @Nullable String node) {
+    return new AskNodes(NodeRequest.Kind.CLEANUP, resource, node, "");
+  }
+
+  @Override
+  public Plan plan(ClusterView view, Requester caller) {
+    ConfigChecks.requireDirectives(view);
+    return new Round(this, online(view), resources(view), 0, List.of()).plan(view, caller);
+  }
+
+  @Override
+  public List<String> preview(ClusterView view, Requester caller) {
+    List<String> online = online(view);
+    List<String> resources = resources(view);
+    SortedMap<String, NodeState> nodes = new TreeMap<>(view.cib().nodes());
+    nodes.replaceAll(
+        (name, state) -> online.contains(name) ? withoutFailures(state, resources) : state);
+    return Verb.transition(view.cib().withNodes(nodes), view.now());
+  }
+
+  private static NodeState withoutFailures(NodeState node, List<String> resources) {
+    SortedMap<String, ResourceState> states = new TreeMap<>(node.resources());
+    states.replaceAll(
+        (name, state) -> {
+          if (state.failure() == null
+              || !(resources.isEmpty() || resources.contains(InstanceName.resource(name)))) {
+            return state;
+          }
+          ResourceState.Phase phase =
+              state.phase() == ResourceState.Phase.BLOCKED
+                  ? ResourceState.Phase.FAILED
+                  : state.phase();
+          return new ResourceState(phase, state.token(), 0, null, state.since(), state.promotion());
+        });
+    return node.withResources(states);
+  }
+
+  /** Returns the resource or the members of the group; none for all. */
+  private List<String> resources(ClusterView view) {
+    return resource == null ? List.of() : ResourceTarget.of(view, resource).ids();
+  }
+
+  private List<String> online(ClusterView view) {
+    if (node != null) {
+      ClusterLookup.requireNode(view, node);
+    }
+    List<String> online =
+        view.status().nodes().stream()
+            .filter(status -> status.membership() == Membership.ONLINE)
+            .map(NodeStatus::name)
+            .filter(name -> node == null || node.equals(name))
+            .toList();
+    if (online.isEmpty()) {
+      throw Refusals.notPossible(
+          node == null
+              ? "no node takes part in the cluster"
+              : node + " does not take part in the cluster; failures there ended with its JVM");
+    }
+    return online;
+  }
+
+  /**
+   * The request about one member of a group.
+   *
+   * @param refused the answers of earlier rounds that report a failure
+   */
+  private record Round(
+      AskNodes asked, List<String> nodes, List<String> resources, int index, List<String> refused)
+      implements Verb {
+    @Override
+    public Plan plan(ClusterView view, Requester caller) {
+      NodeRequest request =
+          new NodeRequest(
+              id(caller), asked.kind, resource(), asked.argument, caller.name(), view.now());
+      Edits edits = new Edits(view);
+      nodes.forEach(node -> change(edits, node, open -> with(open, request, node)));
+      Duration timeout = caller.timeoutOr(DEFAULT_TIMEOUT);
+      boolean isMember = resource() != null && !Objects.equals(resource(), asked.resource);
+      return edits
+          .plan(isMember ? List.of(resource() + ":") : List.of())
+          .awaiting(
+              new Goal(
+                  timeout,
+                  later -> lines(answers(later, caller), true),
+                  later -> answers(later, caller).size() == nodes.size(),
+                  later -> silent(answers(later, caller), timeout)),
+              (later, by) -> withdraw(later, by).then(afterwards(answers(later, by))))
+          .undoneBy(
+              this::withdraw,
+              "the request was withdrawn",
+              "the nodes may still carry out the request for "
+                  + Durations.format(AdministratorRequests.OLDEST));
+    }
+
+    private String id(Requester caller) {
+      return caller.id() + "-" + index;
+    }
+
+    private @Nullable String resource() {
+      return resources.isEmpty() ? null : resources.get(index);
+    }
+
+    private static List<NodeRequest> with(
+        List<NodeRequest> open, NodeRequest request, String node) {
+      Instant oldest = request.at().minus(AdministratorRequests.OLDEST);
+      List<NodeRequest> all = new ArrayList<>(open);
+      all.removeIf(other -> other.at().isBefore(oldest) || other.id().equals(request.id()));
+      if (all.size() >= RequestsDocument.LIMIT) {
+        throw Refusals.notPossible(
+            "%s has %s unanswered requests; try again in %s minutes, when they expire"
+                .formatted(node, all.size(), AdministratorRequests.OLDEST.toMinutes()));
+      }
+      all.add(request);
+      return all;
+    }
+
+    private static void change(Edits edits, String node, UnaryOperator<List<NodeRequest>> change) {
+      edits.change(
+          DocumentKey.requests(node),
+          RequestsDocument.class,
+          RequestsDocument.EMPTY,
+          before -> new RequestsDocument(change.apply(before.requests())));
+    }
+
+    private SortedMap<String, Answer> answers(ClusterView view, Requester caller) {
+      SortedMap<String, Answer> answers = new TreeMap<>();
+      for (Stored stored : view.stored()) {
+        if (stored.document() instanceof AnswersDocument document) {
+          document.answers().stream()
+              .filter(answer -> answer.request().equals(id(caller)))
+              .forEach(answer -> answers.put(stored.key().node(), answer));
+        }
+      }
+      return answers;
+    }
+
+    private static Map<Object, String> lines(SortedMap<String, Answer> answers, boolean done) {
+      Map<Object, String> lines = new LinkedHashMap<>();
+      answers.forEach(
+          (node, answer) -> {
+            if (answer.done() == done) {
+              lines.put(node, node + ": " + answer.text());
+            }
+          });
+      return lines;
+    }
+
+    private String silent(SortedMap<String, Answer> answers, Duration timeout) {
+      return "%s%s did not answer within %s: its JVM is paused or disconnected"
+          .formatted(
+              refusals(answers).stream().map(one -> one + "; ").collect(Collectors.joining()),
+              nodes.stream()
+                  .filter(node -> !answers.containsKey(node))
+                  .collect(Collectors.joining(", ")),
+              Durations.format(timeout));
+    }
+
+    /** Deletes the requests, and puts the command in the history if it has changed anything. */
+    private Plan withdraw(ClusterView view, Requester caller) {
+      Edits edits = new Edits(view);
+      for (String node : nodes) {
+        change(
+            edits,
+            node,
+            open -> open.stream().filter(one -> !one.id().equals(id(caller))).toList());
+      }
+      // A repair must also work while the directives are damaged.
+      boolean damaged =
+          view.stored().stream()
+              .anyMatch(one -> one.key().equals(DocumentKey.DIRECTIVES) && one.problem() != null);
+      if (!edits.isEmpty()
+          && !damaged
+          && !asked.argument.equals("monitor")
+          && answers(view, caller).values().stream().anyMatch(Answer::done)) {
+        edits.directives(all -> all.with(caller.note(view, deed())));
+      }
+      return edits.plan(List.of());
+    }
+
+    private String deed() {
+      return "%s of %s%s"
+          .formatted(
+              asked.kind == NodeRequest.Kind.RUN
+                  ? asked.argument
+                  : asked.kind.name().toLowerCase(Locale.ROOT),
+              Objects.requireNonNullElse(resource(), "all resources"),
+              asked.node == null ? "" : " on " + asked.node);
+    }
+
+    private List<String> refusals(SortedMap<String, Answer> answers) {
+      List<String> all = new ArrayList<>(refused);
+      all.addAll(lines(answers, false).values());
+      return all;
+    }
+
+    private Verb afterwards(SortedMap<String, Answer> answers) {
+      List<String> all = refusals(answers);
+      if (index + 1 < resources.size()) {
+        return new Round(asked, nodes, resources, index + 1, all);
+      }
+      if (all.isEmpty()) {
+        return Verb.saying();
+      }
+      return (view, caller) -> {
+        throw new HaException(String.join("; ", all));
+      };
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package io.pacekeeper.core.admin;
+
+import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.status.ClusterView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a resource away from a node.
+ *
+ * @param node null for the node on which it is active
+ * @param length how long; null until it is cleared
+ */
+public record BanResource(String resource, @Nullable String node, @Nullable Duration length)
+    implements Verb {
+  public BanResource {
+    Refusals.requirePositive("duration of a ban", length);
+  }
+
+  @Override
+  public Plan plan(ClusterView view, Requester caller) {
+    ConfigChecks.requireDirectives(view);
+    ResourceTarget target = ResourceTarget.of(view, resource);
+    String from = node == null ? MoveConstraints.home(view, target) : node;
+    ClusterLookup.requireNode(view, from);
+    Instant until = length == null ? null : view.now().plus(length);
+    ResourceLocation location = MoveConstraints.ban(target, from, until);
+    ChangeNote note = caller.note(view, "ban of " + resource + " from " + from);
+    Edits edits = new Edits(view);
+    edits.directives(before -> MoveConstraints.with(before, location, note));
+
+    List<String> messages = new ArrayList<>();
+    messages.add(
+        "%s is kept away from %s until %s: %s"
+            .formatted(
+                resource,
+                from,
+                until == null ? "pk resource clear" : caller.time(until),
+                location.id()));
+    if (view.forecast().nodeOf(location.resource()) != null
+        && edits.view().forecast().nodeOf(location.resource()) == null) {
+      messages.add(resource + " cannot run on any other node, and stops");
+    }
+    return edits
+        .plan(messages)
+        .confirmedBy(from::equals)
+        .awaitingIfAsked(
+            caller, timeout -> departure(target, from, timeout), resource + " is not on " + from);
+  }
+
+  private Goal departure(ResourceTarget target, String from, Duration timeout) {
+    return Goal.of(
+        target.ids(),
+        timeout,
+        view ->
+            Collections.disjoint(Activities.on(view, Set.of(from)), target.ids())
+                && Activities.isAtRest(view),
+        view ->
+            Goal.late(resource, "moved away from " + from, timeout, "; the ban stays in force"));
+  }
+}

@@ -1,0 +1,106 @@
+package io.pacekeeper.core.admin;
+
+import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.status.ClusterView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** A state that lasts as long as anybody claims it, and the document that holds those claims. */
+public enum Claimable {
+  DISABLED("disabled", "disable", "enable"),
+  RESOURCE_MAINTENANCE("in maintenance", "maintenance", "unmaintenance"),
+  STANDBY("in standby", "standby", "unstandby"),
+  NODE_MAINTENANCE("in maintenance", "maintenance", "unmaintenance"),
+  CLUSTER_MAINTENANCE("in maintenance", "maintenance", "unmaintenance");
+
+  final String adjective;
+  private final String claiming;
+  private final String releasing;
+
+  Claimable(String adjective, String claiming, String releasing) {
+    this.adjective = adjective;
+    this.claiming = claiming;
+    this.releasing = releasing;
+  }
+
+  boolean isOfNodes() {
+    return this == STANDBY || this == NODE_MAINTENANCE;
+  }
+
+  /** Checks the names, and replaces each group by its members. */
+  List<String> subjects(ClusterView view, List<String> names) {
+    if (isOfNodes()) {
+      names.forEach(node -> ClusterLookup.requireNode(view.stored(), node));
+      return names.stream().distinct().toList();
+    }
+    ConfigChecks.requireDirectives(view);
+    return this == CLUSTER_MAINTENANCE
+        ? names
+        : names.stream()
+            .flatMap(name -> ResourceTarget.of(view, name).ids().stream())
+            .distinct()
+            .toList();
+  }
+
+  /** Returns the words for the history. */
+  String deed(String subject, boolean claims) {
+    return (claims ? claiming : releasing)
+        + " of "
+        + (this == CLUSTER_MAINTENANCE ? "the cluster" : subject);
+  }
+
+  List<Claim> read(Edits edits, String subject) {
+    return switch (this) {
+      case DISABLED -> DirectivesDocument.of(directives(edits).stopped(), subject);
+      case RESOURCE_MAINTENANCE ->
+          DirectivesDocument.of(directives(edits).resourceMaintenance(), subject);
+      case STANDBY -> node(edits, subject).standby();
+      case NODE_MAINTENANCE -> node(edits, subject).maintenance();
+      case CLUSTER_MAINTENANCE -> directives(edits).maintenance();
+    };
+  }
+
+  void write(Edits edits, String subject, List<Claim> claims, ChangeNote note) {
+    switch (this) {
+      case DISABLED -> edits.directives(all -> all.withStopped(subject, claims, note));
+      case RESOURCE_MAINTENANCE ->
+          edits.directives(all -> all.withResourceMaintenance(subject, claims, note));
+      case STANDBY -> change(edits, subject, node -> node.withStandby(claims, note));
+      case NODE_MAINTENANCE -> change(edits, subject, node -> node.withMaintenance(claims, note));
+      case CLUSTER_MAINTENANCE -> edits.directives(all -> all.withMaintenance(claims, note));
+    }
+  }
+
+  /** Returns the owner, reason and end of each claim. */
+  static String describe(List<Claim> claims, Requester caller) {
+    List<String> all = new ArrayList<>();
+    for (Claim claim : claims) {
+      List<String> details = new ArrayList<>();
+      if (!claim.reason().isEmpty()) {
+        details.add(claim.reason());
+      }
+      if (claim.until() != null) {
+        details.add("until " + caller.time(claim.until()));
+      }
+      all.add(claim.owner() + (details.isEmpty() ? "" : " (" + String.join(", ", details) + ")"));
+    }
+    return String.join(", ", all);
+  }
+
+  private static DirectivesDocument directives(Edits edits) {
+    return edits.get(DocumentKey.DIRECTIVES, DirectivesDocument.class, DirectivesDocument.EMPTY);
+  }
+
+  private static NodeDocument node(Edits edits, String node) {
+    return edits.get(DocumentKey.node(node), NodeDocument.class, NodeDocument.EMPTY);
+  }
+
+  private static void change(Edits edits, String node, UnaryOperator<NodeDocument> change) {
+    edits.change(DocumentKey.node(node), NodeDocument.class, NodeDocument.EMPTY, change);
+  }
+}

@@ -1,0 +1,140 @@
+package io.pacekeeper.core.admin;
+
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.status.ClusterView;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ends claims to a state.
+ *
+ * @param names the resources, groups or nodes; or the name of the cluster
+ * @param owner whose claim ends; null for that of the caller, and one that has no owner
+ * @param everybody whether all claims end
+ */
+public record EndClaims(
+    Claimable state, List<String> names, @Nullable String owner, boolean everybody)
+    implements Verb {
+  private static final String TARGET_ROLE = "target-role";
+
+  public EndClaims {
+    names = List.copyOf(names);
+    if (owner != null) {
+      Refusals.requireOwner(owner);
+    }
+  }
+
+  @Override
+  public Plan plan(ClusterView view, Requester caller) {
+    List<String> subjects = state.subjects(view, names);
+    Edits edits = new Edits(view);
+    List<String> messages =
+        subjects.stream().map(subject -> release(view, caller, edits, subject)).toList();
+    String otherCause = otherCause(edits, subjects);
+    if (otherCause != null && edits.isEmpty()) {
+      throw Refusals.notPossible(otherCause);
+    } else if (otherCause != null) {
+      return edits
+          .plan(List.of())
+          .then(
+              (later, by) -> {
+                throw new HaException(otherCause);
+              });
+    }
+    Plan plan = edits.plan(messages);
+    return state == Claimable.DISABLED
+        ? plan.awaitingIfAsked(
+            caller,
+            timeout -> started(subjects, timeout),
+            subjects.stream().map(id -> id + " is started").toArray(String[]::new))
+        : plan.awaitingIfAsked(caller, Goal::rest);
+  }
+
+  private String release(ClusterView view, Requester caller, Edits edits, String subject) {
+    List<Claim> before = Claim.holding(state.read(edits, subject), view.now());
+    List<Claim> left = left(before, caller);
+    boolean changed = !left.equals(before);
+    if (changed) {
+      state.write(edits, subject, left, caller.note(view, state.deed(subject, false)));
+    } else if (!left.isEmpty()) {
+      throw Refusals.notPossible(
+          "%s stays %s: requested by %s; to end that, name its owner or everybody (in pk: --owner NAME or --everybody)"
+              .formatted(subject, state.adjective, Claimable.describe(left, caller)));
+    }
+    if (state == Claimable.DISABLED) {
+      ChangeNote note = caller.note(view, subject + " has the target role Started");
+      changed |= edits.config(config -> withoutStoppedRole(config, subject, note));
+    }
+    if (!left.isEmpty()) {
+      return "%s stays %s: still requested by %s"
+          .formatted(subject, state.adjective, Claimable.describe(left, caller));
+    }
+    return changed
+        ? subject + " is no longer " + state.adjective
+        : subject + " is not " + state.adjective + "; nothing changed";
+  }
+
+  private List<Claim> left(List<Claim> claims, Requester caller) {
+    if (everybody) {
+      return List.of();
+    }
+    return owner == null
+        ? Claim.without(Claim.without(claims, caller.name()), Claim.UNNAMED)
+        : Claim.without(claims, owner);
+  }
+
+  /** Ends the target role of a resource that was created or imported as disabled. */
+  private static ConfigDocument withoutStoppedRole(
+      ConfigDocument config, String id, ChangeNote note) {
+    SortedMap<String, String> own =
+        new TreeMap<>(config.overrides().getOrDefault(id, Collections.emptySortedMap()));
+    if (!config.administered().resources().containsKey(id)
+        || !"stopped".equalsIgnoreCase(own.put(TARGET_ROLE, "Started"))) {
+      return config;
+    }
+    SortedMap<String, SortedMap<String, String>> all = new TreeMap<>(config.overrides());
+    all.put(id, own);
+    return config.withOverrides(all).with(note);
+  }
+
+  /** Returns what keeps up the state although no claim does, or null. */
+  private @Nullable String otherCause(Edits edits, List<String> subjects) {
+    if (state == Claimable.CLUSTER_MAINTENANCE) {
+      return ClusterLookup.config(edits.view()).options().maintenanceMode()
+          ? subjects.get(0)
+              + " stays in maintenance because of its property; run pk property unset maintenance-mode"
+          : null;
+    } else if (state != Claimable.DISABLED) {
+      return null;
+    }
+    ClusterView after = edits.view();
+    return subjects.stream()
+        .filter(id -> ClusterLookup.resource(after, id).targetRole() == TargetRole.STOPPED)
+        .filter(id -> !Claim.anyHolds(state.read(edits, id), after.now()))
+        .map(
+            id ->
+                "%s stays stopped because of its target-role; run pk resource meta %s target-role=Started"
+                    .formatted(id, id))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static Goal started(List<String> resources, Duration timeout) {
+    Function<ClusterView, List<String>> left =
+        view -> resources.stream().filter(id -> !Activities.isStarted(view, id)).toList();
+    return Goal.of(
+        resources,
+        timeout,
+        view -> left.apply(view).isEmpty(),
+        view -> Goal.late(left.apply(view).get(0), "started", timeout, ""));
+  }
+}

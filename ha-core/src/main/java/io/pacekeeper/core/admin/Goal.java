@@ -1,0 +1,62 @@
+package io.pacekeeper.core.admin;
+
+import io.pacekeeper.api.Durations;
+import io.pacekeeper.core.status.ClusterView;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * A state of the cluster that a change waits for.
+ *
+ * @param progress what there is to report. Each line is reported once, when its key first appears.
+ * @param reached may throw a {@link io.pacekeeper.api.HaException} if waiting is of no use any more
+ * @param late the message if the time is up
+ */
+public record Goal(
+    Duration timeout,
+    Function<ClusterView, Map<Object, String>> progress,
+    Predicate<ClusterView> reached,
+    Function<ClusterView, String> late) {
+  /** How long a step may take if the caller has set no timeout. */
+  static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(2);
+
+  /** How much longer than its timeout a temporary change lasts if its caller dies. */
+  static final Duration GRACE = Duration.ofMinutes(1);
+
+  /** Returns a goal that reports what happens to resources, and fails if one of them is blocked. */
+  public static Goal of(
+      Collection<String> resources,
+      Duration timeout,
+      Predicate<ClusterView> reached,
+      Function<ClusterView, String> late) {
+    return new Goal(
+        timeout,
+        view -> Activities.progress(view, resources),
+        view -> {
+          resources.forEach(resource -> Activities.requireNotBlocked(view, resource));
+          return reached.test(view);
+        },
+        late);
+  }
+
+  /** Returns the goal of a change that can affect anything: nothing is left to do. */
+  static Goal rest(Duration timeout) {
+    return of(
+        List.of(),
+        timeout,
+        Activities::isAtRest,
+        view ->
+            "the cluster is still busy after %s; the change stays in force; see pk status"
+                .formatted(Durations.format(timeout)));
+  }
+
+  /** Returns the usual message for a resource that is late. */
+  static String late(String resource, String state, Duration timeout, String rest) {
+    return "%s is not %s after %s%s; to see why, run pk resource explain %s"
+        .formatted(resource, state, Durations.format(timeout), rest, resource);
+  }
+}

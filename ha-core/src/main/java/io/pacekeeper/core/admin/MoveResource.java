@@ -1,0 +1,86 @@
+package io.pacekeeper.core.admin;
+
+import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.core.status.Forecast;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves a resource and its group to a node.
+ *
+ * @param node null for the best other node
+ * @param sticky whether the constraint stays afterwards
+ * @param length how long it stays; null until it is cleared
+ */
+public record MoveResource(
+    String resource, @Nullable String node, boolean sticky, @Nullable Duration length)
+    implements Verb {
+  public MoveResource {
+    Refusals.requirePositive("duration of a move", length);
+    if (length != null && !sticky) {
+      throw Refusals.invalid("only a sticky move has a duration");
+    }
+  }
+
+  @Override
+  public Plan plan(ClusterView view, Requester caller) {
+    ConfigChecks.requireDirectives(view);
+    ResourceTarget target = ResourceTarget.of(view, resource);
+    MoveConstraints.requireSingle(target);
+    MoveConstraints.requireWanted(target);
+    String to =
+        node == null
+            ? MoveConstraints.otherNode(view, target, caller.note(view, "question"))
+            : node;
+    ClusterLookup.requireNode(view, to);
+    ResourceTarget whole = target.whole(view);
+    List<String> active = active(view, whole, target);
+    if (!sticky && Activities.areOnlyOn(view, active, to)) {
+      return Plan.saying(resource + " is already on " + to + "; nothing changed");
+    }
+
+    ResourceLocation location = MoveConstraints.move(target, to, until(view, caller));
+    ChangeNote note = caller.note(view, "move of " + resource + " to " + to);
+    Forecast forecast = MoveConstraints.requirePossible(view, location, note);
+    if (!sticky) {
+      MoveConstraints.requireStays(view, location, note);
+    }
+    List<String> moving = active.stream().filter(id -> to.equals(forecast.nodeOf(id))).toList();
+    List<String> messages = new ArrayList<>();
+    active.stream()
+        .filter(id -> !moving.contains(id))
+        .forEach(id -> messages.add(id + " cannot run on " + to + ", and stops"));
+    messages.add(
+        "moving %s to %s%s%s"
+            .formatted(
+                resource,
+                to,
+                whole.equals(target) ? "" : ", with its group " + whole.name(),
+                sticky ? ", where it will stay: " + location.id() : ""));
+
+    Relocation relocation = new Relocation(resource, location, moving);
+    return sticky
+        ? relocation.sticky(view, caller, messages)
+        : relocation.temporary(view, caller, messages, Verb.saying(resource + " is on " + to));
+  }
+
+  private @Nullable Instant until(ClusterView view, Requester caller) {
+    if (!sticky) {
+      return Relocation.expiry(view, caller);
+    }
+    return length == null ? null : view.now().plus(length);
+  }
+
+  /** Returns the active members of a group; if there is none, what was named. */
+  private static List<String> active(
+      ClusterView view, ResourceTarget whole, ResourceTarget target) {
+    List<String> active =
+        whole.ids().stream().filter(id -> !Activities.isStopped(view, id)).toList();
+    return active.isEmpty() ? List.of(target.first().id()) : active;
+  }
+}

@@ -1,0 +1,67 @@
+package io.pacekeeper.core.admin;
+
+import io.pacekeeper.core.document.Transaction;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One step of a change. Its parts are carried out in the order of the components.
+ *
+ * @param writes what is written, in one transaction; may be empty
+ * @param messages what to report once it is written
+ * @param confirming the nodes that have to confirm it, or null if it forbids nothing
+ * @param goal what to wait for, or null
+ * @param next the next step, or null
+ * @param undo what to do if the change fails before the next step is written, or null
+ */
+public record Plan(
+    List<Transaction.Step> writes,
+    List<String> messages,
+    @Nullable Predicate<String> confirming,
+    @Nullable Goal goal,
+    @Nullable Verb next,
+    @Nullable Undo undo) {
+  /**
+   * How a step is taken back.
+   *
+   * @param done ends the message of the failure if the step was taken back
+   * @param leftover ends it if that has failed, too
+   */
+  public record Undo(Verb verb, String done, String leftover) {}
+
+  public Plan {
+    writes = List.copyOf(writes);
+    messages = List.copyOf(messages);
+  }
+
+  /** Returns a step that writes nothing. */
+  public static Plan saying(String... messages) {
+    return new Plan(List.of(), List.of(messages), null, null, null, null);
+  }
+
+  Plan confirmedBy(Predicate<String> nodes) {
+    return new Plan(writes, messages, nodes, goal, next, undo);
+  }
+
+  /** Returns the same step, which goes on with another one after it has reached a goal. */
+  public Plan awaiting(Goal wanted, @Nullable Verb afterwards) {
+    return new Plan(writes, messages, confirming, wanted, afterwards, undo);
+  }
+
+  /** Returns the same step, which waits only if the caller has asked for that. */
+  Plan awaitingIfAsked(Requester caller, Function<Duration, Goal> wanted, String... reached) {
+    Duration timeout = caller.timeout();
+    return timeout == null ? this : awaiting(wanted.apply(timeout), Verb.saying(reached));
+  }
+
+  Plan then(Verb afterwards) {
+    return new Plan(writes, messages, confirming, goal, afterwards, undo);
+  }
+
+  Plan undoneBy(Verb verb, String done, String leftover) {
+    return new Plan(writes, messages, confirming, goal, next, new Undo(verb, done, leftover));
+  }
+}

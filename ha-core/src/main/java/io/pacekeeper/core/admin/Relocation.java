@@ -1,0 +1,118 @@
+package io.pacekeeper.core.admin;
+
+import io.pacekeeper.api.ClusterStatus.FailedOperation;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.status.ClusterView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * The steps of a move that has been checked.
+ *
+ * @param name the resource or group, as the caller named it
+ * @param location the constraint that moves it
+ * @param moving the resources that have to arrive
+ */
+record Relocation(String name, ResourceLocation location, List<String> moving) {
+  /** Returns when a temporary constraint ends if its caller dies and cannot remove it. */
+  static Instant expiry(ClusterView view, Requester caller) {
+    return view.now().plus(caller.timeoutOr(Goal.DEFAULT_TIMEOUT)).plus(Goal.GRACE);
+  }
+
+  /** Adds the constraint for good. */
+  Plan sticky(ClusterView view, Requester caller, List<String> messages) {
+    return put(view, caller, messages)
+        .awaitingIfAsked(
+            caller,
+            timeout -> arrival(view, timeout, "; the move stays in force: " + location.id()),
+            name + " is on " + node());
+  }
+
+  /** Adds the constraint, waits for the resources, and removes it again. */
+  Plan temporary(ClusterView view, Requester caller, List<String> messages, Verb afterwards) {
+    Instant until = Objects.requireNonNull(location.until());
+    // An undo restores a sticky move. What ends before this move is taken for another temporary
+    // one.
+    List<ResourceLocation> replaced =
+        MoveConstraints.directives(view).locations().stream()
+            .filter(other -> other.id().equals(location.id()) && other.holds(until))
+            .toList();
+    return put(view, caller, messages)
+        .awaiting(
+            arrival(view, caller.timeoutOr(Goal.DEFAULT_TIMEOUT), ""),
+            (later, by) -> remove(later, by, "done", List.of()).then(afterwards))
+        .undoneBy(
+            (later, by) -> remove(later, by, "taken back", replaced),
+            "the move of %s to %s was undone".formatted(name, node()),
+            "the constraint %s stays until %s: remove it with pk resource clear %s"
+                .formatted(location.id(), caller.time(until), name));
+  }
+
+  private String node() {
+    return String.valueOf(location.location().node());
+  }
+
+  private Plan put(ClusterView view, Requester caller, List<String> messages) {
+    Edits edits = new Edits(view);
+    ChangeNote note = caller.note(view, "move of " + name + " to " + node());
+    edits.directives(before -> MoveConstraints.with(before, location, note));
+    return edits.plan(messages);
+  }
+
+  /** Removes the constraint, unless somebody has put another one of its name in its place. */
+  private Plan remove(
+      ClusterView view, Requester caller, String how, List<ResourceLocation> restored) {
+    Edits edits = new Edits(view);
+    ChangeNote note = caller.note(view, "move of %s to %s: %s".formatted(name, node(), how));
+    edits.directives(
+        before -> {
+          List<ResourceLocation> left = new ArrayList<>(before.locations());
+          if (!left.removeIf(location::equals)) {
+            return before;
+          }
+          left.addAll(restored);
+          return before.withLocations(left, note);
+        });
+    return edits.plan(List.of());
+  }
+
+  private Goal arrival(ClusterView before, Duration timeout, String afterTimeout) {
+    Set<FailedOperation> known = Set.copyOf(before.status().failures());
+    return Goal.of(
+        moving,
+        timeout,
+        view -> {
+          moving.forEach(id -> requireNoFailedStart(view, id, known));
+          boolean arrived = Activities.areOnlyOn(view, moving, node());
+          if (!arrived && !isStillWanted(view)) {
+            throw new HaException("somebody else has moved or cleared " + name + " meanwhile");
+          }
+          return arrived;
+        },
+        view -> Goal.late(name, "on " + node(), timeout, afterTimeout));
+  }
+
+  private boolean isStillWanted(ClusterView view) {
+    return MoveConstraints.directives(view).locations().stream()
+        .anyMatch(
+            one -> one.id().equals(location.id()) && one.location().equals(location.location()));
+  }
+
+  private void requireNoFailedStart(ClusterView view, String id, Set<FailedOperation> known) {
+    for (FailedOperation failure : Activities.failures(view, id)) {
+      if (!known.contains(failure)
+          && failure.node().equals(node())
+          && failure.operation() == Operation.START) {
+        throw new HaException(
+            "%s could not be started on %s: %s".formatted(id, node(), failure.reason()));
+      }
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package io.pacekeeper.core.admin;
+
+import com.google.common.base.Ascii;
+import io.pacekeeper.api.ChangeRefusedException.Reason;
+import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.core.whatif.ClusterSimulation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** Stops a resource or group and starts it again, in order with what depends on it. */
+public record RestartResource(String resource) implements Verb {
+  private static final String OWNER = "restart by ";
+  private static final int ID_LENGTH = 8;
+
+  @Override
+  public Plan plan(ClusterView view, Requester caller) {
+    ConfigChecks.requireDirectives(view);
+    ResourceTarget target = ResourceTarget.of(view, resource);
+    MoveConstraints.requireWanted(target);
+    // What is not active now need not be active afterwards.
+    List<String> active =
+        target.ids().stream()
+            .filter(id -> Activities.of(view, id).stream().anyMatch(Activities::isStarted))
+            .toList();
+    if (active.isEmpty()) {
+      throw Refusals.notPossible(resource + " is not active, so it cannot be restarted");
+    }
+    Duration timeout = caller.timeoutOr(Goal.DEFAULT_TIMEOUT);
+    Duration length = timeout.plus(Goal.GRACE);
+    Claim claim = new Claim(owner(caller), "", view.now(), view.now().plus(length));
+
+    // The other members of a group stop with the first one.
+    String first = active.get(0);
+    return claims(view, caller, first, all -> Claim.with(all, claim))
+        .plan(List.of())
+        .awaiting(
+            Goal.of(
+                active,
+                timeout,
+                later -> active.stream().allMatch(id -> Activities.isStopped(later, id)),
+                later -> Goal.late(resource, "stopped", timeout, "")),
+            (later, by) ->
+                release(later, by, first)
+                    .plan(List.of(resource + ": stopped"))
+                    .awaiting(started(active, timeout), Verb.saying(resource + " was restarted")))
+        .undoneBy(
+            (later, by) -> release(later, by, first).plan(List.of()),
+            "the restart was cancelled",
+            "%s stays stopped for up to %s: start it with pk resource enable %s --everybody"
+                .formatted(resource, Durations.format(length), resource));
+  }
+
+  @Override
+  public List<String> preview(ClusterView view, Requester caller) {
+    Cib disabled = Edits.after(view, plan(view, caller).writes()).cib();
+    ClusterSimulation stop = ClusterSimulation.of(disabled, List.of(), view.now());
+    List<String> lines = new ArrayList<>(stop.transition());
+    lines.addAll(Verb.transition(view.cib().withNodes(stop.revised().nodes()), view.now()));
+    return lines;
+  }
+
+  /** Each restart has a claim of its own, so that one does not end the stop of another. */
+  private static String owner(Requester caller) {
+    String id = " " + Ascii.truncate(caller.id(), ID_LENGTH, "");
+    return Ascii.truncate(OWNER + caller.name(), Refusals.MAX_OWNER - id.length(), "") + id;
+  }
+
+  private Edits release(ClusterView view, Requester caller, String id) {
+    return claims(view, caller, id, all -> Claim.without(all, owner(caller)));
+  }
+
+  private Edits claims(
+      ClusterView view, Requester caller, String id, UnaryOperator<List<Claim>> change) {
+    Edits edits = new Edits(view);
+    List<Claim> before = Claimable.DISABLED.read(edits, id);
+    List<Claim> after = Refusals.checked(Reason.NOT_POSSIBLE, () -> change.apply(before));
+    if (!after.equals(before)) {
+      Claimable.DISABLED.write(edits, id, after, caller.note(view, "restart of " + resource));
+    }
+    return edits;
+  }
+
+  private Goal started(List<String> active, Duration timeout) {
+    return Goal.of(
+        active,
+        timeout,
+        view -> {
+          requirePlace(view, active.get(0));
+          return active.stream().allMatch(id -> Activities.isStarted(view, id));
+        },
+        view ->
+            "%s was stopped, and has not started again after %s; to see why, run pk resource explain %s"
+                .formatted(resource, Durations.format(timeout), resource));
+  }
+
+  private void requirePlace(ClusterView view, String id) {
+    if (Activities.isStopped(view, id)
+        && Claimable.DISABLED.read(new Edits(view), id).stream()
+            .noneMatch(claim -> claim.owner().startsWith(OWNER))
+        && view.forecast().assignment().keySet().stream()
+            .map(InstanceName::resource)
+            .noneMatch(id::equals)
+        && view.forecast().actions().isEmpty()) {
+      throw new HaException(
+          "%s was stopped, and cannot run on any node now; to see why, run pk resource explain %s"
+              .formatted(resource, resource));
+    }
+  }
+}

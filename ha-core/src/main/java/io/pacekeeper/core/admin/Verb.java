@@ -1,0 +1,45 @@
+package io.pacekeeper.core.admin;
+
+import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.core.whatif.ClusterSimulation;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * What an administrator asks for, or one step of it. {@code pk}, the web page, the actuator and
+ * {@code ClusterAdmin} all create verbs, and leave the rest to the same code.
+ */
+@FunctionalInterface
+public interface Verb {
+  /**
+   * Returns what to write, and what follows. It is called again with a newer view if somebody else
+   * has written meanwhile.
+   *
+   * @throws io.pacekeeper.api.ChangeRefusedException if it must not be done
+   */
+  Plan plan(ClusterView view, Requester caller);
+
+  /** Returns what the cluster would do, as {@code pk simulate} says it. */
+  default List<String> preview(ClusterView view, Requester caller) {
+    return transition(Edits.after(view, plan(view, caller).writes()).cib(), view.now());
+  }
+
+  /** Returns a last step that only reports. */
+  static Verb saying(String... messages) {
+    return new Report(List.of(messages));
+  }
+
+  /** A last step that only reports, whatever the state of the cluster. */
+  record Report(List<String> messages) implements Verb {
+    @Override
+    public Plan plan(ClusterView view, Requester caller) {
+      return Plan.saying(messages.toArray(String[]::new));
+    }
+  }
+
+  /** Returns the actions of the next decision, one line each. */
+  static List<String> transition(Cib cib, Instant now) {
+    return ClusterSimulation.of(cib, List.of(), now).transition();
+  }
+}

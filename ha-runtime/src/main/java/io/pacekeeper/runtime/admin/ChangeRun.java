@@ -1,0 +1,239 @@
+package io.pacekeeper.runtime.admin;
+
+import io.pacekeeper.api.ChangeRefusedException;
+import io.pacekeeper.api.ChangeRefusedException.Reason;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.admin.Change;
+import io.pacekeeper.core.admin.Goal;
+import io.pacekeeper.core.admin.Plan;
+import io.pacekeeper.core.admin.Requester;
+import io.pacekeeper.core.admin.Verb;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.document.Document;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.status.ClusterView;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out one change, step by step, and undoes the step that fails. Use it once, on one thread.
+ */
+public final class ChangeRun {
+  private static final int MAX_ATTEMPTS = 10;
+  private static final String STAYS = "what was stored stays in force";
+
+  private final StoreConnection store;
+  private final Requester caller;
+  private final @Nullable Duration confirmationTimeout;
+  private final Consumer<String> listener;
+  private final List<String> messages = new ArrayList<>();
+
+  /** Whether anything was, or may have been, written. */
+  private boolean changed;
+
+  private Plan.@Nullable Undo undo;
+
+  private record Done(boolean changed, List<String> messages) implements Change.Outcome {}
+
+  /** A step that was written, and the cluster as it was before. */
+  private record Step(Plan plan, ClusterView before) {}
+
+  /**
+   * Prepares a change.
+   *
+   * @param confirmationTimeout how long nodes have to confirm it; null for as long as their leases
+   *     last
+   * @param listener receives each message at once
+   */
+  public ChangeRun(
+      StoreConnection store,
+      Requester caller,
+      @Nullable Duration confirmationTimeout,
+      Consumer<String> listener) {
+    this.store = store;
+    this.caller = caller;
+    this.confirmationTimeout = confirmationTimeout;
+    this.listener = listener;
+  }
+
+  /**
+   * Carries out a verb. If the thread is interrupted, it undoes the step, and sets the flag again.
+   *
+   * @throws ChangeRefusedException if nothing was changed
+   * @throws HaException if it has failed later
+   */
+  public Change.Outcome run(Verb verb) {
+    try {
+      for (Verb next = verb; next != null; ) {
+        if (next instanceof Verb.Report last) {
+          last.messages().forEach(this::report); // Without a read, which could still fail.
+          break;
+        }
+        Step step = write(next);
+        Plan plan = step.plan();
+        plan.messages().forEach(this::report);
+        if (plan.confirming() != null) {
+          ConfirmationWait.await(store, plan.confirming(), confirmationTimeout, this::report);
+        }
+        if (plan.goal() != null) {
+          await(plan.goal(), step.before());
+        }
+        next = plan.next();
+      }
+      return new Done(changed, List.copyOf(messages));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw failure(new HaException("interrupted", e));
+    } catch (RuntimeException e) {
+      throw failure(e);
+    }
+  }
+
+  private void report(String message) {
+    messages.add(message);
+    listener.accept(message);
+  }
+
+  /** Plans and writes a step, again if somebody else has written meanwhile. */
+  private Step write(Verb verb) {
+    ClusterView view = read();
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      Step step = new Step(verb.plan(view, caller), view);
+      List<Transaction.Step> writes = step.plan().writes();
+      if (writes.isEmpty()) {
+        return written(step);
+      }
+      boolean changedBefore = changed;
+      Plan.Undo undoBefore = undo;
+      // Until the store says otherwise, the write may take effect.
+      changed = true;
+      undo = step.plan().undo() == null ? undo : step.plan().undo();
+      Input.FromLayer answer = commit(writes);
+      if (answer instanceof Input.Committed) {
+        return written(step);
+      } else if (!(answer instanceof Input.Uncertain)) {
+        changed = changedBefore;
+        undo = undoBefore;
+      }
+      if (answer instanceof Input.Refused refused) {
+        throw new ChangeRefusedException(Reason.NOT_ALLOWED, refused.reason());
+      }
+      if (answer instanceof Input.Uncertain) {
+        if (holds(unsure(store::view), writes)) {
+          return written(step);
+        } else if (step.plan().undo() != null) {
+          // It may be there under another write, and the next plan would take it for somebody
+          // else's.
+          write(step.plan().undo().verb());
+        }
+      }
+      view = read();
+    }
+    throw new HaException(
+        "the cluster could not be changed in %s attempts: other clients keep changing it"
+            .formatted(MAX_ATTEMPTS));
+  }
+
+  private ClusterView read() {
+    try {
+      return store.view();
+    } catch (HaException e) {
+      throw changed && undo == null ? new HaException(e.getMessage() + "; " + STAYS, e) : e;
+    }
+  }
+
+  private Input.FromLayer commit(List<Transaction.Step> writes) {
+    return unsure(() -> store.commit(new Transaction(writes)));
+  }
+
+  /** Asks the store while a write is open. */
+  private static <T> T unsure(Supplier<T> request) {
+    try {
+      return request.get();
+    } catch (HaException e) {
+      throw new HaException(
+          e.getMessage() + "; the change may have been stored: check with pk history", e);
+    }
+  }
+
+  private Step written(Step step) {
+    undo = step.plan().undo();
+    return step;
+  }
+
+  private static boolean holds(ClusterView view, List<Transaction.Step> writes) {
+    Map<DocumentKey, @Nullable Document> stored = new HashMap<>();
+    view.stored().forEach(one -> stored.put(one.key(), one.document()));
+    return writes.stream()
+        .allMatch(
+            step ->
+                (step instanceof Transaction.Set set
+                        && set.document().equals(stored.get(step.key())))
+                    || (step instanceof Transaction.Create create
+                        && create.document().equals(stored.get(step.key()))));
+  }
+
+  private void await(Goal goal, ClusterView before) throws InterruptedException {
+    Set<Object> known = new HashSet<>(goal.progress().apply(before).keySet());
+    for (Polling polling = new Polling(store.waiting()); ; polling.pause()) {
+      boolean isLast = polling.elapsed().compareTo(goal.timeout()) >= 0;
+      ClusterView view = read();
+      goal.progress()
+          .apply(view)
+          .forEach(
+              (key, line) -> {
+                if (known.add(key)) {
+                  report(line);
+                }
+              });
+      if (goal.reached().test(view)) {
+        return;
+      } else if (isLast) {
+        throw new HaException(goal.late().apply(view));
+      }
+    }
+  }
+
+  /** Undoes the step that has failed, and returns an exception that says what stays. */
+  private RuntimeException failure(RuntimeException cause) {
+    boolean interrupted = Thread.interrupted();
+    try {
+      String problem = interrupted ? "interrupted" : String.valueOf(cause.getMessage());
+      Plan.Undo open = undo;
+      if (open != null) {
+        return new HaException(problem + (interrupted ? ": " : "; ") + undone(open), cause);
+      } else if (changed && interrupted) {
+        return new HaException("interrupted: " + STAYS, cause);
+      }
+      // A refusal would promise that nothing has changed.
+      return changed && cause instanceof ChangeRefusedException
+          ? new HaException(
+              "the earlier steps are done, but the next one is refused: "
+                  + problem.replaceFirst("^nothing changed: ", ""),
+              cause)
+          : cause;
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private String undone(Plan.Undo open) {
+    try {
+      write(open.verb());
+      return open.done();
+    } catch (HaException e) {
+      return open.leftover();
+    }
+  }
+}

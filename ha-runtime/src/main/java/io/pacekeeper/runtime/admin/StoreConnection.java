@@ -1,0 +1,175 @@
+package io.pacekeeper.runtime.admin;
+
+import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.status.ClusterView;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection to a cluster's store for a caller that waits for each answer. Whatever fails is a
+ * {@link HaException} of one sentence. Thread-safe.
+ */
+public final class StoreConnection implements Consumer<Input.FromLayer> {
+  private static final Effect.Interest EVERYTHING = new Effect.Interest("", true);
+
+  private final Consumer<Effect.ToLayer> layer;
+  private final String store;
+  private final Supplier<@Nullable String> whyDisconnected;
+  private final Duration timeout;
+  private final Waiting waiting;
+  private final AtomicLong requests = new AtomicLong();
+  private final Map<Long, CompletableFuture<Input.FromLayer>> open = new ConcurrentHashMap<>();
+  private volatile CompletableFuture<Void> connected = new CompletableFuture<>();
+  private volatile Runnable onChange = () -> {};
+
+  /**
+   * Creates a connection. Start the layer with it as the mailbox.
+   *
+   * @param layer executes requests
+   * @param store names the store in messages
+   * @param timeout how long connecting and each request may take
+   */
+  public StoreConnection(
+      Consumer<Effect.ToLayer> layer,
+      String store,
+      Supplier<@Nullable String> whyDisconnected,
+      Duration timeout,
+      Waiting waiting) {
+    this.layer = layer;
+    this.store = store;
+    this.whyDisconnected = whyDisconnected;
+    this.timeout = timeout;
+    this.waiting = waiting;
+  }
+
+  Waiting waiting() {
+    return waiting;
+  }
+
+  /** Waits until there is a connection. */
+  public void awaitConnected() {
+    await(connected, store + " cannot be reached", whyDisconnected);
+  }
+
+  /** Reads all documents, again if the connection broke meanwhile. */
+  public List<Stored> read() {
+    Input.FromLayer answer = ask(request -> new Effect.Read(request, EVERYTHING));
+    if (!(answer instanceof Input.ReadDone)) {
+      awaitConnected();
+      answer = ask(request -> new Effect.Read(request, EVERYTHING));
+    }
+    if (answer instanceof Input.ReadDone done) {
+      return done.documents();
+    }
+    throw new HaException(
+        answer instanceof Input.ReadFailed failed
+            ? failed.reason()
+            : "the cluster's documents could not be read");
+  }
+
+  /** Reads the cluster. */
+  public ClusterView view() {
+    List<Stored> documents = read();
+    return ClusterView.of(documents, waiting.now().wall());
+  }
+
+  /** Writes all of a transaction or nothing, once. */
+  public Input.FromLayer commit(Transaction transaction) {
+    return ask(request -> new Effect.Commit(request, transaction));
+  }
+
+  /** Calls a callback from now on whenever anything may have changed. */
+  public void watch(Runnable callback) {
+    onChange = callback;
+    layer.accept(new Effect.Watch(EVERYTHING));
+  }
+
+  /** Waits for the answer to a request that did not go through this connection. */
+  public <T> T await(CompletableFuture<T> answer) {
+    return await(answer, store + " does not answer", () -> null);
+  }
+
+  private <T> T await(
+      CompletableFuture<T> future, String complaint, Supplier<@Nullable String> cause) {
+    try {
+      if (waiting.until(future, timeout)) {
+        return future.get();
+      }
+      String why = cause.get();
+      throw new HaException(
+          complaint + " within " + Durations.format(timeout) + (why == null ? "" : ": " + why));
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof HaException told ? told : new HaException(complaint, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new HaException(complaint + ": interrupted while waiting", e);
+    }
+  }
+
+  private Input.FromLayer ask(LongFunction<Effect.ToLayer> effect) {
+    long request = requests.incrementAndGet();
+    CompletableFuture<Input.FromLayer> answer = new CompletableFuture<>();
+    open.put(request, answer);
+    try {
+      layer.accept(effect.apply(request));
+      return await(answer);
+    } finally {
+      open.remove(request);
+    }
+  }
+
+  @Override
+  public void accept(Input.FromLayer input) {
+    if (input instanceof Input.Connected) {
+      if (connected.isCompletedExceptionally()) {
+        connected = new CompletableFuture<>();
+      }
+      connected.complete(null);
+      onChange.run();
+    } else if (input instanceof Input.Disconnected) {
+      // Whoever waits already must hear of the next connection.
+      if (connected.isDone()) {
+        connected = new CompletableFuture<>();
+      }
+    } else if (input instanceof Input.NotAdmitted refusal) {
+      connected.completeExceptionally(new HaException(refusal.reason()));
+    } else if (input instanceof Input.Changed || input instanceof Input.Removed) {
+      onChange.run();
+    } else if (input instanceof Input.Committed committed) {
+      answer(committed.request(), input);
+    } else if (input instanceof Input.Conflicted conflicted) {
+      answer(conflicted.request(), input);
+    } else if (input instanceof Input.Refused refused) {
+      answer(refused.request(), input);
+    } else if (input instanceof Input.Uncertain uncertain) {
+      answer(uncertain.request(), input);
+    } else if (input instanceof Input.ReadDone done) {
+      answer(done.request(), input);
+    } else if (input instanceof Input.ReadFailed failed) {
+      answer(failed.request(), input);
+    } else {
+      throw new IllegalArgumentException("nothing handles " + input);
+    }
+  }
+
+  private void answer(long request, Input.FromLayer input) {
+    CompletableFuture<Input.FromLayer> asked = open.get(request);
+    if (asked != null) {
+      asked.complete(input);
+    }
+  }
+}

@@ -1,0 +1,46 @@
+package io.pacekeeper.web;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.pacekeeper.core.admin.AddClaim;
+import io.pacekeeper.core.admin.AskNodes;
+import io.pacekeeper.core.admin.BanResource;
+import io.pacekeeper.core.admin.Claimable;
+import io.pacekeeper.core.admin.ClearMoves;
+import io.pacekeeper.core.admin.EndClaims;
+import io.pacekeeper.core.admin.MoveResource;
+import io.pacekeeper.core.admin.Verb;
+import jakarta.servlet.http.HttpServletResponse;
+import java.time.Duration;
+import java.util.List;
+
+/** Reads the change that somebody asks for on the page. */
+final class PageVerbs {
+  private PageVerbs() {}
+
+  /**
+   * Without {@code minutes}, a change lasts until somebody ends it. A move is sticky unless the
+   * request says otherwise, because scripts rely on that; the dialog does say otherwise.
+   */
+  static Verb of(JsonNode request) {
+    String resource = request.path("resource").asText();
+    String node = request.path("node").asText();
+    String reason = request.path("reason").asText();
+    String minutes = request.path("minutes").asText("");
+    if (!minutes.matches("\\d{0,8}")) {
+      throw new Refusal(HttpServletResponse.SC_BAD_REQUEST, "badRequest");
+    }
+    Duration length = minutes.matches("0*") ? null : Duration.ofMinutes(Long.parseLong(minutes));
+    return switch (request.path("verb").asText()) {
+      case "move" ->
+          new MoveResource(resource, node, request.path("sticky").asBoolean(true), length);
+      case "ban" -> new BanResource(resource, node, length);
+      case "clear" -> new ClearMoves(resource, null);
+      case "disable" -> new AddClaim(Claimable.DISABLED, List.of(resource), null, reason, length);
+      case "enable" -> new EndClaims(Claimable.DISABLED, List.of(resource), null, false);
+      case "cleanup" -> AskNodes.cleanup(resource, null);
+      case "standby" -> new AddClaim(Claimable.STANDBY, List.of(node), null, reason, length);
+      case "unstandby" -> new EndClaims(Claimable.STANDBY, List.of(node), null, false);
+      default -> throw new Refusal(HttpServletResponse.SC_BAD_REQUEST, "badRequest");
+    };
+  }
+}
