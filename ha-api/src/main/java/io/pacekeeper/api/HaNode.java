@@ -211,10 +211,10 @@ public interface HaNode extends AutoCloseable {
 
   /**
    * Returns the administrator of this node's cluster, which moves, stops and repairs services on
-   * any node. Each change opens a connection of its own with this node's credentials, so the node
-   * need not be started. The history shows the name of the application as the author. So all its
-   * nodes are one owner of holds such as a standby, unless they name {@linkplain
-   * io.pacekeeper.api.admin.Change.Hold#ownedBy another}.
+   * any node. Each change opens a connection of its own with this node's credentials. It throws an
+   * {@link IllegalStateException} if the node is not started. The history shows the name of the
+   * application as the author. So all its nodes are one owner of holds such as a standby, unless
+   * they name {@linkplain io.pacekeeper.api.admin.Change.Hold#ownedBy another}.
    */
   default ClusterAdmin admin() {
     throw new UnsupportedOperationException("this node cannot administer its cluster");

@@ -256,7 +256,14 @@ final class RuntimeNode implements HaNode {
 
   @Override
   public ClusterAdmin admin() {
-    return settings.admin();
+    return settings.admin(
+        () -> {
+          // A layer creates its cluster's place in the store, which a mere preview must not do.
+          if (current() == null) {
+            throw notRunning();
+          }
+          return settings.layers().get();
+        });
   }
 
   @Override

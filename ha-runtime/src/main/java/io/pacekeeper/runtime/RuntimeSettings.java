@@ -87,8 +87,8 @@ record RuntimeSettings(
     return new LogContext(cluster, node);
   }
 
-  ClusterAdmin admin() {
-    return new LayerConnections(layers, readTimeout, Waiting.inRealTime(clock::now))
+  ClusterAdmin admin(Supplier<ClusterLayer> connections) {
+    return new LayerConnections(connections, readTimeout, Waiting.inRealTime(clock::now))
         .admin(cluster, node, options);
   }
 

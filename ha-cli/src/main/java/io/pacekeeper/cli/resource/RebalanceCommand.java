@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
       "Shows which resources would be placed better without their stickiness, and moves them.",
-      "Moves one at a time, and leaves no constraint behind. Ctrl-C undoes only the move in progress."
+      "Moves one at a time, and leaves no constraint behind. Ctrl-C withdraws only the move in progress."
     })
 public final class RebalanceCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

@@ -28,7 +28,7 @@ final class ResourceMove {
       description = {
         "Moves a resource to a node, and waits until it is active there. Leaves no constraint"
             + " behind.",
-        "Refused if it would not stay there without one. An interrupted move is undone."
+        "Refused if it would not stay there without one. An interrupted move is withdrawn."
       })
   static final class Move implements Callable<Integer> {
     @Spec private CommandSpec spec;

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public record BanResource(String resource, @Nullable String node, @Nullable Duration length)
     implements Verb {
   public BanResource {
+    Objects.requireNonNull(resource, "resource");
     Refusals.requirePositive("duration of a ban", length);
   }
 

@@ -5,6 +5,7 @@ import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.status.ClusterView;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param node only those that name this node; null for all
  */
 public record ClearMoves(String resource, @Nullable String node) implements Verb {
+  public ClearMoves {
+    Objects.requireNonNull(resource, "resource");
+  }
+
   @Override
   public Plan plan(ClusterView view, Requester caller) {
     ConfigChecks.requireDirectives(view);

@@ -92,6 +92,17 @@ public final class MoveConstraints {
     }
   }
 
+  /** Complains if the cluster leaves a resource alone, such as in maintenance. */
+  static void requireManaged(ClusterView view, ResourceTarget target, String verb) {
+    Inspection.Held held =
+        Scheduler.inspect(view.cib(), view.now()).held().get(target.first().id());
+    if (held != null) {
+      throw Refusals.notPossible(
+          "nothing changed: %s cannot %s: it %s; see pk resource explain %1$s"
+              .formatted(target.name(), verb, held.reason()));
+    }
+  }
+
   /** Complains if a resource is a clone, whose instances run on many nodes. */
   static void requireSingle(ResourceTarget target) {
     if (target.first().cloning() != null) {
@@ -146,6 +157,7 @@ public final class MoveConstraints {
   /** Returns the node where the cluster would run a resource if it were banned from its own. */
   static String otherNode(ClusterView view, ResourceTarget target, ChangeNote note) {
     String here = home(view, target);
+    requireManaged(view, target, "move");
     ResourceLocation ban = ban(target, here, null);
     ClusterView banned = view.with(DocumentKey.DIRECTIVES, Moves.with(directives(view), ban, note));
     String node = banned.forecast().nodeOf(ban.resource());

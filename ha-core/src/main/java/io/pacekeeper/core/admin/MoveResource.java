@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ public record MoveResource(
     String resource, @Nullable String node, boolean sticky, @Nullable Duration length)
     implements Verb {
   public MoveResource {
+    Objects.requireNonNull(resource, "resource");
     Refusals.requirePositive("duration of a move", length);
     if (length != null && !sticky) {
       throw Refusals.invalid("only a sticky move has a duration");
@@ -40,7 +42,7 @@ public record MoveResource(
     ClusterLookup.requireNode(view, to);
     ResourceTarget whole = target.whole(view);
     List<String> active = active(view, whole, target);
-    if (!sticky && Activities.areOnlyOn(view, active, to)) {
+    if (!sticky && Activities.areOnlyOn(view, active, to) && !isLeaving(view, active.get(0), to)) {
       return Plan.saying(resource + " is already on " + to + "; nothing changed");
     }
 
@@ -67,6 +69,11 @@ public record MoveResource(
     return sticky
         ? relocation.sticky(view, caller, messages)
         : relocation.temporary(view, caller, messages, Verb.saying(resource + " is on " + to));
+  }
+
+  private static boolean isLeaving(ClusterView view, String id, String node) {
+    String next = view.forecast().nodeOf(id);
+    return next != null && !next.equals(node);
   }
 
   private @Nullable Instant until(ClusterView view, Requester caller) {

@@ -3,6 +3,7 @@ package io.pacekeeper.core.admin;
 import io.pacekeeper.api.ClusterStatus.FailedOperation;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.status.ClusterView;
@@ -50,7 +51,8 @@ record Relocation(String name, ResourceLocation location, List<String> moving) {
             (later, by) -> remove(later, by, "done", List.of()).then(afterwards))
         .undoneBy(
             (later, by) -> remove(later, by, "taken back", replaced),
-            "the move of %s to %s was undone".formatted(name, node()),
+            "the move of %s to %s was withdrawn, but a start or stop that has begun goes on"
+                .formatted(name, node()),
             "the constraint %s stays until %s: remove it with pk resource clear %s"
                 .formatted(location.id(), caller.time(until), name));
   }
@@ -93,6 +95,11 @@ record Relocation(String name, ResourceLocation location, List<String> moving) {
           boolean arrived = Activities.areOnlyOn(view, moving, node());
           if (!arrived && !isStillWanted(view)) {
             throw new HaException("somebody else has moved or cleared " + name + " meanwhile");
+          }
+          NodeState target = view.cib().nodes().get(node());
+          if (!arrived && (target == null || target.membership() != NodeState.Membership.ONLINE)) {
+            throw new HaException(
+                "%s is not online any more, so %s cannot move there".formatted(node(), name));
           }
           return arrived;
         },

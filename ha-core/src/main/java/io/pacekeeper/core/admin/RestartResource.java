@@ -4,25 +4,41 @@ import com.google.common.base.Ascii;
 import io.pacekeeper.api.ChangeRefusedException.Reason;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.core.status.Forecast;
 import io.pacekeeper.core.whatif.ClusterSimulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /** Stops a resource or group and starts it again, in order with what depends on it. */
 public record RestartResource(String resource) implements Verb {
   private static final String OWNER = "restart by ";
-  private static final int ID_LENGTH = 8;
+
+  public RestartResource {
+    Objects.requireNonNull(resource, "resource");
+  }
 
   @Override
   public Plan plan(ClusterView view, Requester caller) {
     ConfigChecks.requireDirectives(view);
     ResourceTarget target = ResourceTarget.of(view, resource);
+    List<Claim> others =
+        target.ids().stream()
+            .flatMap(id -> holding(view, id).stream())
+            .filter(RestartResource::isOfRestart)
+            .toList();
+    if (!others.isEmpty()) {
+      throw Refusals.notPossible(
+          "%s is being restarted already: %s"
+              .formatted(resource, Claimable.describe(others, caller)));
+    }
     MoveConstraints.requireWanted(target);
     // What is not active now need not be active afterwards.
     List<String> active =
@@ -32,13 +48,14 @@ public record RestartResource(String resource) implements Verb {
     if (active.isEmpty()) {
       throw Refusals.notPossible(resource + " is not active, so it cannot be restarted");
     }
+    MoveConstraints.requireManaged(view, target, "restart");
     Duration timeout = caller.timeoutOr(Goal.DEFAULT_TIMEOUT);
     Duration length = timeout.plus(Goal.GRACE);
     Claim claim = new Claim(owner(caller), "", view.now(), view.now().plus(length));
 
     // The other members of a group stop with the first one.
     String first = active.get(0);
-    return claims(view, caller, first, all -> Claim.with(all, claim))
+    return claims(view, caller, first, "", all -> Claim.with(all, claim))
         .plan(List.of())
         .awaiting(
             Goal.of(
@@ -47,11 +64,11 @@ public record RestartResource(String resource) implements Verb {
                 later -> active.stream().allMatch(id -> Activities.isStopped(later, id)),
                 later -> Goal.late(resource, "stopped", timeout, "")),
             (later, by) ->
-                release(later, by, first)
+                release(later, by, first, ": stopped")
                     .plan(List.of(resource + ": stopped"))
                     .awaiting(started(active, timeout), Verb.saying(resource + " was restarted")))
         .undoneBy(
-            (later, by) -> release(later, by, first).plan(List.of()),
+            (later, by) -> release(later, by, first, ": cancelled").plan(List.of()),
             "the restart was cancelled",
             "%s stays stopped for up to %s: start it with pk resource enable %s --everybody"
                 .formatted(resource, Durations.format(length), resource));
@@ -66,23 +83,33 @@ public record RestartResource(String resource) implements Verb {
     return lines;
   }
 
-  /** Each restart has a claim of its own, so that one does not end the stop of another. */
   private static String owner(Requester caller) {
-    String id = " " + Ascii.truncate(caller.id(), ID_LENGTH, "");
-    return Ascii.truncate(OWNER + caller.name(), Refusals.MAX_OWNER - id.length(), "") + id;
+    return Ascii.truncate(OWNER + caller.name(), Refusals.MAX_OWNER, "");
   }
 
-  private Edits release(ClusterView view, Requester caller, String id) {
-    return claims(view, caller, id, all -> Claim.without(all, owner(caller)));
+  private static List<Claim> holding(ClusterView view, String id) {
+    return Claim.holding(Claimable.DISABLED.read(new Edits(view), id), view.now());
+  }
+
+  private static boolean isOfRestart(Claim claim) {
+    return claim.owner().startsWith(OWNER);
+  }
+
+  private Edits release(ClusterView view, Requester caller, String id, String how) {
+    return claims(view, caller, id, how, all -> Claim.without(all, owner(caller)));
   }
 
   private Edits claims(
-      ClusterView view, Requester caller, String id, UnaryOperator<List<Claim>> change) {
+      ClusterView view,
+      Requester caller,
+      String id,
+      String how,
+      UnaryOperator<List<Claim>> change) {
     Edits edits = new Edits(view);
     List<Claim> before = Claimable.DISABLED.read(edits, id);
     List<Claim> after = Refusals.checked(Reason.NOT_POSSIBLE, () -> change.apply(before));
     if (!after.equals(before)) {
-      Claimable.DISABLED.write(edits, id, after, caller.note(view, "restart of " + resource));
+      Claimable.DISABLED.write(edits, id, after, caller.note(view, "restart of " + resource + how));
     }
     return edits;
   }
@@ -101,16 +128,28 @@ public record RestartResource(String resource) implements Verb {
   }
 
   private void requirePlace(ClusterView view, String id) {
-    if (Activities.isStopped(view, id)
-        && Claimable.DISABLED.read(new Edits(view), id).stream()
-            .noneMatch(claim -> claim.owner().startsWith(OWNER))
-        && view.forecast().assignment().keySet().stream()
-            .map(InstanceName::resource)
-            .noneMatch(id::equals)
-        && view.forecast().actions().isEmpty()) {
+    List<Claim> claims = holding(view, id);
+    if (!Activities.isStopped(view, id) || claims.stream().anyMatch(RestartResource::isOfRestart)) {
+      return;
+    } else if (!claims.isEmpty()) {
       throw new HaException(
-          "%s was stopped, and cannot run on any node now; to see why, run pk resource explain %s"
-              .formatted(resource, resource));
+          "%s was stopped, and %s has disabled it meanwhile"
+              .formatted(resource, claims.get(0).owner()));
+    }
+    Forecast forecast = view.forecast();
+    if (forecast.actions().isEmpty()
+        && forecast.assignment().keySet().stream()
+            .map(InstanceName::resource)
+            .noneMatch(id::equals)) {
+      String failure =
+          Activities.failures(view, id).stream()
+              .filter(one -> one.operation() == Operation.START)
+              .map(one -> " (its start failed on %s: %s)".formatted(one.node(), one.reason()))
+              .findFirst()
+              .orElse("");
+      throw new HaException(
+          "%s was stopped, and cannot run on any node now%s; to see why, run pk resource explain %1$s"
+              .formatted(resource, failure));
     }
   }
 }

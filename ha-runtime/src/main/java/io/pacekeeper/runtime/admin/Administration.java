@@ -69,7 +69,7 @@ public final class Administration implements ClusterAdmin {
                 .run((view, by) -> verb.plan(existing(view), by)));
   }
 
-  /** A node that was never started could otherwise configure a cluster whose name is mistyped. */
+  /** A change must not come before the first node or the setup, which write the configuration. */
   private ClusterView existing(ClusterView view) {
     if (view.stored().stream().noneMatch(one -> one.key().equals(DocumentKey.CONFIG))) {
       throw new ChangeRefusedException(

@@ -222,9 +222,14 @@ final class MemoryWorld implements World {
   }
 
   @Override
-  public LayerConnections adminConnections(NodeSetup setup) {
+  public LayerConnections adminConnections(NodeSetup setup, Runnable check) {
     return new LayerConnections(
-        () -> newAdminLayer(setup.node()), ADMIN_TIMEOUT, new VirtualWaiting());
+        () -> {
+          check.run();
+          return newAdminLayer(setup.node());
+        },
+        ADMIN_TIMEOUT,
+        new VirtualWaiting());
   }
 
   private ClusterLayer newAdminLayer(String node) {

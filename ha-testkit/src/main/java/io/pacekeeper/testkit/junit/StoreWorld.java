@@ -177,8 +177,14 @@ final class StoreWorld implements World {
   }
 
   @Override
-  public LayerConnections adminConnections(NodeSetup setup) {
-    return new LayerConnections(() -> open(setup), READ_TIMEOUT, Waiting.inRealTime(clock::now));
+  public LayerConnections adminConnections(NodeSetup setup, Runnable check) {
+    return new LayerConnections(
+        () -> {
+          check.run();
+          return open(setup);
+        },
+        READ_TIMEOUT,
+        Waiting.inRealTime(clock::now));
   }
 
   private static ClusterLayer open(NodeSetup setup) {

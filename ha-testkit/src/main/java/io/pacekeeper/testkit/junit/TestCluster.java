@@ -156,7 +156,8 @@ public final class TestCluster implements AutoCloseable {
   public ClusterAdmin admin() {
     NodeBuilder<?> builder = world.newBuilder(ADMIN);
     builder.cluster(NAME).node(ADMIN);
-    return new Administration(world.adminConnections(NodeSetup.of(builder)), NAME, "test", null);
+    return new Administration(
+        world.adminConnections(NodeSetup.of(builder), () -> {}), NAME, "test", null);
   }
 
   private TestNode known(String name) {

@@ -277,13 +277,19 @@ final class TestNode implements HaNode {
 
   @Override
   public ClusterAdmin admin() {
-    return world.adminConnections(setup).admin(setup.cluster(), name(), setup.options());
+    return world
+        .adminConnections(setup, this::requireStarted)
+        .admin(setup.cluster(), name(), setup.options());
   }
 
-  private ClusterView view() {
+  private void requireStarted() {
     if (life() == null) {
       throw new IllegalStateException(name() + " is not started: call start() or join() first");
     }
+  }
+
+  private ClusterView view() {
+    requireStarted();
     return ClusterView.of(world.documents(), world.clock().now().wall());
   }
 

@@ -52,8 +52,12 @@ interface World extends AutoCloseable {
   /** Connects a node with the store. */
   StoreLink connect(NodeSetup setup, Timeline timeline);
 
-  /** Returns the connections for the changes of an administrator, on the network of this node. */
-  LayerConnections adminConnections(NodeSetup setup);
+  /**
+   * Returns the connections for the changes of an administrator, on the network of this node.
+   *
+   * @param check runs before each connection, and may throw
+   */
+  LayerConnections adminConnections(NodeSetup setup, Runnable check);
 
   /** Returns all documents of the cluster. */
   List<Stored> documents();

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -159,7 +160,7 @@ class ClusterAdminTest {
 
     assertThatThrownBy(admin.move("ledger", "node2")::apply)
         .isExactlyInstanceOf(HaException.class)
-        .hasMessageContainingAll("the disk is full", "the move of ledger to node2 was undone");
+        .hasMessageContainingAll("the disk is full", "the move of ledger to node2 was withdrawn");
 
     cluster.advance(MINUTE);
     assertThat(cluster.activeOn("ledger")).containsExactly("node3");
@@ -172,9 +173,56 @@ class ClusterAdminTest {
     cluster.pause("node2");
 
     assertThatThrownBy(() -> admin.move("ledger", "node2").applyAndWait(Duration.ofSeconds(2)))
-        .hasMessageContainingAll("ledger is not on node2 after 2", "was undone");
+        .hasMessageContainingAll("ledger is not on node2 after 2", "was withdrawn");
 
     assertThat(admin.clear("ledger").apply().changed()).isFalse();
+  }
+
+  @Test
+  void aMoveEndsWhenItsTargetIsLost() {
+    cluster.crash("node2");
+
+    assertThatThrownBy(admin.move("ledger", "node2")::apply)
+        .hasMessageStartingWith("node2 is not online any more");
+  }
+
+  @Test
+  void aServiceThatIsAboutToLeaveIsNotThereAlready() {
+    cluster.pause(Objects.requireNonNull(status().dc()).node());
+    admin.move("ledger", "node2").sticky().apply();
+
+    assertThat(admin.move("ledger", "node1").apply().changed()).isTrue();
+  }
+
+  @Test
+  void whatIsInMaintenanceIsNeitherRestartedNorMoved() {
+    admin.resourceMaintenance("mailer").apply();
+
+    assertRefused(admin.restart("mailer")::apply, Reason.NOT_POSSIBLE, "maintenance");
+    assertRefused(admin.move("mailer")::apply, Reason.NOT_POSSIBLE, "maintenance");
+  }
+
+  @Test
+  void aRestartNamesTheOneThatIsUnderWay() {
+    admin.disable("mailer").ownedBy("restart by ann").apply();
+
+    assertRefused(
+        admin.restart("mailer")::apply, Reason.NOT_POSSIBLE, "restarted already: restart by ann");
+  }
+
+  @Test
+  void aRestartThatFindsNoNodeNamesTheFailure() {
+    broken.addAll(cluster.nodes());
+
+    assertThatThrownBy(admin.restart("ledger")::apply).hasMessageContaining("the disk is full");
+  }
+
+  @Test
+  void aNodeThatHasLeftChangesNothing() {
+    cluster.node("node2").leave();
+
+    assertThatThrownBy(cluster.node("node2").admin().disable("mailer")::apply)
+        .hasMessageStartingWith("node2 is not started");
   }
 
   @Test
