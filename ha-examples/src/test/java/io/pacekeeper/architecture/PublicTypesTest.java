@@ -18,6 +18,7 @@ class PublicTypesTest {
       Set.of(
           "io.pacekeeper.agents",
           "io.pacekeeper.api",
+          "io.pacekeeper.api.admin",
           "io.pacekeeper.api.annotation",
           "io.pacekeeper.api.fencing",
           "io.pacekeeper.api.status",
