@@ -135,9 +135,8 @@ class DailyWorkTest {
         .contains("start-failure-is-fatal: true (was auto)");
     shop.failing.add("start search");
     assertThat(shop.refused("resource", "restart", "search"))
-        .isEqualTo(
-            "search was stopped, and cannot run on any node now; to see why, run pk resource"
-                + " explain search");
+        .startsWith("search was stopped, and cannot run on any node now (its start failed on node")
+        .endsWith("no disk); to see why, run pk resource explain search");
     assertThat(shop.status()).contains("search start on node", "failcount INFINITY");
     shop.failing.clear();
 
