@@ -21,7 +21,7 @@ public record AgentDefinition(String name, SortedMap<String, String> parameters)
    */
   public static final String FROM_FILE = "@file";
 
-  private static final int MOST_CHARACTERS = 16_000;
+  private static final int MAX_CHARACTERS = 16_000;
   private static final Pattern NAME =
       Pattern.compile(
           "ocf(:\\w[\\w.+-]{0,127}){2}|systemd:\\w[\\w.@:\\\\-]{0,254}|fence_[\\w.-]{1,127}");
@@ -44,10 +44,10 @@ public record AgentDefinition(String name, SortedMap<String, String> parameters)
       requireValid(parameter.getKey(), parameter.getValue());
       length += parameter.getKey().length() + parameter.getValue().length();
     }
-    if (length > MOST_CHARACTERS) {
+    if (length > MAX_CHARACTERS) {
       throw new IllegalArgumentException(
           "the parameters of %s have %s characters: leave at most %s"
-              .formatted(name, length, MOST_CHARACTERS));
+              .formatted(name, length, MAX_CHARACTERS));
     }
   }
 

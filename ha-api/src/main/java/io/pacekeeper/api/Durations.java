@@ -29,7 +29,7 @@ public final class Durations {
   private static final Pattern SECONDS = Pattern.compile("\\d{1,18}");
 
   /** Longer durations could not be converted to milliseconds. */
-  private static final Duration LONGEST = Duration.ofMillis(Long.MAX_VALUE);
+  private static final Duration MAX_DURATION = Duration.ofMillis(Long.MAX_VALUE);
 
   private static final Duration TEN_YEARS = Duration.ofDays(3652);
 
@@ -68,7 +68,7 @@ public final class Durations {
       throw new IllegalArgumentException(
           "'" + text + "' is negative: write a duration of zero or longer");
     }
-    if (size.compareTo(LONGEST) > 0) {
+    if (size.compareTo(MAX_DURATION) > 0) {
       throw new IllegalArgumentException("'" + text + "' is too long for a duration");
     }
     return size;

@@ -21,7 +21,7 @@ public record Explanation(
     String summary,
     List<NodeCase> nodes,
     @Nullable String remedy) {
-  private static final int MOST_NAMES = 3;
+  private static final int MAX_NAMES = 3;
 
   /** The name of the term that needs no line of its own if it is the only one. */
   private static final String PROMOTION_SCORE = "promotion score";
@@ -150,10 +150,10 @@ public record Explanation(
   }
 
   private static String join(List<String> names) {
-    int more = names.size() - MOST_NAMES;
+    int more = names.size() - MAX_NAMES;
     return more <= 1
         ? String.join(", ", names)
-        : String.join(", ", names.subList(0, MOST_NAMES)) + " and " + more + " more";
+        : String.join(", ", names.subList(0, MAX_NAMES)) + " and " + more + " more";
   }
 
   /** A line of text: the names of nodes, an optional score, and words. */

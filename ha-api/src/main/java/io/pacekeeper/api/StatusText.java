@@ -30,7 +30,7 @@ final class StatusText {
   private static final int INCARNATION_LENGTH = 8;
 
   /** The most confirmed deaths in the text; the status itself has all of them. */
-  private static final int MOST_FENCED = 5;
+  private static final int MAX_FENCED = 5;
 
   private final ClusterStatus status;
   private final DateTimeFormatter time;
@@ -320,8 +320,8 @@ final class StatusText {
   /** Returns the newest confirmed deaths as text, and the number of the others. */
   private List<String> newest(List<FencingEvent> events) {
     List<String> lines = new ArrayList<>();
-    events.stream().limit(MOST_FENCED).forEach(event -> lines.add(fencing(event)));
-    int more = events.size() - MOST_FENCED;
+    events.stream().limit(MAX_FENCED).forEach(event -> lines.add(fencing(event)));
+    int more = events.size() - MAX_FENCED;
     if (more > 0) {
       lines.add(more + " more: see pk fence history");
     }

@@ -15,16 +15,16 @@ final class ErrorMessages {
   private ErrorMessages() {}
 
   /** Reports an invalid command line. */
-  static int notUnderstood(ParameterException complaint, String[] args) {
-    CommandLine commandLine = complaint.getCommandLine();
+  static int notUnderstood(ParameterException refusal, String[] args) {
+    CommandLine commandLine = refusal.getCommandLine();
     String command = commandLine.getCommandSpec().qualifiedName();
-    StringBuilder line = new StringBuilder("pk: ").append(problem(complaint));
+    StringBuilder line = new StringBuilder("pk: ").append(problem(refusal));
     commandLine.getErr().println(line.append("; see ").append(command).append(" --help"));
     return ExitStatus.NOT_UNDERSTOOD;
   }
 
-  private static String problem(ParameterException complaint) {
-    if (complaint instanceof UnmatchedArgumentException unmatched
+  private static String problem(ParameterException refusal) {
+    if (refusal instanceof UnmatchedArgumentException unmatched
         && !unmatched.getUnmatched().isEmpty()) {
       String word = unmatched.getUnmatched().get(0);
       boolean option = word.startsWith("-");
@@ -37,7 +37,7 @@ final class ErrorMessages {
               word,
               SpellingSuggestion.of(word, unmatched.getSuggestions()));
     }
-    String message = firstLine(complaint);
+    String message = firstLine(refusal);
     return message.isEmpty()
         ? "invalid command line"
         : message.substring(0, 1).toLowerCase(Locale.ROOT) + message.substring(1);

@@ -38,10 +38,10 @@ class CommandLineTest {
         "status --cluster | pk: missing required parameter for option '--cluster' (NAME); see pk"
             + " status --help",
       })
-  void whatIsNotUnderstoodIsSaidInOneLine(String arguments, String complaint) {
+  void whatIsNotUnderstoodIsSaidInOneLine(String arguments, String refusal) {
     Run run = Run.pk(Map.of(), arguments.split(" "));
 
-    assertThat(run.err()).isEqualTo(complaint + "\n");
+    assertThat(run.err()).isEqualTo(refusal + "\n");
     assertThat(run.status()).isEqualTo(ExitStatus.NOT_UNDERSTOOD);
     assertThat(run.out()).isEmpty();
   }

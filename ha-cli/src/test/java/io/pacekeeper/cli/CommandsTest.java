@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the commands do to a cluster of two nodes, {@code shop}. */
 class CommandsTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @TempDir static Path folder;
   private static EmbeddedZooKeeper zooKeeper;
@@ -44,7 +44,7 @@ class CommandsTest {
     zooKeeper.start();
     node1 = builder("shop", "node1").join();
     node2 = builder("shop", "node2").join();
-    await().atMost(PATIENCE).until(() -> pk("status").out().contains("ledger  Started node1"));
+    await().atMost(TIMEOUT).until(() -> pk("status").out().contains("ledger  Started node1"));
   }
 
   @AfterAll
@@ -92,10 +92,10 @@ class CommandsTest {
   void aNodeInStandbyRunsNothingUntilItIsTakenOut() throws Exception {
     StringWriter watched = new StringWriter();
     Thread watcher = watch(watched);
-    await().atMost(PATIENCE).until(() -> watched.toString().contains("\"ledger\""));
+    await().atMost(TIMEOUT).until(() -> watched.toString().contains("\"ledger\""));
 
     assertThat(pk("node", "standby", "node1").out()).isEqualTo("node1 is now in standby\n");
-    await().atMost(PATIENCE).until(() -> pk("status").out().contains("ledger  Started node2"));
+    await().atMost(TIMEOUT).until(() -> pk("status").out().contains("ledger  Started node2"));
     assertThat(pk("node", "standby", "node1").out())
         .isEqualTo("node1 is already in standby; nothing changed\n");
     assertThat(pk("status").out()).contains("online, standby", " via pk node standby on ");
@@ -103,10 +103,10 @@ class CommandsTest {
         .contains("ledger is on node2", "node1", "standby");
 
     assertThat(pk("node", "unstandby", "node1").out()).isEqualTo("node1 is no longer in standby\n");
-    await().atMost(PATIENCE).until(() -> pk("status").out().contains("ledger  Started node1"));
+    await().atMost(TIMEOUT).until(() -> pk("status").out().contains("ledger  Started node1"));
 
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(watched.toString().lines())
@@ -117,7 +117,7 @@ class CommandsTest {
                     .asString()
                     .contains("{\"node\":\"node1\",\"phase\":\"started\""));
     watcher.interrupt();
-    watcher.join(PATIENCE.toMillis());
+    watcher.join(TIMEOUT.toMillis());
     assertThat(watcher.isAlive()).isFalse();
   }
 
@@ -139,7 +139,7 @@ class CommandsTest {
 
   @Test
   void theHistorySaysWhatHappenedAndWhoChangedWhat() throws Exception {
-    await().atMost(PATIENCE).until(() -> pk("history").out().contains(" is DC, term 1\n"));
+    await().atMost(TIMEOUT).until(() -> pk("history").out().contains(" is DC, term 1\n"));
 
     Run run = pk("history");
     JsonNode json = new ObjectMapper().readTree(pk("history", "--json").out());
@@ -157,9 +157,9 @@ class CommandsTest {
         .isNotEmpty()
         .allMatch(line -> line.contains("ledger"));
     assertThat(pk("history", "--since", "2099-01-01T00:00:00Z").out()).isEqualTo("no events\n");
-    assertComplaint(
+    assertRefused(
         pk("history", "--node", "node9"), "pk: unknown node node9; known nodes: node1, node2");
-    assertComplaint(
+    assertRefused(
         pk("history", "--since", "yesterday"),
         "pk: invalid time 'yesterday' for --since: write it like 30m, 2h, 7d or"
             + " 2026-01-31T12:00:00Z");
@@ -168,7 +168,7 @@ class CommandsTest {
   @Test
   void whatIsActiveIsExplainedWithSinceWhenAndWhy() {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(pk("resource", "explain", "ledger").out())
@@ -187,12 +187,12 @@ class CommandsTest {
 
   @Test
   void whatDoesNotExistIsNamedBesideWhatDoes() {
-    assertComplaint(
+    assertRefused(
         pk("node", "standby", "node9"), "pk: unknown node node9; known nodes: node1, node2");
-    assertComplaint(
+    assertRefused(
         pk("resource", "explain", "ledgr"),
         "pk: unknown resource ledgr (did you mean ledger?); known resources: ledger");
-    assertComplaint(
+    assertRefused(
         pk("resource", "explain", "ledger", "node9"),
         "pk: unknown node node9; known nodes: node1, node2");
     Run cluster = pk("status", "--cluster", "ship");
@@ -206,7 +206,7 @@ class CommandsTest {
 
     Run run = Run.pk(Map.of(), "status", "--zookeeper", "127.0.0.1:1", "--timeout", "1s");
 
-    assertComplaint(
+    assertRefused(
         run, "pk: ZooKeeper at 127.0.0.1:1 cannot be reached within 1s: connection refused");
     assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(8));
   }
@@ -243,7 +243,7 @@ class CommandsTest {
     try (HaNode damaged = builder("damaged", "node1").chroot("/damaged").join()) {
       assertThat(damaged.name()).isEqualTo("node1");
       String[] in = {"--chroot", "/damaged"};
-      await().atMost(PATIENCE).until(() -> pk(with(in, "status")).out().contains("Started node1"));
+      await().atMost(TIMEOUT).until(() -> pk(with(in, "status")).out().contains("Started node1"));
       overwrite("/damaged/damaged/config", "no json");
 
       Run status = pk(with(in, "status"));
@@ -256,8 +256,8 @@ class CommandsTest {
     }
   }
 
-  private static void assertComplaint(Run run, String complaint) {
-    assertThat(run.err()).isEqualTo(complaint + "\n");
+  private static void assertRefused(Run run, String refusal) {
+    assertThat(run.err()).isEqualTo(refusal + "\n");
     assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
     assertThat(run.out()).isEmpty();
   }

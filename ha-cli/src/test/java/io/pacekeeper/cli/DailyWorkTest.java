@@ -92,9 +92,9 @@ class DailyWorkTest {
     assertThat(shop.done("resource", "ban", "search", "node3", "--for", "2s"))
         .startsWith("search is kept away from node3 until ")
         .endsWith(": cli-ban-search-on-node3\n");
-    await().atMost(ShopCluster.PATIENCE).until(() -> !shop.home("search").equals("node3"));
+    await().atMost(ShopCluster.TIMEOUT).until(() -> !shop.home("search").equals("node3"));
     await()
-        .atMost(ShopCluster.PATIENCE)
+        .atMost(ShopCluster.TIMEOUT)
         .until(() -> !shop.done("constraint", "list").contains("cli-ban"));
   }
 
@@ -145,7 +145,7 @@ class DailyWorkTest {
             "node1: forgot the failures of search (INFINITY)\n",
             "node2: forgot the failures of search (INFINITY)\n",
             "node3: forgot the failures of search (INFINITY)\n");
-    await().atMost(ShopCluster.PATIENCE).until(() -> !shop.home("search").isEmpty());
+    await().atMost(ShopCluster.TIMEOUT).until(() -> !shop.home("search").isEmpty());
     assertThat(shop.status()).doesNotContain("Failed Resource Actions");
     assertThat(shop.done("resource", "cleanup", "search", "--node", "node1"))
         .isEqualTo("node1: there was no failure to forget\n");
@@ -168,7 +168,7 @@ class DailyWorkTest {
     assertThat(shop.active).containsEntry("billing", home);
     shop.done("resource", "cleanup", "billing", "--node", home);
     await()
-        .atMost(ShopCluster.PATIENCE)
+        .atMost(ShopCluster.TIMEOUT)
         .until(() -> shop.status().contains("billing  FAILED " + home + " (blocked)"));
     shop.failing.clear();
 
@@ -177,7 +177,7 @@ class DailyWorkTest {
             home
                 + ": forgot the failures of billing (INFINITY); the cluster may try again to stop"
                 + " billing\n");
-    await().atMost(ShopCluster.PATIENCE).until(() -> !shop.home("billing").isEmpty());
+    await().atMost(ShopCluster.TIMEOUT).until(() -> !shop.home("billing").isEmpty());
   }
 
   @Test
@@ -212,7 +212,7 @@ class DailyWorkTest {
     shop.monitored.clear();
     assertThat(shop.done("resource", "refresh", "ledger"))
         .contains("there was no failure to forget; monitors now ledger\n");
-    await().atMost(ShopCluster.PATIENCE).until(() -> shop.monitored.contains("ledger"));
+    await().atMost(ShopCluster.TIMEOUT).until(() -> shop.monitored.contains("ledger"));
   }
 
   @Test

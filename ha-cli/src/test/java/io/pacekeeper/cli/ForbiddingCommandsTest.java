@@ -62,7 +62,7 @@ class ForbiddingCommandsTest {
             .resource(
                 Resource.of("c", () -> new Agent("c")).ticket("site", LossPolicy.STOP).build())
             .join();
-    await().atMost(ShopCluster.PATIENCE).until(() -> started.contains("a"));
+    await().atMost(ShopCluster.TIMEOUT).until(() -> started.contains("a"));
   }
 
   @AfterEach
@@ -77,12 +77,12 @@ class ForbiddingCommandsTest {
     assertThat(pk("node maintenance node1").status()).isEqualTo(ExitStatus.DONE);
 
     firstStartMayEnd.countDown();
-    await().atMost(ShopCluster.PATIENCE).until(() -> pk("status").out().contains("Started node1"));
+    await().atMost(ShopCluster.TIMEOUT).until(() -> pk("status").out().contains("Started node1"));
     assertThat(pk("status").out()).doesNotContain("Starting");
     assertThat(started).containsExactly("a");
 
     pk("node unmaintenance node1");
-    await().atMost(ShopCluster.PATIENCE).until(() -> started.contains("b"));
+    await().atMost(ShopCluster.TIMEOUT).until(() -> started.contains("b"));
   }
 
   @Test

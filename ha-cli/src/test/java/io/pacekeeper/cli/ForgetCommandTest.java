@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Commands that remove what the cluster may have dropped by itself. */
 class ForgetCommandTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @TempDir Path folder;
 
@@ -39,7 +39,7 @@ class ForgetCommandTest {
               .resource(resource("search"))
               .join()) {
         await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .until(() -> Run.pk(environment, "status").status() == ExitStatus.DONE);
         Run run = Run.pk(environment, "resource", "forget", "search");
         assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
@@ -51,7 +51,7 @@ class ForgetCommandTest {
         Run.pk(environment, "resource", "disable", "search");
         node.remove("search");
         await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .untilAsserted(
                 () ->
                     assertThat(Run.pk(environment, "status").out())
@@ -63,7 +63,7 @@ class ForgetCommandTest {
 
         node.add(resource("search"));
         await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .until(() -> Run.pk(environment, "status").out().contains("search  Started node1"));
       }
     }
@@ -82,7 +82,7 @@ class ForgetCommandTest {
               .startupDelay(Duration.ZERO)
               .resource(resource("mail"))
               .join()) {
-        await().atMost(PATIENCE).until(() -> node.isActive("mail"));
+        await().atMost(TIMEOUT).until(() -> node.isActive("mail"));
       }
       assertThat(Run.pk(environment, "cluster", "node", "delete", "pod1").err()).isEmpty();
       assertThat(Run.pk(environment, "history").out())

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The verbs of {@code pk} with the group {@code books}, what follows it, and a clone. */
 class GroupCommandTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @TempDir static Path folder;
   private static EmbeddedZooKeeper zooKeeper;
@@ -52,7 +52,7 @@ class GroupCommandTest {
               .resource(service("cache").cloned(clone -> {}).build())
               .join());
     }
-    await().atMost(PATIENCE).until(() -> done("resource", "locate", "billing").contains(" on: "));
+    await().atMost(TIMEOUT).until(() -> done("resource", "locate", "billing").contains(" on: "));
   }
 
   private static Resource.Builder service(String id) {
@@ -151,7 +151,7 @@ class GroupCommandTest {
         .endsWith("no resource is active on " + here + "\n");
     assertAllOn(there);
     done("node", "unstandby", here);
-    await().atMost(PATIENCE).until(() -> done("resource", "locate", "cache").contains(here));
+    await().atMost(TIMEOUT).until(() -> done("resource", "locate", "cache").contains(here));
   }
 
   @Test
@@ -238,7 +238,7 @@ class GroupCommandTest {
       move.destroyForcibly();
     }
     assertThat(done("constraint", "list")).doesNotContain("cli-prefer");
-    await().atMost(PATIENCE).until(() -> done("resource", "locate", "billing").contains(" on: "));
+    await().atMost(TIMEOUT).until(() -> done("resource", "locate", "billing").contains(" on: "));
   }
 
   @Test

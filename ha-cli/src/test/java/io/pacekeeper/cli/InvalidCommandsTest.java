@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class InvalidCommandsTest {
   private static final Path TABLE = Path.of("src/test/resources/invalid-commands.txt");
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @TempDir static Path folder;
   private static EmbeddedZooKeeper zooKeeper;
@@ -67,7 +67,7 @@ class InvalidCommandsTest {
     }
     done("cluster", "setup", "shop", "node1", "node2", "--start", "--enable");
     done("access", "grant", "operator", "anna", "--password-file", path("anna.secret"));
-    await().atMost(PATIENCE).until(() -> pk("status").out().contains("ledger  Started node1"));
+    await().atMost(TIMEOUT).until(() -> pk("status").out().contains("ledger  Started node1"));
     Files.writeString(folder.resolve("stale.json"), pk("config", "show").out());
     done("property", "set", "history-limit=50");
     String config = pk("config", "show").out();
@@ -94,7 +94,7 @@ class InvalidCommandsTest {
 
   private static void done(String... arguments) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(pk(arguments)).extracting(Run::status).isEqualTo(0));
   }
 
@@ -110,9 +110,9 @@ class InvalidCommandsTest {
    *
    * @param status the exit status
    * @param arguments the arguments of {@code pk}
-   * @param complaint the exact message
+   * @param refusal the exact message
    */
-  record InvalidCommand(int status, List<String> arguments, String complaint) {
+  record InvalidCommand(int status, List<String> arguments, String refusal) {
     @Override
     public String toString() {
       return "pk " + String.join(" ", arguments);
@@ -132,7 +132,7 @@ class InvalidCommandsTest {
                 .replace(zooKeeper.connectString(), "SERVERS")
                 .replaceAll(" by \\S+ via", " by USER via")
                 .replaceAll(" at \\d{4}-[-0-9:TZ. ]+(UTC)?", " at TIME"))
-        .isEqualTo("pk: " + use.complaint() + "\n");
+        .isEqualTo("pk: " + use.refusal() + "\n");
     assertThat(run.status()).isEqualTo(use.status());
     assertThat(run.out()).isEmpty();
     assertThat(documents()).isEqualTo(before);

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code pk-guard} in an image that has a shell and no other program in its {@code PATH}. */
@@ -54,7 +55,7 @@ class PkGuardTest {
   void afterASignalItWaitsForItsCommandAndEndsWithThatStatus() throws Exception {
     String drainsUntilInputEnds =
         "trap ': >draining; read line; exit 7' TERM; : >begun; while :; do /bin/sleep 0.05; done";
-    Process guard = guard(List.of(), "60", drainsUntilInputEnds);
+    Process guard = guard(List.of(), "PK_GUARD_TIMEOUT=60", drainsUntilInputEnds);
     await().until(() -> Files.exists(folder.resolve("begun")) && catchesTerm(guard));
 
     guard.toHandle().destroy();
@@ -68,26 +69,28 @@ class PkGuardTest {
   @Test
   void asProcessOneItLetsTheCompanionFinish() throws Exception {
     // A number with a leading zero is not an octal one.
-    Process guard = guard(container(), "090", "(/bin/sleep 0.3; : >reported) & exit 7");
+    Process guard =
+        guard(container(), "PK_GUARD_TIMEOUT=090", "(/bin/sleep 0.3; : >reported) & exit 7");
 
     assertEndsSilently(guard, 7);
     assertThat(folder.resolve("reported")).exists();
   }
 
-  @Test
-  void itGivesUpOnACompanionWhenItsPatienceEnds() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"PK_GUARD_TIMEOUT", "PK_GUARD_PATIENCE"})
+  void itGivesUpOnACompanionAfterItsTimeout(String variable) throws Exception {
     List<String> container = container();
     long begun = System.nanoTime();
-    Process guard = guard(container, "1", "(/bin/sleep 600; :) & exit 7");
+    Process guard = guard(container, variable + "=1", "(/bin/sleep 600; :) & exit 7");
 
     assertEndsSilently(guard, 7);
     assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofMillis(900));
   }
 
   /** Runs a script whose subshells look like companions, because they have its command line. */
-  private Process guard(List<String> container, String patience, String script) throws IOException {
+  private Process guard(List<String> container, String setting, String script) throws IOException {
     List<String> command = new ArrayList<>(container);
-    command.addAll(List.of("env", "PATH=", "PK_GUARD_PATIENCE=" + patience));
+    command.addAll(List.of("env", "PATH=", setting));
     command.addAll(List.of(shell.split(" ")));
     command.addAll(List.of(GUARD.toString(), "--", "/bin/sh", "-c", script, COMPANION));
     Process process =

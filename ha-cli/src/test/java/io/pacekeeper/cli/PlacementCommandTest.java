@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Capacity and health of two nodes that run, by the commands of an administrator. */
 class PlacementCommandTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir Path folder;
   private EmbeddedZooKeeper zooKeeper;
@@ -42,7 +42,7 @@ class PlacementCommandTest {
     zooKeeper.start();
     large = node("node1", 100);
     small = node("node2", 60);
-    await().atMost(PATIENCE).until(() -> places().size() == 3);
+    await().atMost(TIMEOUT).until(() -> places().size() == 3);
   }
 
   private HaNode node(String name, int memory) {
@@ -87,7 +87,7 @@ class PlacementCommandTest {
   }
 
   private void awaitPlaces(String... places) {
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(places()).containsExactly(places));
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(places()).containsExactly(places));
   }
 
   @Test
@@ -97,7 +97,7 @@ class PlacementCommandTest {
     done("resource", "meta", "c", "resource-stickiness=0");
     done("node", "utilization", "node2", "memory=20");
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(places()).contains("a node1", "b node1"));
 
     assertThat(done("node", "utilization"))
@@ -108,7 +108,7 @@ class PlacementCommandTest {
 
     done("resource", "utilization", "a", "memory=90");
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(pk("status").out())
@@ -117,7 +117,7 @@ class PlacementCommandTest {
 
     done("resource", "utilization", "a", "memory=");
     done("node", "utilization", "node2", "memory=");
-    await().atMost(PATIENCE).until(() -> places().size() == 3);
+    await().atMost(TIMEOUT).until(() -> places().size() == 3);
     assertThat(done("resource", "utilization", "a")).contains("  a:\n    memory=50\n");
   }
 
@@ -160,11 +160,11 @@ class PlacementCommandTest {
     System.gc();
     done("property", "set", "node-health-heap=1%", "node-health-dampening=0s");
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(done("node", "attribute")).contains("#health-heap=red"));
     done("property", "set", "node-health-heap=off");
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(done("node", "attribute")).doesNotContain("#health-heap"));
     assertThat(held).hasSize(100_000_000);
   }

@@ -59,11 +59,11 @@ class PolicyCommandTest {
       assertThat(shop.refused("ticket", "revoke", "site")).contains("this would fence " + home);
       shop.done("ticket", "revoke", "site", "--force");
       await()
-          .atMost(ShopCluster.PATIENCE)
+          .atMost(ShopCluster.TIMEOUT)
           .untilAsserted(
               () -> assertThat(shop.done("history")).contains("whose ticket site is revoked"));
       await()
-          .atMost(ShopCluster.PATIENCE)
+          .atMost(ShopCluster.TIMEOUT)
           .untilAsserted(() -> assertThat(shop.done("status")).contains("needs the ticket site"));
       assertThat(shop.twice).isEmpty();
     }

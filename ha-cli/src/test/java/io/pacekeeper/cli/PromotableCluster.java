@@ -28,7 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * ledger that may run once.
  */
 final class PromotableCluster implements AutoCloseable {
-  static final Duration PATIENCE = Duration.ofSeconds(30);
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration LONG = Duration.ofSeconds(10);
 
   private final EmbeddedZooKeeper zooKeeper;
@@ -79,17 +79,15 @@ final class PromotableCluster implements AutoCloseable {
   }
 
   void awaitPromoted(String... on) {
-    await()
-        .atMost(PATIENCE)
-        .untilAsserted(() -> assertThat(promoted).containsExactlyInAnyOrder(on));
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(promoted).containsExactlyInAnyOrder(on));
   }
 
   void awaitLedger(String... on) {
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(ledgers).containsExactlyInAnyOrder(on));
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(ledgers).containsExactlyInAnyOrder(on));
   }
 
   void awaitDeeds(String... done) {
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(deeds).containsExactly(done));
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(deeds).containsExactly(done));
   }
 
   /** Runs a command that succeeds, and returns what it wrote. */

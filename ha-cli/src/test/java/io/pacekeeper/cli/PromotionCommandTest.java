@@ -72,7 +72,7 @@ class PromotionCommandTest {
   void asManyArePromotedAsTheAdministratorSays() {
     shop.most = 2;
     shop.done("resource", "meta", "store", "promoted-max=2");
-    await().atMost(PromotableCluster.PATIENCE).until(() -> shop.promoted.size() == 2);
+    await().atMost(PromotableCluster.TIMEOUT).until(() -> shop.promoted.size() == 2);
     assertThat(shop.promoted).contains("node1");
     shop.done("resource", "meta", "store", "promoted-max=");
     shop.awaitPromoted("node1");
@@ -98,7 +98,7 @@ class PromotionCommandTest {
   void withoutTheLockItMovesAndComesBack() {
     shop.done("cluster", "stop", "node3");
     await()
-        .atMost(PromotableCluster.PATIENCE)
+        .atMost(PromotableCluster.TIMEOUT)
         .until(() -> shop.ledgers.size() == 1 && !shop.ledgers.contains("node3"));
     shop.done("cluster", "start", "node3");
     shop.awaitLedger("node3");

@@ -113,7 +113,7 @@ class SameChangesTest {
       ZooKeeperClusterClient client, Consumer<Request> tool) {
     List<String> states = new ArrayList<>();
     for (Request request : TABLE) {
-      client.admin().clear("billing").applyAndWait(ShopCluster.PATIENCE); // Only waits for rest.
+      client.admin().clear("billing").applyAndWait(ShopCluster.TIMEOUT); // Only waits for rest.
       Instant begun = Instant.now();
       tool.accept(request);
       List<Object> state = new ArrayList<>();
@@ -155,7 +155,7 @@ class SameChangesTest {
     HttpResponse<String> answer =
         await()
             .pollDelay(Duration.ZERO)
-            .atMost(ShopCluster.PATIENCE)
+            .atMost(ShopCluster.TIMEOUT)
             .until(
                 () -> {
                   request.put(

@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
 
 /** A cluster of three nodes, {@code shop}, whose services fail when they are told to. */
 final class ShopCluster implements AutoCloseable {
-  static final Duration PATIENCE = Duration.ofSeconds(30);
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final EmbeddedZooKeeper zooKeeper;
   private final List<HaNode> nodes = new ArrayList<>();
@@ -53,12 +53,12 @@ final class ShopCluster implements AutoCloseable {
               .companion(Companion.OFF)
               .attribute("zone", node.equals("node3") ? "east" : "west")
               .resource(resource("ledger", node).prefers("node1", 100).build())
-              .resource(resource("billing", node).stop(PATIENCE, OnFail.BLOCK).build())
+              .resource(resource("billing", node).stop(TIMEOUT, OnFail.BLOCK).build())
               .resource(resource("search", node).build())
               .join());
     }
-    await().atMost(PATIENCE).until(() -> active.size() == 3);
-    await().atMost(PATIENCE).until(() -> !home("ledger").isEmpty());
+    await().atMost(TIMEOUT).until(() -> active.size() == 3);
+    await().atMost(TIMEOUT).until(() -> !home("ledger").isEmpty());
   }
 
   private Resource.Builder resource(String id, String node) {
@@ -95,9 +95,9 @@ final class ShopCluster implements AutoCloseable {
   /** Runs a command that fails and changes nothing that is stored but leases. */
   String refusedWithoutTrace(String... arguments) {
     String before = stored();
-    String complaint = refused(arguments);
+    String refusal = refused(arguments);
     assertThat(stored()).isEqualTo(before);
-    return complaint;
+    return refusal;
   }
 
   private String stored() {
@@ -117,7 +117,7 @@ final class ShopCluster implements AutoCloseable {
   }
 
   void awaitHome(String resource, String node) {
-    await().atMost(PATIENCE).until(() -> home(resource).equals(node));
+    await().atMost(TIMEOUT).until(() -> home(resource).equals(node));
   }
 
   String connectString() {

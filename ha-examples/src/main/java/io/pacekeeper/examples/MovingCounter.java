@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 @HaResource("counter")
 public class MovingCounter {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration RETRY = Duration.ofMillis(20);
   private static final InetAddress HOST = InetAddress.getLoopbackAddress();
 
@@ -78,12 +78,12 @@ public class MovingCounter {
 
   /** The client: asks the counter wherever it is now. */
   public static long next(HaNode node) {
-    long until = System.nanoTime() + PATIENCE.toNanos();
+    long until = System.nanoTime() + TIMEOUT.toNanos();
     while (System.nanoTime() - until < 0) {
       Optional<String> port = node.locate("counter").map(found -> found.published().get("port"));
       if (port.isPresent()) {
         try (Socket socket = new Socket(HOST, Integer.parseInt(port.get()))) {
-          socket.setSoTimeout((int) PATIENCE.toMillis());
+          socket.setSoTimeout((int) TIMEOUT.toMillis());
           return new DataInputStream(socket.getInputStream()).readLong();
         } catch (IOException moving) {
           // Its next node publishes another port soon.

@@ -41,7 +41,7 @@ class ArchitectureTest {
   private static final String CLI = "io.pacekeeper.cli..";
   private static final String EXAMPLES = "io.pacekeeper.examples..";
 
-  private static final int MOST_TYPES = 35;
+  private static final int MAX_TYPES = 35;
 
   /**
    * Packages that may have more types: the first release promised their types under their full
@@ -343,9 +343,9 @@ class ArchitectureTest {
         CLASSES.stream()
             .filter(type -> type.isTopLevelClass() && !type.getSimpleName().equals("package-info"))
             .collect(groupingBy(JavaClass::getPackageName, TreeMap::new, counting()));
-    types.values().removeIf(count -> count <= MOST_TYPES);
+    types.values().removeIf(count -> count <= MAX_TYPES);
     assertThat(types.keySet())
-        .as("packages with more than %d top-level types", MOST_TYPES)
+        .as("packages with more than %d top-level types", MAX_TYPES)
         .isSubsetOf(LARGE_PACKAGES);
   }
 

@@ -35,7 +35,7 @@ class SourcesTest {
           "ha-examples",
           "benchmarks");
 
-  private static final int MOST_LINES = 500;
+  private static final int MAX_LINES = 500;
 
   private static List<SourceFile> main;
   private static List<SourceFile> tests;
@@ -73,9 +73,9 @@ class SourcesTest {
   @Test
   void noFileIsLongerThanAReaderCanFollow() {
     assertThat(Stream.concat(main.stream(), tests.stream()))
-        .filteredOn(file -> file.lines() > MOST_LINES)
+        .filteredOn(file -> file.lines() > MAX_LINES)
         .extracting(SourceFile::fileName)
-        .as("files of more than %d lines", MOST_LINES)
+        .as("files of more than %d lines", MAX_LINES)
         .isEmpty();
   }
 

@@ -77,7 +77,7 @@ class ThreadsTest {
           "HostCleanup",
           "KillNotice",
           "PipeFeed",
-          "ZooKeeperDeathRecord",
+          "ZooKeeperDeathReporter",
           "DedicatedSession",
           "BlockingLayer",
           "LocalNetwork");

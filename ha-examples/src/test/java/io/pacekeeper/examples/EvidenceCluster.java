@@ -39,7 +39,7 @@ final class EvidenceCluster implements AutoCloseable {
   /** The path of the cluster's documents. */
   static final String ROOT = "/pacekeeper/" + NAME;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final Path folder;
   private final Shape shape;
@@ -272,7 +272,7 @@ final class EvidenceCluster implements AutoCloseable {
   }
 
   private void awaitDeath(String name) throws Exception {
-    ends.get(name).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    ends.get(name).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** Notes that nothing of a node's JVM ran any more from this time on. */
@@ -381,7 +381,7 @@ final class EvidenceCluster implements AutoCloseable {
   }
 
   static ConditionFactory patiently() {
-    return await().atMost(PATIENCE).pollInterval(Duration.ofMillis(50));
+    return await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(50));
   }
 
   /** Returns when a time has passed. */

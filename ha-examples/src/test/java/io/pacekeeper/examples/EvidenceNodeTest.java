@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class EvidenceNodeTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int RESOURCES = 6;
 
   @TempDir Path folder;
@@ -59,10 +59,10 @@ class EvidenceNodeTest {
     awaitActive(Map.of("node2", RESOURCES / 2, "node3", RESOURCES / 2));
     second.process().toHandle().destroy();
     awaitActive(Map.of("node3", RESOURCES));
-    await().atMost(PATIENCE).until(() -> !second.process().isAlive());
+    await().atMost(TIMEOUT).until(() -> !second.process().isAlive());
     assertThat(second.process().exitValue()).as(second.output()).isZero();
     third.process().toHandle().destroy();
-    await().atMost(PATIENCE).until(() -> !third.process().isAlive());
+    await().atMost(TIMEOUT).until(() -> !third.process().isAlive());
 
     EvidenceCheck check = check();
     assertThat(check.violations()).isEmpty();
@@ -102,7 +102,7 @@ class EvidenceNodeTest {
             folder.resolve("evidence").toString());
     nodes.add(node);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .failFast(() -> assertThat(node.process().isAlive()).as(node.output()).isTrue())
         .until(() -> node.output().lines().anyMatch("READY"::equals));
     return node;
@@ -115,7 +115,7 @@ class EvidenceNodeTest {
 
   private void awaitActive(Map<String, Integer> expected) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () -> {
               Map<String, Integer> active = new TreeMap<>();

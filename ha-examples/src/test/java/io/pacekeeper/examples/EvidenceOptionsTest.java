@@ -67,8 +67,8 @@ class EvidenceOptionsTest {
         "--lese 3s | there is no option --lese",
         "--cluster | the option --cluster needs a value",
       })
-  void whatIsMissingOrUnknownIsNamed(String arguments, String complaint) {
-    assertThatThrownBy(() -> EvidenceOptions.parse(arguments.split(" "))).hasMessage(complaint);
+  void whatIsMissingOrUnknownIsNamed(String arguments, String refusal) {
+    assertThatThrownBy(() -> EvidenceOptions.parse(arguments.split(" "))).hasMessage(refusal);
   }
 
   @ParameterizedTest
@@ -81,8 +81,8 @@ class EvidenceOptionsTest {
         "--deadlock start | the option --deadlock takes stop or monitor, not 'start'",
         "--stickiness x | the option --stickiness takes a number from 0 on, not 'x'",
       })
-  void whatCannotBeReadIsNamed(String arguments, String complaint) {
+  void whatCannotBeReadIsNamed(String arguments, String refusal) {
     assertThatThrownBy(() -> EvidenceOptions.parse((REQUIRED + " " + arguments).split(" ")))
-        .hasMessage(complaint);
+        .hasMessage(refusal);
   }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every example does what it says, in JVMs of its own. */
 class ExamplesTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir Path folder;
   private final List<ChildJvm> nodes = new ArrayList<>();
@@ -51,7 +51,7 @@ class ExamplesTest {
     ChildJvm node = start(example, "node1");
 
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .failFast(() -> assertThat(node.process().isAlive()).as(node.output()).isTrue())
         .untilAsserted(() -> assertThat(node.output()).contains(sign));
   }
@@ -72,11 +72,11 @@ class ExamplesTest {
   @Test
   void anExampleLeavesWhenItIsAskedTo() throws Exception {
     ChildJvm node = start(Ledger.class, "node1");
-    await().atMost(PATIENCE).until(() -> node.output().contains("ledger is open"));
+    await().atMost(TIMEOUT).until(() -> node.output().contains("ledger is open"));
 
     node.process().toHandle().destroy();
 
-    await().atMost(PATIENCE).until(() -> !node.process().isAlive());
+    await().atMost(TIMEOUT).until(() -> !node.process().isAlive());
     assertThat(node.output()).contains("ledger is closed").contains("node1 left");
   }
 
@@ -84,7 +84,7 @@ class ExamplesTest {
   void theOlderOfTwoLedgersIsRefused() throws Exception {
     ChildJvm both = start(FencedLedger.class, "node1");
 
-    assertThat(both.process().waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(both.process().waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
 
     assertThat(both.output())
         .contains("booked 100, so it is 100", "booked 10, so it is 110", "booked 1, so it is 111")
@@ -96,11 +96,11 @@ class ExamplesTest {
   @Tag("thorough")
   void theCacheIsInTheWest() throws IOException {
     ChildJvm east = start(CacheInTheWest.class, "node1", "east", "16");
-    await().atMost(PATIENCE).until(() -> east.output().contains("cache is warm"));
+    await().atMost(TIMEOUT).until(() -> east.output().contains("cache is warm"));
 
     ChildJvm west = start(CacheInTheWest.class, "node2", "west", "16");
 
-    await().atMost(PATIENCE).until(() -> west.output().contains("cache is warm"));
+    await().atMost(TIMEOUT).until(() -> west.output().contains("cache is warm"));
     assertThat(east.output()).contains("cache is empty");
   }
 
@@ -108,11 +108,11 @@ class ExamplesTest {
   @Tag("thorough")
   void theCacheIsNeverWhereThereIsLittleMemory() throws IOException {
     ChildJvm small = start(CacheInTheWest.class, "node1", "west", "2");
-    await().atMost(PATIENCE).until(() -> small.output().contains("is DC"));
+    await().atMost(TIMEOUT).until(() -> small.output().contains("is DC"));
 
     ChildJvm large = start(CacheInTheWest.class, "node2", "east", "16");
 
-    await().atMost(PATIENCE).until(() -> large.output().contains("cache is warm"));
+    await().atMost(TIMEOUT).until(() -> large.output().contains("cache is warm"));
     assertThat(small.output()).doesNotContain("cache is warm");
   }
 
@@ -120,14 +120,14 @@ class ExamplesTest {
   @Tag("thorough")
   void aReplicaTakesThePlaceOfThePrimary() throws IOException {
     ChildJvm first = start(ReplicatedStore.class, "node1", "10");
-    await().atMost(PATIENCE).until(() -> first.output().contains("store leads with token"));
+    await().atMost(TIMEOUT).until(() -> first.output().contains("store leads with token"));
     ChildJvm second = start(ReplicatedStore.class, "node2", "5");
-    await().atMost(PATIENCE).until(() -> second.output().contains("store follows"));
+    await().atMost(TIMEOUT).until(() -> second.output().contains("store follows"));
     assertThat(second.output()).doesNotContain("store leads");
 
     first.process().destroyForcibly();
 
-    await().atMost(PATIENCE).until(() -> second.output().contains("store leads with token"));
+    await().atMost(TIMEOUT).until(() -> second.output().contains("store leads with token"));
     assertThat(token(second)).isGreaterThan(token(first));
   }
 
@@ -143,8 +143,8 @@ class ExamplesTest {
     ChildJvm first = start(FrontEnd.class, "node1");
     ChildJvm second = start(FrontEnd.class, "node2");
 
-    await().atMost(PATIENCE).until(() -> first.output().contains("front end is open"));
-    await().atMost(PATIENCE).until(() -> second.output().contains("front end is open"));
+    await().atMost(TIMEOUT).until(() -> first.output().contains("front end is open"));
+    await().atMost(TIMEOUT).until(() -> second.output().contains("front end is open"));
     assertThat(first.output()).doesNotContain("front end is closed");
   }
 
@@ -153,11 +153,11 @@ class ExamplesTest {
   void theShardsOfADeadNodeAreDoneElsewhere() throws IOException {
     ChildJvm first = start(Shards.class, "node1");
     ChildJvm second = start(Shards.class, "node2");
-    await().atMost(PATIENCE).until(() -> running(first) + running(second) == 3);
+    await().atMost(TIMEOUT).until(() -> running(first) + running(second) == 3);
 
     first.process().destroyForcibly();
 
-    await().atMost(PATIENCE).until(() -> running(second) == 3);
+    await().atMost(TIMEOUT).until(() -> running(second) == 3);
   }
 
   /** Returns how many shards a node has started and not stopped. */
@@ -170,14 +170,14 @@ class ExamplesTest {
   @Tag("thorough")
   void whatIsTiedStartsInItsOrderAndStopsInReverse() throws Exception {
     ChildJvm node = start(TiedServices.class, "node1");
-    await().atMost(PATIENCE).until(() -> node.output().contains("billing starts"));
-    await().atMost(PATIENCE).until(() -> node.output().contains("backup starts"));
+    await().atMost(TIMEOUT).until(() -> node.output().contains("billing starts"));
+    await().atMost(TIMEOUT).until(() -> node.output().contains("backup starts"));
     assertThat(node.output())
         .containsSubsequence("disk starts", "database starts", "reports starts", "billing starts");
 
     node.process().toHandle().destroy();
 
-    await().atMost(PATIENCE).until(() -> !node.process().isAlive());
+    await().atMost(TIMEOUT).until(() -> !node.process().isAlive());
     assertThat(node.output())
         .containsSubsequence("billing stops", "reports stops", "database stops", "disk stops");
   }
@@ -186,13 +186,13 @@ class ExamplesTest {
   @Tag("thorough")
   void whatDoesNotFitWaitsForANodeWithRoom() throws IOException {
     ChildJvm small = start(RoomForAll.class, "node1", "8");
-    await().atMost(PATIENCE).until(() -> small.output().contains("index starts"));
+    await().atMost(TIMEOUT).until(() -> small.output().contains("index starts"));
     pk("property", "set", "placement-strategy=balanced");
-    await().atMost(PATIENCE).until(() -> small.output().contains("index stops"));
+    await().atMost(TIMEOUT).until(() -> small.output().contains("index stops"));
 
     ChildJvm other = start(RoomForAll.class, "node2", "4");
 
-    await().atMost(PATIENCE).until(() -> other.output().contains("index starts"));
+    await().atMost(TIMEOUT).until(() -> other.output().contains("index starts"));
     assertThat(small.output()).doesNotContain("search stops");
   }
 
@@ -200,13 +200,13 @@ class ExamplesTest {
   @Tag("thorough")
   void nothingRunsWhereTheDiskIsFull() throws IOException {
     ChildJvm full = start(DiskHealth.class, "node1", "1000000000000");
-    await().atMost(PATIENCE).until(() -> full.output().contains("archive is open"));
+    await().atMost(TIMEOUT).until(() -> full.output().contains("archive is open"));
     pk("property", "set", "node-health-strategy=migrate-on-red");
-    await().atMost(PATIENCE).until(() -> full.output().contains("archive is closed"));
+    await().atMost(TIMEOUT).until(() -> full.output().contains("archive is closed"));
 
     ChildJvm empty = start(DiskHealth.class, "node2", "0");
 
-    await().atMost(PATIENCE).until(() -> empty.output().contains("archive is open"));
+    await().atMost(TIMEOUT).until(() -> empty.output().contains("archive is open"));
   }
 
   private void pk(String... command) throws IOException {
@@ -214,7 +214,7 @@ class ExamplesTest {
     arguments.addAll(List.of("--zookeeper", zooKeeper.connectString()));
     ChildJvm pk = ChildJvm.start(folder.resolve("pk"), Pk.class, arguments.toArray(String[]::new));
     nodes.add(pk);
-    await().atMost(PATIENCE).until(() -> !pk.process().isAlive());
+    await().atMost(TIMEOUT).until(() -> !pk.process().isAlive());
     assertThat(pk.process().exitValue()).as(pk.output()).isZero();
   }
 
@@ -226,9 +226,9 @@ class ExamplesTest {
     Files.writeString(script, "#!/bin/sh\ncat >>" + asked + "\n");
     assertThat(script.toFile().setExecutable(true)).isTrue();
     ChildJvm dc = start(FencedByCommand.class, "node2", script.toString());
-    await().atMost(PATIENCE).until(() -> dc.output().contains("ledger is open"));
+    await().atMost(TIMEOUT).until(() -> dc.output().contains("ledger is open"));
     ChildJvm victim = start(FencedByCommand.class, "node1", script.toString());
-    await().atMost(PATIENCE).until(() -> victim.output().contains("ledger is open"));
+    await().atMost(TIMEOUT).until(() -> victim.output().contains("ledger is open"));
     int before = dc.output().length();
 
     victim.process().destroyForcibly();
@@ -239,7 +239,7 @@ class ExamplesTest {
         .until(() -> dc.output().substring(before).contains("ledger is open"));
     // What happens is logged by a thread of its own, a moment later.
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> dc.output().contains("node1 is confirmed dead by the device switch"));
     assertThat(asked).content().contains("action=reboot", "nodename=node1");
   }
@@ -248,11 +248,11 @@ class ExamplesTest {
   @Tag("thorough")
   void theImporterMovesAfterItsThirdFailure() throws IOException {
     ChildJvm first = start(FragileImporter.class, "node1");
-    await().atMost(PATIENCE).until(() -> first.output().contains("importer is running"));
+    await().atMost(TIMEOUT).until(() -> first.output().contains("importer is running"));
 
     ChildJvm second = start(FragileImporter.class, "node2");
 
-    await().atMost(PATIENCE).until(() -> second.output().contains("importer is running"));
+    await().atMost(TIMEOUT).until(() -> second.output().contains("importer is running"));
     assertThat(first.output().split("importer is stopped", -1)).hasSize(3 + 1);
   }
 

@@ -52,7 +52,7 @@ class WedgedJvmTest {
   private static final Duration SEEN_LATE = Duration.ofMillis(500);
 
   /** How long a companion gives its JVM to halt by itself. */
-  private static final Duration HALT_PATIENCE = Duration.ofSeconds(2);
+  private static final Duration HALT_TIMEOUT = Duration.ofSeconds(2);
 
   private static final String[] NODES = {"node1", "node2", "node3"};
   private static final String CONTROLLER = "ha-" + EvidenceCluster.NAME + "-controller";
@@ -147,7 +147,7 @@ class WedgedJvmTest {
       long since = System.nanoTime();
       standby(victim, true);
 
-      awaitElsewhere("guard", victim, since, TIMEOUT.plus(HALT_PATIENCE));
+      awaitElsewhere("guard", victim, since, TIMEOUT.plus(HALT_TIMEOUT));
       assertThat(cluster.process(victim).exitValue()).isEqualTo(KILLED);
     }
   }

@@ -45,19 +45,19 @@ public final class ClusterReader {
    *
    * @throws HaException if they cannot be read
    */
-  public List<Stored> read(Duration patience) {
+  public List<Stored> read(Duration timeout) {
     long request = lastRequest.decrementAndGet();
     CompletableFuture<Answer> answer = new CompletableFuture<>();
     pending.put(request, answer);
     layer.accept(new Effect.Read(request, new Effect.Interest(node, true)));
     try {
-      Answer read = answer.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+      Answer read = answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
       if (read.problem() != null) {
         throw unreadable(read.problem());
       }
       return read.documents();
     } catch (TimeoutException e) {
-      throw unreadable("no answer within " + patience.toMillis() + " ms");
+      throw unreadable("no answer within " + timeout.toMillis() + " ms");
     } catch (ExecutionException e) {
       throw new IllegalStateException("the answer failed", e);
     } catch (InterruptedException e) {

@@ -47,7 +47,7 @@ public final class NodeLoop {
       Consumer<? super String> finished) {}
 
   /** The most inputs that are passed to the controller together. */
-  private static final int MOST_AT_ONCE = 1000;
+  private static final int MAX_AT_ONCE = 1000;
 
   private final Controller controller;
   private final Handlers handlers;
@@ -113,7 +113,7 @@ public final class NodeLoop {
   private List<Input> next() {
     List<Input> inputs = new ArrayList<>();
     for (Input input = mailbox.peek();
-        input != null && inputs.size() < MOST_AT_ONCE;
+        input != null && inputs.size() < MAX_AT_ONCE;
         input = mailbox.peek()) {
       if (!inputs.isEmpty() && !(isFrequent(input) && isFrequent(inputs.get(0)))) {
         break;

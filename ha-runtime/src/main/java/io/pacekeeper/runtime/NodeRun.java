@@ -112,7 +112,7 @@ final class NodeRun {
         new DecisionThread(
             cluster,
             Scheduler::schedule,
-            longestDecision(settings.options().lease()),
+            maxDecision(settings.options().lease()),
             () -> post(new Input.DecisionReady()));
     Controller controller = new Controller(options, decisions);
     this.settings = settings;
@@ -260,9 +260,9 @@ final class NodeRun {
   }
 
   /** Waits until the node has joined. */
-  void awaitJoined(Duration patience) {
+  void awaitJoined(Duration timeout) {
     try {
-      joined.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+      joined.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
       String disconnected = layer.whyDisconnected();
       throw new JoinException(settings.node(), disconnected == null ? lastWord : disconnected);
@@ -278,8 +278,8 @@ final class NodeRun {
    * Waits until the run has ended, or until only the end of the JVM can end it. After the timeout,
    * halts the JVM if resources are still active.
    */
-  void awaitEnded(Duration patience) {
-    long until = System.nanoTime() + patience.toNanos();
+  void awaitEnded(Duration timeout) {
+    long until = System.nanoTime() + timeout.toNanos();
     CompletableFuture<Object> over = CompletableFuture.anyOf(ended, exiting);
     try {
       while (System.nanoTime() - until < 0) {
@@ -291,10 +291,10 @@ final class NodeRun {
       if (guard.isArmed()) {
         guard.halt(
             "its resources did not stop within "
-                + Durations.format(patience)
+                + Durations.format(timeout)
                 + " while it was leaving");
       }
-      end(new HaException(settings.node() + " did not leave within " + Durations.format(patience)));
+      end(new HaException(settings.node() + " did not leave within " + Durations.format(timeout)));
     } catch (ExecutionException e) {
       // The run has ended; its callback has received the cause.
     } catch (InterruptedException e) {
@@ -428,7 +428,7 @@ final class NodeRun {
   }
 
   /** Returns how long a decision may take, so that the lease is renewed before anything stops. */
-  private static Duration longestDecision(LeaseOptions lease) {
+  private static Duration maxDecision(LeaseOptions lease) {
     return lease.riddenOut().multipliedBy(3).dividedBy(4);
   }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * because the JVM may be unable to start another one.
  */
 final class NodeThread {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final Clock clock;
   private final LeaseGuard guard;
@@ -68,7 +68,7 @@ final class NodeThread {
       return;
     }
     try {
-      thread.join(PATIENCE.toMillis());
+      thread.join(TIMEOUT.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
  */
 final class RecentClusterStatus {
   private static final Logger LOG = LoggerFactory.getLogger(RecentClusterStatus.class);
-  private static final long PATIENCE = Duration.ofMillis(250).toNanos();
+  private static final long TIMEOUT = Duration.ofMillis(250).toNanos();
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
-  private static final long LEAST_BETWEEN_READS = 10 * SECOND;
+  private static final long MIN_READ_INTERVAL = 10 * SECOND;
 
   /**
    * How long an outdated status stands in for one that is late: two scrapes at the default rate.
@@ -66,11 +66,11 @@ final class RecentClusterStatus {
     long interval =
         documents != null
             ? SECOND
-            : Math.max(LEAST_BETWEEN_READS, view.knowledge().members().size() * SECOND);
+            : Math.max(MIN_READ_INTERVAL, view.knowledge().members().size() * SECOND);
     Moment now = clock.get();
     Attempt attempt = attempt(documents, interval, now);
     try {
-      long left = Math.max(0, PATIENCE - (now.nanos() - attempt.begunNanos()));
+      long left = Math.max(0, TIMEOUT - (now.nanos() - attempt.begunNanos()));
       made = attempt.task().get(left, TimeUnit.NANOSECONDS);
     } catch (TimeoutException late) {
       LOG.trace("the status of {} is late", cluster);

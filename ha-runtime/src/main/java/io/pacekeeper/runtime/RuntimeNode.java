@@ -45,7 +45,7 @@ final class RuntimeNode implements HaNode {
   /** Added to the sum of all timeouts when the node waits for its own end. */
   private static final Duration GRACE = Duration.ofSeconds(5);
 
-  private static final int MOST_ATTRIBUTES = 100;
+  private static final int MAX_ATTRIBUTES = 100;
 
   private final RuntimeSettings settings;
   private final EventDispatcher events;
@@ -162,10 +162,10 @@ final class RuntimeNode implements HaNode {
       requireOpen();
       if (value.isEmpty()) {
         attributes.remove(name);
-      } else if (attributes.size() >= MOST_ATTRIBUTES && !attributes.containsKey(name)) {
+      } else if (attributes.size() >= MAX_ATTRIBUTES && !attributes.containsKey(name)) {
         throw new IllegalArgumentException(
             "at most %s attributes can be set while a node runs: remove one before setting %s"
-                .formatted(MOST_ATTRIBUTES, name));
+                .formatted(MAX_ATTRIBUTES, name));
       } else {
         attributes.put(name, value);
       }
@@ -396,7 +396,7 @@ final class RuntimeNode implements HaNode {
     try {
       if (ending != null && !closed.isDone()) {
         ending.leave("close was called");
-        ending.awaitEnded(patience());
+        ending.awaitEnded(waitTimeout());
       }
     } catch (RuntimeException | Error e) {
       Objects.requireNonNull(ending).abort(e);
@@ -440,13 +440,13 @@ final class RuntimeNode implements HaNode {
   }
 
   /** Returns the time after which something must have gone wrong while leaving. */
-  private Duration patience() {
-    Duration longestStop = Duration.ZERO;
+  private Duration waitTimeout() {
+    Duration maxStop = Duration.ZERO;
     lock.lock();
     try {
       for (Resource resource : resources.values()) {
         Duration stop = resource.definition().stop().timeout();
-        longestStop = stop.compareTo(longestStop) > 0 ? stop : longestStop;
+        maxStop = stop.compareTo(maxStop) > 0 ? stop : maxStop;
       }
     } finally {
       lock.unlock();
@@ -457,7 +457,7 @@ final class RuntimeNode implements HaNode {
         .timing()
         .drainTimeout()
         .plus(settings.options().lease().length())
-        .plus(longestStop.multipliedBy(2))
+        .plus(maxStop.multipliedBy(2))
         .plus(GRACE);
   }
 

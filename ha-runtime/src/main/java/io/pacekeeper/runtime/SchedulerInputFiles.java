@@ -40,7 +40,7 @@ final class SchedulerInputFiles implements Consumer<SchedulerRun>, AutoCloseable
   private static final long KEEP_IDLE_SECONDS = 5;
 
   /** How long {@link #close} waits for the last files. */
-  private static final long PATIENCE_MILLIS = 2_000;
+  private static final long TIMEOUT_MILLIS = 2_000;
 
   private static final String SUFFIX = ".json";
 
@@ -205,7 +205,7 @@ final class SchedulerInputFiles implements Consumer<SchedulerRun>, AutoCloseable
   public void close() {
     writer.shutdown();
     try {
-      if (!writer.awaitTermination(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)) {
+      if (!writer.awaitTermination(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
         LOG.warn(
             "cluster={} the last scheduler inputs were not saved because {} is too slow",
             cluster,

@@ -82,11 +82,11 @@ public final class ServiceLocator {
    * Returns the active instances of a resource.
    *
    * @param ask asks the controller to read the reports of all nodes from now on
-   * @param patience how long to wait for them. All calls share this time, so that they do not block
+   * @param timeout how long to wait for them. All calls share this time, so that they do not block
    *     while the store is away
    */
-  List<ActiveInstance> locate(String resource, Runnable ask, Duration patience) {
-    long own = System.nanoTime() + patience.toNanos();
+  List<ActiveInstance> locate(String resource, Runnable ask, Duration timeout) {
+    long own = System.nanoTime() + timeout.toNanos();
     Long until = deadline.compareAndExchange(null, own);
     if (until == null) {
       ask.run();

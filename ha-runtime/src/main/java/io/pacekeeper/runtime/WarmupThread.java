@@ -21,7 +21,7 @@ final class WarmupThread {
   private static final AtomicInteger ROUNDS = new AtomicInteger();
 
   /** The thread begins no further round after this time. */
-  private static final Duration LONGEST = Duration.ofSeconds(5);
+  private static final Duration MAX_DURATION = Duration.ofSeconds(5);
 
   private final ControllerOptions options;
   private final ClusterLayer layer;
@@ -50,7 +50,7 @@ final class WarmupThread {
   }
 
   private void run() {
-    long end = System.nanoTime() + LONGEST.toNanos();
+    long end = System.nanoTime() + MAX_DURATION.toNanos();
     try {
       BooleanSupplier goesOn = () -> !closed && System.nanoTime() - end < 0;
       while (goesOn.getAsBoolean() && ROUNDS.getAndIncrement() < TIMES) {

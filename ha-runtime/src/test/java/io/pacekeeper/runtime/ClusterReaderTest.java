@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ClusterReaderTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final List<Input> passed = new ArrayList<>();
   private ClusterReader reader;
@@ -28,8 +28,8 @@ class ClusterReaderTest {
               reader.pass(new Input.ReadDone(read.request(), List.of()), passed::add);
             });
 
-    assertThat(reader.read(PATIENCE)).isEmpty();
-    assertThat(reader.read(PATIENCE)).isEmpty();
+    assertThat(reader.read(TIMEOUT)).isEmpty();
+    assertThat(reader.read(TIMEOUT)).isEmpty();
 
     Input controllers = new Input.ReadDone(5, List.of());
     assertThat(passed).containsExactly(controllers, controllers);
@@ -43,7 +43,7 @@ class ClusterReaderTest {
             read ->
                 reader.pass(new Input.ReadFailed(read.request(), "not connected"), passed::add));
 
-    assertThatThrownBy(() -> reader.read(PATIENCE))
+    assertThatThrownBy(() -> reader.read(TIMEOUT))
         .isInstanceOf(HaException.class)
         .hasMessage("the cluster cannot be read: not connected");
     assertThat(passed).isEmpty();

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 /** A thread of a node dies or cannot be started. The node goes on, or ends with an error. */
 @Timeout(60)
 class ThreadFailureTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final FencingDeviceDefinition IPMI =
       FencingDeviceDefinition.builder("ipmi").hosts("node2").build();
 
@@ -56,7 +56,7 @@ class ThreadFailureTest {
       HaNode node = start(builder().resource(ledger()));
 
       shortage.awaitRefusal();
-      assertThat(node.awaitActive("ledger", PATIENCE)).isTrue();
+      assertThat(node.awaitActive("ledger", TIMEOUT)).isTrue();
     }
   }
 
@@ -66,7 +66,7 @@ class ThreadFailureTest {
       HaNode node = start(builder().resource(ledger()));
 
       shortage.awaitRefusal();
-      assertThat(node.awaitActive("ledger", PATIENCE)).isTrue();
+      assertThat(node.awaitActive("ledger", TIMEOUT)).isTrue();
     }
   }
 
@@ -74,13 +74,13 @@ class ThreadFailureTest {
   void aNodeClosesWithoutAThreadForThat() throws Exception {
     try (var shortage = new ThreadShortage(RuntimeNode.class)) {
       HaNode node = start(builder().resource(ledger()));
-      assertThat(node.awaitActive("ledger", PATIENCE)).isTrue();
+      assertThat(node.awaitActive("ledger", TIMEOUT)).isTrue();
 
       node.close();
 
       shortage.awaitRefusal();
       try (var alsoForTheStage = new ThreadShortage(DetachedStage.class)) {
-        assertThat(node.whenClosed().toCompletableFuture()).succeedsWithin(PATIENCE);
+        assertThat(node.whenClosed().toCompletableFuture()).succeedsWithin(TIMEOUT);
       }
       assertThat(node.isActive("ledger")).isFalse();
     }
@@ -92,7 +92,7 @@ class ThreadFailureTest {
       shortage.lasts(false);
       FakeClock clock = new FakeClock();
       BlockingQueue<Integer> halted = new LinkedBlockingQueue<>();
-      try (var guard = new LeaseGuard("shop", clock::nanos, halted::add, PATIENCE)) {
+      try (var guard = new LeaseGuard("shop", clock::nanos, halted::add, TIMEOUT)) {
         guard.set(new Effect.Guard(clock.in(100), clock.in(200), true, "i1"));
         shortage.lasts(true);
 
@@ -138,7 +138,7 @@ class ThreadFailureTest {
     HaNode node = start(builder().fencingDevice(IPMI, device));
 
     assertThat(node.whenClosed().toCompletableFuture())
-        .failsWithin(PATIENCE)
+        .failsWithin(TIMEOUT)
         .withThrowableThat()
         .withMessageContaining("a thread for fencing has failed");
   }
@@ -152,7 +152,7 @@ class ThreadFailureTest {
                 .node("node1")
                 .halter(halts::add)
                 .resource(ledger()));
-    assertThat(node.awaitActive("ledger", PATIENCE)).isTrue();
+    assertThat(node.awaitActive("ledger", TIMEOUT)).isTrue();
     NodeRequest request =
         new NodeRequest("r1", NodeRequest.Kind.PROVE, null, "challenge", "ann", Instant.now());
     var step =

@@ -48,6 +48,16 @@ abstract class LayerFixture {
   protected void closeStore() throws Exception {}
 
   /** Returns how long to wait for an answer or a notification. */
+  protected Duration timeout() {
+    return patience();
+  }
+
+  /**
+   * The former name of {@link #timeout}.
+   *
+   * @deprecated Override {@link #timeout}.
+   */
+  @Deprecated
   protected Duration patience() {
     return Duration.ofSeconds(20);
   }
@@ -62,7 +72,7 @@ abstract class LayerFixture {
 
   final LayerProbe probe() throws Exception {
     ClusterLayer layer = newLayer();
-    LayerProbe probe = new LayerProbe(layer, patience());
+    LayerProbe probe = new LayerProbe(layer, timeout());
     probes.add(probe);
     layer.start(probe::take);
     return probe;

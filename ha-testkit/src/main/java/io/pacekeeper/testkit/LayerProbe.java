@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 /** A controller's place at a cluster layer: asks, and keeps what it is told. */
 final class LayerProbe {
   private final ClusterLayer layer;
-  private final Duration patience;
+  private final Duration timeout;
   private final BlockingQueue<Input.FromLayer> mailbox = new LinkedBlockingQueue<>();
   private final Map<Long, Input.FromLayer> answers = new HashMap<>();
   private final List<Input.FromLayer> unheard = new ArrayList<>();
@@ -29,9 +29,9 @@ final class LayerProbe {
   private long requests;
   private long session;
 
-  LayerProbe(ClusterLayer layer, Duration patience) {
+  LayerProbe(ClusterLayer layer, Duration timeout) {
     this.layer = layer;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   ClusterLayer layer() {
@@ -89,7 +89,7 @@ final class LayerProbe {
 
   /** Waits for the answer to a request. */
   Input answer(long request) {
-    long deadline = System.nanoTime() + patience.toNanos();
+    long deadline = System.nanoTime() + timeout.toNanos();
     while (!answers.containsKey(request)) {
       next(deadline, "the answer to request " + request);
     }
@@ -98,7 +98,7 @@ final class LayerProbe {
 
   /** Waits until something is told that matches, and forgets what was told before it. */
   <T extends Input.FromLayer> T hears(Class<T> type, Predicate<? super T> matches) {
-    long deadline = System.nanoTime() + patience.toNanos();
+    long deadline = System.nanoTime() + timeout.toNanos();
     while (true) {
       while (!unheard.isEmpty()) {
         Input.FromLayer input = unheard.remove(0);
@@ -125,7 +125,7 @@ final class LayerProbe {
       hears(Input.Connected.class, connected -> true);
     }
     while (!mailbox.isEmpty()) {
-      next(System.nanoTime() + patience.toNanos(), "what is in the mailbox");
+      next(System.nanoTime() + timeout.toNanos(), "what is in the mailbox");
     }
   }
 
@@ -144,7 +144,7 @@ final class LayerProbe {
       Thread.currentThread().interrupt();
     }
     if (input == null) {
-      fail("waited in vain for " + wanted + " within " + patience);
+      fail("waited in vain for " + wanted + " within " + timeout);
     } else {
       keep(input);
     }

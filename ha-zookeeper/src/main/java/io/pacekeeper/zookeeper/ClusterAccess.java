@@ -223,7 +223,7 @@ public final class ClusterAccess {
                     + ": this needs the role admin");
   }
 
-  /** Complains about somebody who would change what allows the change. */
+  /** Refuses somebody who would change what allows the change. */
   private void requireOther(String name) {
     if (new HashSet<>(own()).contains(name)) {
       throw new HaException(
@@ -243,7 +243,7 @@ public final class ClusterAccess {
     return names;
   }
 
-  /** Complains if the servers digest passwords otherwise than this JVM does. */
+  /** Throws if the servers digest passwords otherwise than this JVM does. */
   private void requireSameDigests(AccessDocument document) {
     Credentials credentials = options.credentials();
     if (credentials == null) {

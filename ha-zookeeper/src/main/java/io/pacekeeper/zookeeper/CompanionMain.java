@@ -2,7 +2,7 @@ package io.pacekeeper.zookeeper;
 
 import io.pacekeeper.runtime.companion.CompanionProgram;
 import io.pacekeeper.zookeeper.companion.CompanionSettings;
-import io.pacekeeper.zookeeper.companion.ZooKeeperDeathRecord;
+import io.pacekeeper.zookeeper.companion.ZooKeeperDeathReporter;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -23,7 +23,7 @@ final class CompanionMain {
             // ZooKeeper's client reads all that Java trusts, TLS or not, and keeps it.
             System.setProperty(TRUST_STORE, "NONE");
           }
-          return new ZooKeeperDeathRecord(settings);
+          return new ZooKeeperDeathReporter(settings);
         });
   }
 

@@ -74,12 +74,11 @@ public final class HostProofs {
    *
    * @param nodes their names
    * @param by who asks
-   * @param patience how long to wait for answers
+   * @param timeout how long to wait for answers
    * @param results told of each node as soon as it is known, in the calling thread
    * @throws HaException if nothing can be asked
    */
-  public void ask(
-      List<String> nodes, String by, Duration patience, Consumer<? super Result> results)
+  public void ask(List<String> nodes, String by, Duration timeout, Consumer<? super Result> results)
       throws InterruptedException {
     boolean open = client.access().isOpen();
     if (open && options.credentials() == null) {
@@ -107,8 +106,8 @@ public final class HostProofs {
         waiting.put(node, put(node, process, by));
       }
     }
-    long until = System.nanoTime() + patience.toNanos();
-    for (long left = patience.toNanos();
+    long until = System.nanoTime() + timeout.toNanos();
+    for (long left = timeout.toNanos();
         left > 0 && !waiting.isEmpty();
         left = until - System.nanoTime()) {
       if (changes.tryAcquire(left, TimeUnit.NANOSECONDS)) {
@@ -120,7 +119,7 @@ public final class HostProofs {
         (node, asked) -> {
           withdraw(node, asked.request());
           results.accept(
-              new Result(node, false, "did not answer within " + patience.toMillis() + " ms"));
+              new Result(node, false, "did not answer within " + timeout.toMillis() + " ms"));
         });
   }
 

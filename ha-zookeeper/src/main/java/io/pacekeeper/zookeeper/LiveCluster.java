@@ -44,7 +44,7 @@ public final class LiveCluster implements AutoCloseable {
   private static final Duration RESYNC = Duration.ofMinutes(10);
 
   private static final Duration RETRY = Duration.ofSeconds(1);
-  private static final Duration LONGEST_LOOK = Duration.ofSeconds(1);
+  private static final Duration MAX_LOOK = Duration.ofSeconds(1);
 
   private final ZooKeeperOptions options;
   private final Duration timeout;
@@ -125,7 +125,7 @@ public final class LiveCluster implements AutoCloseable {
     lookAt(now);
     while (!complete || !changed) {
       complain(now - began);
-      news.awaitNanos(Math.min(patience(now), LONGEST_LOOK.toNanos()));
+      news.awaitNanos(Math.min(waitTimeout(now), MAX_LOOK.toNanos()));
       now = System.nanoTime();
       lookAt(now);
     }
@@ -160,7 +160,7 @@ public final class LiveCluster implements AutoCloseable {
     }
   }
 
-  private long patience(long now) {
+  private long waitTimeout(long now) {
     long next = Math.min(renewals.nextNanos(now), RESYNC.toNanos());
     return connected ? Math.max(1, Math.min(next, readAtNanos - now)) : next;
   }

@@ -47,11 +47,11 @@ public final class SavedInputs {
   private static final String TYPE = "scheduler-input";
   private static final int FORMAT = 1;
   private static final String FENCE = "fence";
-  private static final int MOST_BYTES = 32 << 20;
-  private static final int DEEPEST = 64;
+  private static final int MAX_BYTES = 32 << 20;
+  private static final int MAX_DEPTH = 64;
 
   /** Enough for some thousand resources on some dozen nodes. */
-  private static final int MOST_TOKENS = 2_000_000;
+  private static final int MAX_TOKENS = 2_000_000;
 
   private SavedInputs() {}
 
@@ -168,12 +168,12 @@ public final class SavedInputs {
    * @throws IOException if the stream fails
    */
   public static SavedInput read(InputStream in) throws IOException {
-    byte[] bytes = in.readNBytes(MOST_BYTES + 1);
-    if (bytes.length > MOST_BYTES) {
-      throw new IllegalArgumentException("it is longer than " + (MOST_BYTES >> 20) + " MB");
+    byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+    if (bytes.length > MAX_BYTES) {
+      throw new IllegalArgumentException("it is longer than " + (MAX_BYTES >> 20) + " MB");
     }
     try {
-      DocumentFormat.requireWithin(bytes, DEEPEST, MOST_TOKENS);
+      DocumentFormat.requireWithin(bytes, MAX_DEPTH, MAX_TOKENS);
       return read(JsonReader.of(DocumentFormat.parse(bytes)));
     } catch (RuntimeException e) {
       throw new IllegalArgumentException(DocumentFormat.problem(e), e);

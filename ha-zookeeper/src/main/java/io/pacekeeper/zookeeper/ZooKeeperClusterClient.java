@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 @ToolApi
 public final class ZooKeeperClusterClient implements AutoCloseable {
-  private static final int MOST_ATTEMPTS = 10;
+  private static final int MAX_ATTEMPTS = 10;
 
   private final ZooKeeperOptions options;
   private final String cluster;
@@ -184,7 +184,7 @@ public final class ZooKeeperClusterClient implements AutoCloseable {
    */
   public <D extends Document> boolean change(DocumentKey key, D absent, UnaryOperator<D> change) {
     boolean uncertain = false;
-    for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       Stored stored = read(key);
       D before = stored == null ? absent : readable(stored, absent);
       D after = change.apply(before);
@@ -204,7 +204,7 @@ public final class ZooKeeperClusterClient implements AutoCloseable {
     }
     throw new HaException(
         "%s could not be changed in %s attempts: other clients keep changing it"
-            .formatted(key.path(), MOST_ATTEMPTS));
+            .formatted(key.path(), MAX_ATTEMPTS));
   }
 
   @SuppressWarnings("unchecked")
@@ -248,8 +248,8 @@ public final class ZooKeeperClusterClient implements AutoCloseable {
   }
 
   /**
-   * Complains unless the cluster works at a {@link FeatureSet}: what is said with a newer one,
-   * nodes of an older version would not heed.
+   * Throws unless the cluster works at a {@link FeatureSet}: what is said with a newer one, nodes
+   * of an older version would not heed.
    *
    * @throws HaException if it works at an older one, with what has to be done
    */
@@ -264,7 +264,7 @@ public final class ZooKeeperClusterClient implements AutoCloseable {
   }
 
   /**
-   * Complains unless the cluster knows a node.
+   * Throws unless the cluster knows a node.
    *
    * @throws HaException with the nodes that there are
    */

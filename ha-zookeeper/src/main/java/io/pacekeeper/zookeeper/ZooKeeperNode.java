@@ -192,8 +192,8 @@ public final class ZooKeeperNode {
 
     @Override
     protected ClusterLayer newLayer(String cluster, String node, LeaseOptions lease) {
-      Duration patience = lease.length().dividedBy(4);
-      return new ZooKeeperLayer(options.withCluster(cluster).withPatience(patience), node);
+      Duration waitTimeout = lease.length().dividedBy(4);
+      return new ZooKeeperLayer(options.withCluster(cluster).withServerTimeout(waitTimeout), node);
     }
   }
 }

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** Nodes and administrators who prove by a certificate of their own who they are. */
 @ResourceLock("companions of this JVM")
 class CertificateTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final ChangeNote NOTE =
       new ChangeNote("ann", "a test", Instant.parse("2026-11-30T00:00:00Z"));
 
@@ -99,7 +99,7 @@ class CertificateTest {
   void theClusterIsForTheCertificatesOfItsNodesAndForThoseWhoGetARole() throws Exception {
     try (HaNode first = node("shop", "node1", "node1").join();
         HaNode second = node("shop", "node2", "node2").join()) {
-      await().atMost(PATIENCE).until(() -> active.size() == 1);
+      await().atMost(TIMEOUT).until(() -> active.size() == 1);
       try (ZooKeeperClusterClient trusted = client("shop", "trusted")) {
         assertThatThrownBy(trusted::documents)
             .isInstanceOf(HaException.class)
@@ -126,7 +126,7 @@ class CertificateTest {
         assertThat(ann.access().grant(Role.OBSERVER, "x509:CN=olga", null, NOTE).lists())
             .isPositive();
         List<HostProofs.Result> results = new ArrayList<>();
-        ann.hostProofs().ask(List.of("node1", "node2"), "ann", PATIENCE, results::add);
+        ann.hostProofs().ask(List.of("node1", "node2"), "ann", TIMEOUT, results::add);
         assertThat(results)
             .hasSize(2)
             .allSatisfy(
@@ -144,7 +144,7 @@ class CertificateTest {
             .hasMessageContaining("permission denied to read the roles of");
       }
       for (String name : List.of(first.name(), second.name())) {
-        await().atMost(PATIENCE).until(() -> companionLog("shop", name).contains("ready to write"));
+        await().atMost(TIMEOUT).until(() -> companionLog("shop", name).contains("ready to write"));
         assertThat(companionLog("shop", name)).doesNotContain("permission denied", "refused");
       }
     }

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Execution(ExecutionMode.CONCURRENT)
 class ClonesAtRestTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @TempDir private static Path folder;
   private static EmbeddedZooKeeper server;
@@ -108,7 +108,7 @@ class ClonesAtRestTest {
     int promoted = promotable ? 1 : 0;
     AtomicReference<List<String>> last = new AtomicReference<>();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .during(Duration.ofMillis(300))
         .until(
             () ->

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @EnabledOnOs(OS.LINUX)
 @ResourceLock("companions of this JVM")
 class CompanionMainTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir Path folder;
   private final List<String> active = new CopyOnWriteArrayList<>();
@@ -70,8 +70,8 @@ class CompanionMainTest {
           builder(server.connectString()).credentials("ann", "secret".toCharArray());
       server.clientProperties().forEach(builder::property);
       try (HaNode node = builder.join()) {
-        await().atMost(PATIENCE).until(() -> log().contains(" say ready to write to"));
-        await().atMost(PATIENCE).until(() -> active.contains("ledger"));
+        await().atMost(TIMEOUT).until(() -> log().contains(" say ready to write to"));
+        await().atMost(TIMEOUT).until(() -> active.contains("ledger"));
         String said = companions().findFirst().orElseThrow().info().commandLine().orElse("");
         assertThat(said).doesNotContain("secret");
         assertThat(log()).doesNotContain("permission denied");
@@ -88,14 +88,14 @@ class CompanionMainTest {
       try (HaNode node = builder(server.connectString()).start()) {
         await()
             .pollInterval(Duration.ofMillis(20))
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .until(
                 () -> {
                   companions().forEach(ProcessHandle::destroyForcibly);
                   return isWithoutCompanion(node);
                 });
         assertThat(active).isEmpty();
-        await().atMost(PATIENCE).until(() -> active.contains("ledger"));
+        await().atMost(TIMEOUT).until(() -> active.contains("ledger"));
         assertThat(companions()).hasSize(1);
       }
       assertThat(companions()).isEmpty();
@@ -121,7 +121,7 @@ class CompanionMainTest {
               .node("n".repeat(128))
               .companionLog(file)
               .join()) {
-        await().atMost(PATIENCE).until(() -> active.contains("ledger"));
+        await().atMost(TIMEOUT).until(() -> active.contains("ledger"));
         assertThat(node.status().warnings()).isEmpty();
       }
     }

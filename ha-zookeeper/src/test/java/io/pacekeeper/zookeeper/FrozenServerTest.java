@@ -47,7 +47,7 @@ class FrozenServerTest {
   private static final Duration LEFT = LEASE.minusSeconds(1);
 
   private static final String CLUSTER = "shop";
-  private static final int MOST_NODES = 12;
+  private static final int MAX_NODES = 12;
 
   private final Map<String, HaNode> nodes = new TreeMap<>();
   private final Map<String, Activation> active = new ConcurrentHashMap<>();
@@ -118,7 +118,7 @@ class FrozenServerTest {
             .companion(Companion.OFF)
             .shutdownHook(false)
             .listener(event -> note(name, event));
-    for (int service = 1; service <= MOST_NODES; service++) {
+    for (int service = 1; service <= MAX_NODES; service++) {
       String id = "service" + service;
       builder.resource(
           Resource.of(id, () -> new Service(id, name)).prefers("node" + service, 100).build());
@@ -141,7 +141,7 @@ class FrozenServerTest {
           return server;
         }
       }
-      assertThat(nodes).hasSizeLessThan(MOST_NODES);
+      assertThat(nodes).hasSizeLessThan(MAX_NODES);
       join(nodes.size() + 1, ensemble);
     }
   }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an application asks of its nodes, and how it gives a service up. */
 class LeadershipTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   @TempDir Path directory;
   private EmbeddedZooKeeper server;
@@ -88,38 +88,38 @@ class LeadershipTest {
   @Test
   void aServiceIsGivenUpAndFoundOnTheOtherNode() throws Exception {
     HaNode first = joinWithLedger("node1");
-    assertThat(first.awaitActive("ledger", PATIENCE)).isTrue();
+    assertThat(first.awaitActive("ledger", TIMEOUT)).isTrue();
     HaNode second = joinWithLedger("node2");
     List<String> heard = new CopyOnWriteArrayList<>();
     first.addListener("ledger", new Recorder(heard));
-    await().atMost(PATIENCE).until(() -> address(second).equals("node1:8080"));
+    await().atMost(TIMEOUT).until(() -> address(second).equals("node1:8080"));
     assertThat(second.isActive("ledger")).isFalse();
     assertThat(second.awaitActive("ledger", Duration.ofMillis(10))).isFalse();
 
     first.release("ledger");
 
-    assertThat(second.awaitActive("ledger", PATIENCE)).isTrue();
+    assertThat(second.awaitActive("ledger", TIMEOUT)).isTrue();
     assertThat(first.isActive("ledger")).isFalse();
     assertThat(second.role("ledger")).contains(Role.STARTED);
     long token = second.activation("ledger").map(Activation::fencingToken).orElseThrow();
-    await().atMost(PATIENCE).until(() -> address(first).equals("node2:8080"));
+    await().atMost(TIMEOUT).until(() -> address(first).equals("node2:8080"));
     assertThat(first.locateAll("ledger"))
         .containsExactly(
             new ActiveInstance(
                 "ledger", 0, "node2", Role.STARTED, token, Map.of("address", "node2:8080")));
-    await().atMost(PATIENCE).until(() -> heard.equals(List.of("started", "stopped")));
+    await().atMost(TIMEOUT).until(() -> heard.equals(List.of("started", "stopped")));
 
     second.close();
 
-    assertThat(first.awaitActive("ledger", PATIENCE)).isTrue();
-    await().atMost(PATIENCE).until(() -> address(first).equals("node1:8080"));
+    assertThat(first.awaitActive("ledger", TIMEOUT)).isTrue();
+    await().atMost(TIMEOUT).until(() -> address(first).equals("node1:8080"));
   }
 
   @Test
   void theFirstCallFindsALeaderThatHasPublishedNothingOnEveryNode() throws Exception {
     HaNode first =
         join(node("node1").resource(Resource.whileOpen("leader", activation -> () -> {}).build()));
-    assertThat(first.awaitActive("leader", PATIENCE)).isTrue();
+    assertThat(first.awaitActive("leader", TIMEOUT)).isTrue();
     // The fourth node is no candidate, so it has read no other report yet.
     List.of("node2", "node3", "node4").forEach(name -> join(node(name)));
 
@@ -128,7 +128,7 @@ class LeadershipTest {
     }
 
     first.remove("leader");
-    await().atMost(PATIENCE).until(() -> nodes.get(3).locate("leader").isEmpty());
+    await().atMost(TIMEOUT).until(() -> nodes.get(3).locate("leader").isEmpty());
   }
 
   @Test
@@ -138,7 +138,7 @@ class LeadershipTest {
     }
 
     turns.clear(); // Until now some nodes were not there yet.
-    await().atMost(PATIENCE).until(() -> turns.size() >= 7);
+    await().atMost(TIMEOUT).until(() -> turns.size() >= 7);
 
     List<String> soFar = List.copyOf(turns);
     assertThat(soFar.subList(3, 6)).doesNotHaveDuplicates();
@@ -169,7 +169,7 @@ class LeadershipTest {
 
       HaNode node = join(node("node1", ZooKeeperNode.builder(client)).resource(ledger("node1")));
 
-      assertThat(node.awaitActive("ledger", PATIENCE)).isTrue();
+      assertThat(node.awaitActive("ledger", TIMEOUT)).isTrue();
       assertThat(client.checkExists().forPath("/pacekeeper/shop")).isNotNull();
       node.close();
       assertThat(client.getState()).isEqualTo(CuratorFrameworkState.STARTED);
@@ -182,7 +182,7 @@ class LeadershipTest {
 
     assertThat(node.isActive("leger")).isFalse();
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> node.awaitActive("leger", PATIENCE))
+        .isThrownBy(() -> node.awaitActive("leger", TIMEOUT))
         .withMessage("node1 has no resource leger: it has ledger");
     assertThatIllegalArgumentException().isThrownBy(() -> node.release("leger"));
   }

@@ -60,7 +60,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LiveClusterTest {
   private static final int NODES = 50;
   private static final int RESOURCES = 5_000;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** What it may take from a change to the text that shows it. */
   private static final Duration REDRAW = Duration.ofMillis(200);
@@ -81,7 +81,7 @@ class LiveClusterTest {
   private final ScheduledExecutorService renewing = Executors.newSingleThreadScheduledExecutor();
   private final List<Future<?>> renewals = new ArrayList<>();
   private final BlockingQueue<Sight> sights = new LinkedBlockingQueue<>();
-  private final List<HaException> complaints = new CopyOnWriteArrayList<>();
+  private final List<HaException> refusals = new CopyOnWriteArrayList<>();
 
   @BeforeAll
   static void startServer(@TempDir Path directory) {
@@ -193,7 +193,7 @@ class LiveClusterTest {
                 try {
                   sights.add(live.next());
                 } catch (HaException e) {
-                  complaints.add(e);
+                  refusals.add(e);
                 } catch (InterruptedException e) {
                   return;
                 }
@@ -209,7 +209,7 @@ class LiveClusterTest {
 
   private ClusterStatus await(Predicate<ClusterStatus> awaited) throws InterruptedException {
     while (true) {
-      Sight sight = sights.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      Sight sight = sights.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       assertThat(sight).isNotNull();
       if (awaited.test(sight.cluster().status())) {
         return sight.cluster().status();
@@ -293,9 +293,9 @@ class LiveClusterTest {
       Thread follower = follow(live);
       await(status -> status.resources().size() == 10);
       renew(4, lease, node -> true);
-      Awaitility.await().atMost(PATIENCE).until(() -> renewals(4) >= 4);
+      Awaitility.await().atMost(TIMEOUT).until(() -> renewals(4) >= 4);
       long before = requestsBesides(others);
-      Awaitility.await().atMost(PATIENCE).until(() -> renewals(4) >= 20);
+      Awaitility.await().atMost(TIMEOUT).until(() -> renewals(4) >= 20);
       assertThat(requestsBesides(others) - before).isLessThan(8);
       assertThat(sights).as("nothing has changed").isEmpty();
       follower.interrupt();
@@ -334,10 +334,10 @@ class LiveClusterTest {
     renew(3, lease, node -> !node.equals(name(1)));
     try (LiveCluster live = live()) {
       Thread follower = follow(live);
-      Sight sight = sights.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      Sight sight = sights.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       assertThat(sight).isNotNull();
       assertThat(sight.silent()).isEmpty();
-      sight = sights.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      sight = sights.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       assertThat(sight).isNotNull();
       assertThat(sight.silent())
           .containsExactly(
@@ -347,7 +347,7 @@ class LiveClusterTest {
                       + " services are started elsewhere"));
       assertThat(sight.status().warnings()).containsAll(sight.silent().values());
       write(DocumentKey.lease(name(1)), lease(1, lease));
-      sight = sights.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      sight = sights.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       assertThat(sight).isNotNull();
       assertThat(sight.silent()).isEmpty();
       follower.interrupt();
@@ -362,13 +362,13 @@ class LiveClusterTest {
       Thread follower = follow(live);
       await(status -> status.resources().size() == 10);
       server.stop();
-      Awaitility.await().atMost(PATIENCE).until(() -> !complaints.isEmpty());
+      Awaitility.await().atMost(TIMEOUT).until(() -> !refusals.isEmpty());
       server.start();
       nodes.awaitConnected();
       write(DocumentKey.report(name(2)), report(2, 10, Set.of(2)));
       await(status -> isStopped(status, 2));
-      assertThat(complaints).hasSize(1);
-      assertThat(complaints.get(0)).hasMessageContaining("the connection to ZooKeeper at");
+      assertThat(refusals).hasSize(1);
+      assertThat(refusals.get(0)).hasMessageContaining("the connection to ZooKeeper at");
       follower.interrupt();
       follower.join();
     }

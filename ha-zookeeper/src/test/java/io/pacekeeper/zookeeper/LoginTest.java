@@ -31,7 +31,7 @@ class LoginTest {
   private static final String CONFIGURATION = "java.security.auth.login.config";
   private static final String MODULE =
       "org.apache.zookeeper.server.auth.DigestLoginModule required";
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final ChangeNote NOTE =
       new ChangeNote("ann", "a test", Instant.parse("2026-11-30T00:00:00Z"));
 
@@ -105,9 +105,9 @@ class LoginTest {
   @Test
   void theClusterIsForTheLoginOfItsNodesAndForThoseWhoGetARole() throws Exception {
     try (HaNode node = node("Shop").join()) {
-      await().atMost(PATIENCE).until(() -> active.contains("ledger"));
+      await().atMost(TIMEOUT).until(() -> active.contains("ledger"));
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .untilAsserted(
               () -> assertThat(Files.readString(companionLog(node))).contains("ready to write"));
       assertThat(Files.readString(companionLog(node)))

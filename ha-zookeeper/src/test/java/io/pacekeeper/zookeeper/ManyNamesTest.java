@@ -36,7 +36,7 @@ class ManyNamesTest {
   private static final int FIRST = 100;
   private static final int MORE = Integer.getInteger("pacekeeper.changes", 200);
   private static final String CLUSTER = "pods";
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** The server is in this JVM, too, and remembers its last 500 transactions. */
   private static final long HEAP_SLACK = 2 << 20;
@@ -85,7 +85,7 @@ class ManyNamesTest {
     }
     String root = ZooKeeperOptions.of(server.connectString(), CLUSTER).paths().root();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .during(Duration.ofSeconds(25)) // The DC deletes a lease that is new to it within 20 s.
         .untilAsserted(
             () -> {
@@ -100,7 +100,7 @@ class ManyNamesTest {
   }
 
   private long awaitStart() throws InterruptedException {
-    Long at = starts.poll(PATIENCE.toSeconds(), SECONDS);
+    Long at = starts.poll(TIMEOUT.toSeconds(), SECONDS);
     assertThat(at).as("the start of the ledger").isNotNull();
     return at;
   }

@@ -211,7 +211,7 @@ class PeersBugsTest {
       }
       assertThat(member.vanished()).isEmpty();
       assertThat(nodes.owner(admin, "node1")).isNotIn(0L, former);
-      assertThat(mostActive(nodes.history())).as("%s", nodes.history()).isEqualTo(1);
+      assertThat(maxActive(nodes.history())).as("%s", nodes.history()).isEqualTo(1);
       assertThat(terms(nodes, "node2")).doesNotHaveDuplicates().isSorted();
     }
   }
@@ -346,7 +346,7 @@ class PeersBugsTest {
     return result;
   }
 
-  private static int mostActive(List<String> history) {
+  private static int maxActive(List<String> history) {
     int active = 0;
     int most = 0;
     for (String line : history) {

@@ -19,7 +19,7 @@ import io.pacekeeper.testkit.SampleDocuments;
 import io.pacekeeper.zookeeper.access.AccessLists;
 import io.pacekeeper.zookeeper.access.AccessTracker;
 import io.pacekeeper.zookeeper.companion.CompanionSettings;
-import io.pacekeeper.zookeeper.companion.ZooKeeperDeathRecord;
+import io.pacekeeper.zookeeper.companion.ZooKeeperDeathReporter;
 import io.pacekeeper.zookeeper.connection.Credentials;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
@@ -416,8 +416,8 @@ class RolesTest {
   @Test
   void aCompanionWritesForThoseWhoHaveARole() throws Exception {
     try (LayerUser node = new LayerUser(nodes).connect();
-        ZooKeeperDeathRecord companion =
-            new ZooKeeperDeathRecord(
+        ZooKeeperDeathReporter companion =
+            new ZooKeeperDeathReporter(
                 CompanionSettings.of(new CompanionSettings("node1", nodes).toMap()))) {
       node.committed(
           new Create(

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SavedInputsTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int MEGABYTE = 1 << 20;
 
   @TempDir private Path folder;
@@ -105,7 +105,7 @@ class SavedInputsTest {
               .resource(Resource.of("ledger", Failing::new).build())
               .build()) {
         node.start();
-        await().atMost(PATIENCE).until(() -> saved(inputs).stream().anyMatch(this::hasFailed));
+        await().atMost(TIMEOUT).until(() -> saved(inputs).stream().anyMatch(this::hasFailed));
       }
     }
     for (Path file : saved(inputs)) {

@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
 class SecretsTest {
   private static final String PASSWORD = "Gr\u00fcnspecht-4711";
   private static final String ANOTHER = "Zaunk\u00f6nig-0815";
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final ChangeNote NOTE = new ChangeNote("ann", "a test", Instant.EPOCH);
 
   @TempDir Path folder;
@@ -130,9 +130,9 @@ class SecretsTest {
       root.getLoggerContext().getLogger("org.apache.curator").setLevel(Level.TRACE);
       try (HaNode node = node(server, "node1", PASSWORD).join();
           ZooKeeperClusterClient client = client(server, "shop", PASSWORD)) {
-        await().atMost(PATIENCE).until(() -> active.contains("node1"));
+        await().atMost(TIMEOUT).until(() -> active.contains("node1"));
         client.access().grant(Role.OPERATOR, "olga", ANOTHER.toCharArray(), NOTE);
-        client.hostProofs().ask(List.of("node1"), "ann", PATIENCE, result -> {});
+        client.hostProofs().ask(List.of("node1"), "ann", TIMEOUT, result -> {});
         assertHidden("the status", node.status() + " " + client.status());
         assertHidden("a reading", client.documents().toString());
         assertThatThrownBy(() -> node(server, "node2", ANOTHER).join())

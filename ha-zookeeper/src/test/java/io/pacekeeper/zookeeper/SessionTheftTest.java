@@ -44,7 +44,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Isolated
 class SessionTheftTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration REFUSED_WITHIN = Duration.ofSeconds(4);
   private static final Map<String, String> NOTHING = Map.of();
   private static final DocumentKey EPHEMERAL = DocumentKey.host("node1");
@@ -137,7 +137,7 @@ class SessionTheftTest {
 
         assertThat(new Thief(server.connectString(), NOTHING).end(session)).isTrue();
 
-        await().atMost(PATIENCE).until(() -> victim.session() != 0 && victim.session() != session);
+        await().atMost(TIMEOUT).until(() -> victim.session() != 0 && victim.session() != session);
         assertThat(isThere(victim)).isFalse();
       }
     }
@@ -163,7 +163,7 @@ class SessionTheftTest {
 
         new Thief(server.connectString(), NOTHING, "any:body").end(session);
 
-        await().atMost(PATIENCE).until(() -> victim.session() != 0 && victim.session() != session);
+        await().atMost(TIMEOUT).until(() -> victim.session() != 0 && victim.session() != session);
         assertThat(isThere(victim)).isFalse();
       }
     }
@@ -201,7 +201,7 @@ class SessionTheftTest {
         Thief thief = new Thief(server.connectString(), Map.of("zookeeper.sasl.client", "false"));
         assertThat(thief.end(session)).as("he is let in").isTrue();
 
-        await().atMost(PATIENCE).until(victim::wasDisconnected);
+        await().atMost(TIMEOUT).until(victim::wasDisconnected);
         victim.awaitConnected();
         assertThat(victim.session()).isEqualTo(session);
         assertThat(isThere(other)).isTrue();
@@ -239,7 +239,7 @@ class SessionTheftTest {
         assertThat(
                 new Thief(server.connectString(), server.clientProperties("trusted")).end(session))
             .isTrue();
-        await().atMost(PATIENCE).until(() -> victim.session() != 0 && victim.session() != session);
+        await().atMost(TIMEOUT).until(() -> victim.session() != 0 && victim.session() != session);
         assertThat(isThere(victim)).isFalse();
       }
     }

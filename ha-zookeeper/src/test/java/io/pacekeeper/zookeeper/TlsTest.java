@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A server that takes TLS with a client's certificate and nothing else. */
 class TlsTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @TempDir static Path directory;
   private static TlsServer server;
@@ -56,7 +56,7 @@ class TlsTest {
     ZooKeeperClusterClient.Builder plain = client();
     // A busy server may take longer than a second to close the connection, which is the hint.
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThatThrownBy(plain::connect)

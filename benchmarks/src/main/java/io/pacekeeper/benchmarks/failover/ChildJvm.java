@@ -20,7 +20,7 @@ final class ChildJvm implements AutoCloseable {
   /** What every JVM of a measurement is started with. */
   static final List<String> FLAGS = List.of("-XX:+UseSerialGC", "-Xmx512m", "-XX:-UsePerfData");
 
-  private static final int PATIENCE_SECONDS = 90;
+  private static final int TIMEOUT_SECONDS = 90;
 
   private final String name;
   private final Process process;
@@ -87,7 +87,7 @@ final class ChildJvm implements AutoCloseable {
 
   /** Returns the next line. */
   String hear() throws InterruptedException {
-    String line = lines.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    String line = lines.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     if (line == null) {
       throw new IllegalStateException(
           name + (process.isAlive() ? " says nothing" : " ended, with " + process.exitValue()));

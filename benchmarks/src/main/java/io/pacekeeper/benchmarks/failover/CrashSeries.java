@@ -138,7 +138,7 @@ final class CrashSeries {
         Files.writeString(evidence, "");
         try (Participants fresh = new Participants(this::optionsOf, folder, options.flags())) {
           fresh.start();
-          Patience.await("even shares", () -> activity().isSettled(resources, Participants.COUNT));
+          Waits.await("even shares", () -> activity().isSettled(resources, Participants.COUNT));
           int victim = Participants.COUNT - 1;
           String name = ParticipantOptions.nameOf(victim);
           Set<String> held = activity().on(name);
@@ -160,8 +160,8 @@ final class CrashSeries {
     }
 
     private void rest() throws Exception {
-      Patience.await("even shares", () -> tail.activity().isSettled(resources, Participants.COUNT));
-      Patience.awaitIdleJvms();
+      Waits.await("even shares", () -> tail.activity().isSettled(resources, Participants.COUNT));
+      Waits.awaitIdleJvms();
       tail.shorten();
     }
 
@@ -176,8 +176,8 @@ final class CrashSeries {
       }
       deaths.add(new EvidenceCheck.Death(name, System.nanoTime()));
       untilGone.add((System.nanoTime() - begun) / 1e6);
-      Patience.keepStill();
-      Patience.await(
+      Waits.keepStill();
+      Waits.await(
           "everything to be active elsewhere",
           () -> tail.activity().startedElsewhere(name, begun).keySet().containsAll(held));
       double millis = millis(held, tail.activity(), name, begun);
@@ -187,7 +187,7 @@ final class CrashSeries {
 
     private double millisToActive(int victim, Set<String> held, long begun) throws Exception {
       String name = ParticipantOptions.nameOf(victim);
-      Patience.await(
+      Waits.await(
           "everything to be active elsewhere",
           () -> activity().startedElsewhere(name, begun).keySet().containsAll(held));
       return millis(held, activity(), name, begun);

@@ -59,7 +59,7 @@ final class LatchParticipant implements Participant {
         started.add(latches.get(i));
       }
     }
-    Patience.await(
+    Waits.await(
         "the latches of phase " + phase,
         () -> started.stream().allMatch(latch -> isIn(latch, phase)));
   }

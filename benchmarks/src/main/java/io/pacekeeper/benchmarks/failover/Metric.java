@@ -20,7 +20,7 @@ enum Metric {
   /** The median over the services of the time without service, when a node leaves. */
   GAP_MEDIAN,
   /** The longest time without service, when a node leaves. */
-  GAP_LONGEST,
+  MAX_GAP,
   /** Transactions of the step, without renewals of leases and the closing of sessions. */
   ZXIDS,
   /** Sessions closed during the step. */

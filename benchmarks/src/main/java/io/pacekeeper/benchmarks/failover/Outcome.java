@@ -96,7 +96,7 @@ final class Outcome {
               text(row, Metric.TOTAL),
               ratio(row, new Row(Contender.LATCH, resources, Step.LEAVE), Metric.TOTAL),
               text(row, Metric.GAP_MEDIAN),
-              text(row, Metric.GAP_LONGEST),
+              text(row, Metric.MAX_GAP),
               text(row, Metric.ZXIDS),
               count(row)));
     }

@@ -79,7 +79,7 @@ final class Trial implements AutoCloseable {
     start();
     awaitRest();
     // Meanwhile the DC writes its plans.
-    Patience.awaitIdleJvms();
+    Waits.awaitIdleJvms();
     awaitRest();
     if (!plan.idle().isZero()) {
       watchIdle();
@@ -108,10 +108,10 @@ final class Trial implements AutoCloseable {
   private Result deploy() throws Exception {
     Files.writeString(evidence, "");
     jvms.connect();
-    Patience.awaitIdleJvms();
+    Waits.awaitIdleJvms();
     long begun = System.nanoTime();
     jvms.begin();
-    Patience.keepStill();
+    Waits.keepStill();
     awaitRest();
     checkEvidence();
     long last =
@@ -153,7 +153,7 @@ final class Trial implements AutoCloseable {
   }
 
   private void awaitRest() throws Exception {
-    Patience.await(
+    Waits.await(
         "each service to be active once, and even shares",
         () -> activity().isSettled(plan.resources(), Participants.COUNT) && isQuiet(REST));
   }
@@ -201,7 +201,7 @@ final class Trial implements AutoCloseable {
   private void watchIdle() throws Exception {
     long begun = System.nanoTime();
     long end = begun + plan.idle().toNanos();
-    Patience.await("the time at rest", () -> System.nanoTime() - end >= 0);
+    Waits.await("the time at rest", () -> System.nanoTime() - end >= 0);
     double seconds = plan.idle().toMillis() / 1000.0;
     figures.put(Metric.IDLE_RENEWALS, count(Kind.RENEWAL, begun).size() / seconds);
     figures.put(Metric.IDLE_WRITES, count(Kind.TRANSACTION, begun).size() / seconds);
@@ -261,7 +261,7 @@ final class Trial implements AutoCloseable {
     Summary summary = Summary.of(gaps);
     figures.put(Metric.TOTAL, millis(active - told));
     figures.put(Metric.GAP_MEDIAN, summary.median());
-    figures.put(Metric.GAP_LONGEST, summary.highest());
+    figures.put(Metric.MAX_GAP, summary.highest());
   }
 
   /** Returns when the last of these services was started elsewhere. */
@@ -269,8 +269,8 @@ final class Trial implements AutoCloseable {
     if (held.isEmpty()) {
       throw new IllegalStateException(victim + " runs nothing");
     }
-    Patience.keepStill();
-    Patience.await(
+    Waits.keepStill();
+    Waits.await(
         "everything to be active elsewhere",
         () -> activity().startedElsewhere(victim, since).keySet().containsAll(held));
     Map<String, Long> started = activity().startedElsewhere(victim, since);
@@ -278,7 +278,7 @@ final class Trial implements AutoCloseable {
   }
 
   private List<ServerNote> aftermath() throws Exception {
-    Patience.await("the end of all writing", () -> isQuiet(AFTERMATH));
+    Waits.await("the end of all writing", () -> isQuiet(AFTERMATH));
     return server.notes();
   }
 
@@ -313,8 +313,7 @@ final class Trial implements AutoCloseable {
   @Override
   public void close() throws Exception {
     jvms.close();
-    Patience.await(
-        "the sessions to end", () -> number(server.figures(), "zk_ephemerals_count") == 0);
+    Waits.await("the sessions to end", () -> number(server.figures(), "zk_ephemerals_count") == 0);
     server.store().clear();
   }
 }

@@ -38,7 +38,7 @@ final class MeasuredCluster {
   /** The nanoseconds that each node's controller has worked. */
   final Map<String, Long> work = new HashMap<>();
 
-  long longestStep;
+  long maxStep;
 
   /**
    * The time that the current step has spent on plans, which have a thread of their own in
@@ -134,7 +134,7 @@ final class MeasuredCluster {
     long begun = System.nanoTime();
     List<Effect> effects = step.get();
     long took = System.nanoTime() - begun - planning;
-    longestStep = Math.max(longestStep, took);
+    maxStep = Math.max(maxStep, took);
     if (incomplete) {
       work.merge(node, took, Long::sum);
     }

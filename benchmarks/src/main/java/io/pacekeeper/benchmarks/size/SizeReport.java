@@ -53,7 +53,7 @@ public final class SizeReport {
         start / 1_000_000,
         node.toMillis(),
         dc.toMillis(),
-        cluster.longestStep / 1_000_000,
+        cluster.maxStep / 1_000_000,
         writes,
         config.length / 1024,
         compressed / 1024);

@@ -25,14 +25,14 @@ class TransactionsPerFailoverTest {
   private static final int SURVIVORS = Participants.COUNT - 1;
 
   /** What a cluster of three nodes has for anything: folders, config, term, eight for each node. */
-  private static final double MOST_ZNODES = 50;
+  private static final double MAX_ZNODES = 50;
 
   /** A write of the DC that does not raise its election record holds only history and plans. */
   private static final Pattern LATER =
       Pattern.compile(" check,check,check(,\\w+:/pacekeeper/benchmark/(history|plans/\\w+))+$");
 
   /** The history, the deletion of the used plan, and a new plan for each survivor. */
-  private static final int MOST_ALONE = SURVIVORS + 2;
+  private static final int MAX_ALONE = SURVIVORS + 2;
 
   private static final Duration LEASE = Duration.ofSeconds(5);
   private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(4);
@@ -78,7 +78,7 @@ class TransactionsPerFailoverTest {
     try (Trial trial = new Trial(plan, server, folder.resolve(step.name()))) {
       Trial.Result result = trial.run();
       List<String> alone = result.transactions().stream().filter(LATER.asPredicate()).toList();
-      assertThat(alone).as("history and plans").hasSizeLessThanOrEqualTo(MOST_ALONE);
+      assertThat(alone).as("history and plans").hasSizeLessThanOrEqualTo(MAX_ALONE);
       assertThat(result.transactions())
           .as(step.title())
           .isNotEmpty()
@@ -86,7 +86,7 @@ class TransactionsPerFailoverTest {
       assertThat(result.transactions().get(0))
           .as("the plan is used")
           .contains("/orders/", "/leases/");
-      assertThat(result.figures().get(Metric.ZNODES)).isLessThan(MOST_ZNODES);
+      assertThat(result.figures().get(Metric.ZNODES)).isLessThan(MAX_ZNODES);
     }
   }
 }

@@ -201,7 +201,7 @@ public final class CommandFencingDevice implements FencingDevice {
   public static final class Builder {
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_-]{0,127}");
     private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
-    private static final int LONGEST_PARAMETERS = 32 * 1024;
+    private static final int MAX_PARAMETERS = 32 * 1024;
     private static final Set<String> ADDRESSES = Set.of("ip", "ipaddr");
 
     private final List<String> command;
@@ -286,9 +286,9 @@ public final class CommandFencingDevice implements FencingDevice {
       all.addAll(parameters.values());
       int length =
           all.stream().mapToInt(text -> text.getBytes(StandardCharsets.UTF_8).length).sum();
-      if (length > LONGEST_PARAMETERS) {
+      if (length > MAX_PARAMETERS) {
         throw new IllegalArgumentException(
-            "the parameters have " + length + " bytes: leave at most " + LONGEST_PARAMETERS);
+            "the parameters have " + length + " bytes: leave at most " + MAX_PARAMETERS);
       }
       return new CommandFencingDevice(this);
     }

@@ -35,7 +35,7 @@ record CommandMetadata(String program, Set<String> known) {
   private static final Pattern OUTLETS = Pattern.compile("\\d{1,2}(,\\d{1,2})*");
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
-  private static final int MOST_BYTES = 1024 * 1024;
+  private static final int MAX_BYTES = 1024 * 1024;
   private static final Pattern PARAMETER =
       Pattern.compile("<parameter\\s[^>]*?\\bname=\"([^\"]+)\"");
 
@@ -75,7 +75,7 @@ record CommandMetadata(String program, Set<String> known) {
       return "";
     }
     try (InputStream in = Files.newInputStream(program)) {
-      return new String(in.readNBytes(MOST_BYTES), StandardCharsets.ISO_8859_1);
+      return new String(in.readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1);
     }
   }
 

@@ -34,7 +34,7 @@ final class CommandRun {
   private static final int TOLD = 200;
 
   private static final long LOOK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-  private static final long LONGEST_HEADSTART_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+  private static final long MAX_HEADSTART_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final Process process;
   private final byte[] output = new byte[KEPT];
@@ -80,7 +80,7 @@ final class CommandRun {
       parameters.forEach(
           (name, value) -> lines.append(name).append('=').append(value).append('\n'));
     }
-    long budget = timeout.toNanos() - Math.min(timeout.toNanos() / 10, LONGEST_HEADSTART_NANOS);
+    long budget = timeout.toNanos() - Math.min(timeout.toNanos() / 10, MAX_HEADSTART_NANOS);
     long until = System.nanoTime() + budget;
     CommandRun run = new CommandRun(Utf8Environment.start(builder));
     try {

@@ -56,7 +56,7 @@ public record FencingDeviceDefinition(
   public static final Duration DEFAULT_MONITOR_INTERVAL = Duration.ofMinutes(1);
 
   private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
-  private static final Duration SHORTEST_MONITOR_INTERVAL = Duration.ofMillis(100);
+  private static final Duration MIN_MONITOR_INTERVAL = Duration.ofMillis(100);
 
   public FencingDeviceDefinition {
     Names.requireValid("fencing device", id);
@@ -93,7 +93,7 @@ public record FencingDeviceDefinition(
         id, actionLimit >= 0, "actionLimit must be 0 (no limit) or more, but it is " + actionLimit);
     require(
         id,
-        monitorInterval.isZero() || monitorInterval.compareTo(SHORTEST_MONITOR_INTERVAL) >= 0,
+        monitorInterval.isZero() || monitorInterval.compareTo(MIN_MONITOR_INTERVAL) >= 0,
         "monitorInterval must be zero (never) or 100 ms or longer, but it is "
             + Durations.format(monitorInterval));
   }

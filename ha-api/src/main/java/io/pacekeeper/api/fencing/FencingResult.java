@@ -10,7 +10,14 @@ import java.util.Objects;
  */
 public record FencingResult(Outcome outcome, String detail) {
   /** The longest detail, in characters. Longer ones are cut. */
-  public static final int LONGEST_DETAIL = 300;
+  public static final int MAX_DETAIL = 300;
+
+  /**
+   * The former name of {@link #MAX_DETAIL}.
+   *
+   * @deprecated Use {@link #MAX_DETAIL}.
+   */
+  @Deprecated public static final int LONGEST_DETAIL = MAX_DETAIL;
 
   /** Whether a call succeeded. */
   public enum Outcome {
@@ -25,8 +32,7 @@ public record FencingResult(Outcome outcome, String detail) {
   public FencingResult {
     Objects.requireNonNull(outcome, "outcome");
     String line = detail.replaceAll("[\\p{Cntrl}\\s]+", " ").trim();
-    detail =
-        line.length() <= LONGEST_DETAIL ? line : line.substring(0, LONGEST_DETAIL - 4) + " ...";
+    detail = line.length() <= MAX_DETAIL ? line : line.substring(0, MAX_DETAIL - 4) + " ...";
   }
 
   /** Returns a success. */

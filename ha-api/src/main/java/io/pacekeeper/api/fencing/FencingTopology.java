@@ -19,11 +19,18 @@ import java.util.regex.PatternSyntaxException;
  *
  * @param match whether {@code target} is the name of a node or a pattern
  * @param target the name of the node, or the pattern
- * @param levels the ids of the devices of each level; at most {@link #MOST_LEVELS} levels
+ * @param levels the ids of the devices of each level; at most {@link #MAX_LEVELS} levels
  */
 public record FencingTopology(Match match, String target, List<List<String>> levels) {
   /** The most levels of a topology: 9, as in Pacemaker. */
-  public static final int MOST_LEVELS = 9;
+  public static final int MAX_LEVELS = 9;
+
+  /**
+   * The former name of {@link #MAX_LEVELS}.
+   *
+   * @deprecated Use {@link #MAX_LEVELS}.
+   */
+  @Deprecated public static final int MOST_LEVELS = MAX_LEVELS;
 
   /** How a topology selects nodes. */
   public enum Match {
@@ -45,14 +52,14 @@ public record FencingTopology(Match match, String target, List<List<String>> lev
       copy.add(requireLevel(target, level));
     }
     levels = List.copyOf(copy);
-    if (levels.size() > MOST_LEVELS) {
+    if (levels.size() > MAX_LEVELS) {
       throw new IllegalArgumentException(
           "the fencing topology of "
               + target
               + " has "
               + levels.size()
               + " levels: leave "
-              + MOST_LEVELS);
+              + MAX_LEVELS);
     }
   }
 

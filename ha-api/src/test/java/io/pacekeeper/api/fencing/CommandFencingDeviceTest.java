@@ -146,7 +146,7 @@ class CommandFencingDeviceTest {
     FencingResult result = device.off(TARGET);
     assertThat(result.outcome()).isEqualTo(Outcome.FAILED);
     assertThat(result.detail()).startsWith("exit status 1; it printed: ... ").endsWith(" end");
-    assertThat(result.detail().length()).isLessThan(FencingResult.LONGEST_DETAIL);
+    assertThat(result.detail().length()).isLessThan(FencingResult.MAX_DETAIL);
   }
 
   @Test

@@ -19,7 +19,7 @@ class FencingResultTest {
     assertThat(FencingResult.failed(" no\n\tpower\u0007supply ").detail())
         .isEqualTo("no power supply");
     assertThat(FencingResult.failed("x".repeat(10_000)).detail())
-        .hasSize(FencingResult.LONGEST_DETAIL)
+        .hasSize(FencingResult.MAX_DETAIL)
         .endsWith("x ...");
   }
 

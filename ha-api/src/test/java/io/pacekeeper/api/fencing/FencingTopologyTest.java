@@ -42,7 +42,7 @@ class FencingTopologyTest {
   @Test
   void thereAreNoMoreThanNineLevels() {
     FencingTopology topology = FencingTopology.forNode("node1");
-    for (int i = 1; i <= FencingTopology.MOST_LEVELS; i++) {
+    for (int i = 1; i <= FencingTopology.MAX_LEVELS; i++) {
       topology = topology.level("d" + i);
     }
     FencingTopology full = topology;

@@ -200,7 +200,7 @@ public final class AccessCommand extends CommandGroup {
       })
   static final class Protect implements Callable<Integer> {
     /** How long a JVM may take to prove it. */
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     @Spec private CommandSpec spec;
     @ParentCommand private AccessCommand parent;
@@ -238,22 +238,22 @@ public final class AccessCommand extends CommandGroup {
           nodes.add(stored.key().node());
         }
       }
-      List<String> complaints = new ArrayList<>();
+      List<String> refusals = new ArrayList<>();
       client
           .hostProofs()
           .ask(
               List.copyOf(nodes),
               CommandAuthor.name(),
-              PATIENCE,
+              TIMEOUT,
               result -> {
                 if (!result.authorized()) {
-                  complaints.add(result.node() + " (" + result.text() + ")");
+                  refusals.add(result.node() + " (" + result.text() + ")");
                 }
               });
-      if (!complaints.isEmpty()) {
+      if (!refusals.isEmpty()) {
         throw new HaException(
             "nothing changed, because these nodes would be locked out: "
-                + String.join(", ", complaints)
+                + String.join(", ", refusals)
                 + "; restart them with the credentials given here");
       }
     }

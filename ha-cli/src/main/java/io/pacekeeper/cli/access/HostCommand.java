@@ -50,13 +50,13 @@ public final class HostCommand extends CommandGroup {
         paramLabel = "DURATION",
         defaultValue = "20s",
         description = "How long to wait for answers; by default 20s.")
-    private String patience;
+    private String timeout;
 
     private int failures;
 
     @Override
     public Integer call() throws InterruptedException {
-      Duration limit = CommandInput.duration("--wait", patience);
+      Duration limit = CommandInput.duration("--wait", timeout);
       try (ZooKeeperClusterClient client = parent.pk.connect()) {
         List<HostProofs.Result> results = new ArrayList<>();
         client.hostProofs().ask(nodes, CommandAuthor.name(), limit, results::add);

@@ -61,7 +61,7 @@ record AgentAdvice(List<AgentMetadata.Action> actions) {
             : "several agents are named " + name + ": write " + String.join(" or ", found));
   }
 
-  /** Complains if a parameter is unknown or missing. */
+  /** Throws if a parameter is unknown or missing. */
   static void check(AgentDefinition agent) {
     AgentCatalog.ofHost().metadata(agent.name()).check(agent);
   }

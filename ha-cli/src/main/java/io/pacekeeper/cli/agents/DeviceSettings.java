@@ -87,7 +87,7 @@ final class DeviceSettings {
             });
   }
 
-  /** Complains about wrong parameters, and about a device that would switch off the wrong host. */
+  /** Refuses wrong parameters, and about a device that would switch off the wrong host. */
   static void check(FencingDeviceDefinition device) {
     AgentDefinition agent = Objects.requireNonNull(device.agent());
     AgentAdvice.check(agent);

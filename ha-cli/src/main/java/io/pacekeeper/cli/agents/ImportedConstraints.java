@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * Imports the constraints of a CIB. Sets, tags, templates and patterns become plain constraints.
  */
 final class ImportedConstraints {
-  private static final int LONGEST_ID = 120;
+  private static final int MAX_ID = 120;
 
   private final PacemakerCluster cib;
   private final ConfigEdit edit;
@@ -261,7 +261,7 @@ final class ImportedConstraints {
           new AddedConstraint(null, null, new TicketConstraint(ticket.ticket(), loss, role));
       GroupMembership group = resource instanceof WorkingPrimitive ? null : members.get(0).group();
       String ofGroup = group == null ? null : GroupTickets.id(ticket.ticket(), group.name());
-      if (ofGroup != null && ofGroup.length() <= LONGEST_ID && !ids.contains(ofGroup)) {
+      if (ofGroup != null && ofGroup.length() <= MAX_ID && !ids.contains(ofGroup)) {
         // With this id it also binds the members that are added later.
         add(ofGroup, members.get(0), needed);
       } else {
@@ -278,7 +278,7 @@ final class ImportedConstraints {
 
   private String newId(String wanted) {
     String valid = wanted.replaceAll("[^\\w.-]", "-").replaceFirst("^[_.-]", "c$0");
-    String stem = valid.substring(0, Math.min(valid.length(), LONGEST_ID));
+    String stem = valid.substring(0, Math.min(valid.length(), MAX_ID));
     String id = stem;
     for (int number = 2; !ids.add(id); number++) {
       id = stem + "-" + number;

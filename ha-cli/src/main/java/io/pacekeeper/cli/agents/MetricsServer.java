@@ -30,9 +30,9 @@ final class MetricsServer implements AutoCloseable {
   private static final String TEXT_FORMAT = "text/plain; version=0.0.4; charset=utf-8";
 
   /** Scrapers must not take the threads and file descriptors that the node needs. */
-  private static final int MOST_THREADS = 6;
+  private static final int MAX_THREADS = 6;
 
-  private static final int MOST_CONNECTIONS = 32;
+  private static final int MAX_CONNECTIONS = 32;
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -40,7 +40,7 @@ final class MetricsServer implements AutoCloseable {
   private final ServerConnector connector;
 
   private MetricsServer(InetSocketAddress address) {
-    QueuedThreadPool threads = new QueuedThreadPool(MOST_THREADS, 2);
+    QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 2);
     threads.setName("pk-metrics");
     threads.setDaemon(true);
     threads.setReservedThreads(0);
@@ -51,7 +51,7 @@ final class MetricsServer implements AutoCloseable {
     connector.setHost(address.getAddress().getHostAddress());
     connector.setPort(address.getPort());
     server.addConnector(connector);
-    server.addBean(new NetworkConnectionLimit(MOST_CONNECTIONS, server));
+    server.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, server));
     server.setHandler(new Scrapes());
   }
 

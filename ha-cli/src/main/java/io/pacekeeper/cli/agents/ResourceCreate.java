@@ -123,7 +123,7 @@ public final class ResourceCreate implements Callable<Integer> {
         });
   }
 
-  /** Sets overrides, and complains about the first that the resource cannot have. */
+  /** Sets overrides, and refuses the first that the resource cannot have. */
   static void set(ConfigEdit edit, String id, Map<String, String> settings) {
     settings.forEach(
         (name, value) -> {

@@ -49,7 +49,7 @@ public final class ResourceDefaults implements Callable<Integer> {
     return CommandInput.pairs(words.stream().dropWhile("update"::equals).toList());
   }
 
-  /** Complains about a default that no resource can have. */
+  /** Refuses a default that no resource can have. */
   public static void check(Map<String, String> defaults) {
     ResourceDefinition sample =
         AgentAdvice.NONE.monitored(

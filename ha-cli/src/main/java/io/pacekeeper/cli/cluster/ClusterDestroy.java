@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
             + " except the leases, the terms of its DCs and its access lists. This cannot be"
             + " undone.")
 final class ClusterDestroy implements Callable<Integer> {
-  private static final int MOST_ATTEMPTS = 10;
+  private static final int MAX_ATTEMPTS = 10;
 
   @Spec private CommandSpec spec;
   @ParentCommand private ClusterCommand parent;
@@ -118,7 +118,7 @@ final class ClusterDestroy implements Callable<Integer> {
 
   /** Deletes the configuration last, because it keeps nodes from joining if this is interrupted. */
   private static void delete(ZooKeeperClusterClient client, PrintWriter out) {
-    for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       ClusterSnapshot snapshot = ClusterSnapshot.of(client);
       Stored config = snapshot.storedConfig();
       if (config == null) {
@@ -140,7 +140,7 @@ final class ClusterDestroy implements Callable<Integer> {
     }
     throw new HaException(
         "the cluster was stopped, but could not be deleted in %s attempts because others keep changing it; try again"
-            .formatted(MOST_ATTEMPTS));
+            .formatted(MAX_ATTEMPTS));
   }
 
   private static Transaction last(ClusterSnapshot snapshot, Stored config) {

@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
       "Their JVMs wait for pk cluster start unless you use --enable or --start."
     })
 final class ClusterSetup implements Callable<Integer> {
-  private static final int MOST_ATTEMPTS = 10;
+  private static final int MAX_ATTEMPTS = 10;
 
   @Spec private CommandSpec spec;
   @ParentCommand private ClusterCommand parent;
@@ -103,7 +103,7 @@ final class ClusterSetup implements Callable<Integer> {
 
   /** Returns whether it made the cluster; false if somebody began to, with the same nodes. */
   private boolean setUp(ZooKeeperClusterClient client, ChangeNote note) {
-    for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       ClusterSnapshot snapshot = ClusterSnapshot.of(client);
       if (snapshot.storedConfig() != null) {
         continueWith(client, snapshot, note);
@@ -122,7 +122,7 @@ final class ClusterSetup implements Callable<Integer> {
       }
     }
     throw new HaException(
-        "the cluster could not be set up in %s attempts; try again".formatted(MOST_ATTEMPTS));
+        "the cluster could not be set up in %s attempts; try again".formatted(MAX_ATTEMPTS));
   }
 
   /** A cluster of these nodes that nobody has been in is one of which the setup was interrupted. */

@@ -109,7 +109,7 @@ final class ClusterSnapshot {
     return selection.of(nodes(), this::requireNode);
   }
 
-  /** Complains unless this is a node of the cluster. */
+  /** Throws unless this is a node of the cluster. */
   void requireNode(String name) {
     SortedSet<String> nodes = nodes();
     if (!nodes.contains(name)) {

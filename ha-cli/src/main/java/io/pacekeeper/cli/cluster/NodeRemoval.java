@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * record are left to the DC, which knows when they can go.
  */
 final class NodeRemoval {
-  private static final int MOST_ATTEMPTS = 10;
+  private static final int MAX_ATTEMPTS = 10;
 
   private final ZooKeeperClusterClient client;
   private final String node;
@@ -47,7 +47,7 @@ final class NodeRemoval {
     // Off the list first, so that it cannot come back before its traces are gone.
     leaveList();
     forgetLocations();
-    for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       ClusterSnapshot snapshot = ClusterSnapshot.of(client);
       requireOver(snapshot, force);
       Transaction removal = transaction(snapshot, node);
@@ -57,7 +57,7 @@ final class NodeRemoval {
     }
     throw new HaException(
         "the data of %s could not be deleted in %s attempts because others keep changing it; try again"
-            .formatted(node, MOST_ATTEMPTS));
+            .formatted(node, MAX_ATTEMPTS));
   }
 
   private void requireOver(ClusterSnapshot snapshot, boolean force) {

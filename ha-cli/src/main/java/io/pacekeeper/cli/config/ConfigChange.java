@@ -59,8 +59,9 @@ final class ConfigChange {
         }
       }
     }
-    if (ids.size() > ConstraintCommand.MOST) {
-      throw new HaException("there can be at most " + ConstraintCommand.MOST + " constraints");
+    if (ids.size() > ConstraintCommand.MAX_CONSTRAINTS) {
+      throw new HaException(
+          "there can be at most " + ConstraintCommand.MAX_CONSTRAINTS + " constraints");
     }
     return ConfigChecks.options(
         client.documents(),

@@ -61,7 +61,7 @@ record ConfigFile(
           .build();
 
   /** Files that are larger would not fit into ZooKeeper. */
-  private static final long LARGEST = 1_000_000;
+  private static final long MAX_BYTES = 1_000_000;
 
   static ConfigFile of(String cluster, long version, ConfigDocument config) {
     SortedMap<String, String> set = DeclaredProperties.ofAdministrators(config);
@@ -79,9 +79,9 @@ record ConfigFile(
   static ConfigFile read(Path path) {
     JsonNode json;
     try {
-      if (Files.size(path) > LARGEST) {
+      if (Files.size(path) > MAX_BYTES) {
         throw new HaException(
-            "%s is larger than %s bytes, the limit of ZooKeeper".formatted(path, LARGEST));
+            "%s is larger than %s bytes, the limit of ZooKeeper".formatted(path, MAX_BYTES));
       }
       json = MAPPER.readTree(TextFile.read(path));
     } catch (JsonProcessingException e) {

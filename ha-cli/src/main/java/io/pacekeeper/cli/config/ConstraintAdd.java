@@ -51,14 +51,13 @@ final class ConstraintAdd {
       SortedMap<String, String> settings = CommandInput.pairs(texts);
       for (String name : settings.keySet()) {
         if (!names.contains(name)) {
-          throw complaint(
+          throw refusal(
               spec, "unknown setting '%s'; settings: %s".formatted(name, String.join(", ", names)));
         }
       }
       int middle = plain.indexOf(between);
       if (middle < 1 || middle > 2 || middle == plain.size() - 1) {
-        throw complaint(
-            spec, "expected two resources with the word '" + between + "' between them");
+        throw refusal(spec, "expected two resources with the word '" + between + "' between them");
       }
       return new Phrase(
           plain.subList(0, middle), plain.subList(middle + 1, plain.size()), settings);
@@ -78,7 +77,7 @@ final class ConstraintAdd {
     }
   }
 
-  private static ParameterException complaint(CommandSpec spec, String text) {
+  private static ParameterException refusal(CommandSpec spec, String text) {
     return new ParameterException(spec.commandLine(), text);
   }
 
@@ -113,7 +112,7 @@ final class ConstraintAdd {
       if (!List.of("start", "promote").contains(action)
           || !Phrase.before(said.right(), "start").equals("start")
           || said.right().size() > 2) {
-        throw complaint(spec, "the first resource can start or promote, and the second start");
+        throw refusal(spec, "the first resource can start or promote, and the second start");
       }
       String first = Phrase.last(said.left());
       String then = Phrase.last(said.right());
@@ -164,7 +163,7 @@ final class ConstraintAdd {
         score = right.remove(right.size() - 1);
       }
       if (right.size() > 2) {
-        throw complaint(spec, "unexpected argument '" + Phrase.last(right) + "'");
+        throw refusal(spec, "unexpected argument '" + Phrase.last(right) + "'");
       }
       String of = Phrase.last(said.left());
       String with = Phrase.last(right);
@@ -212,9 +211,9 @@ final class ConstraintAdd {
           DocumentKey.CONFIG,
           ConfigDocument.EMPTY,
           before -> {
-            if (ConstraintEntry.added(before).size() >= ConstraintCommand.MOST) {
+            if (ConstraintEntry.added(before).size() >= ConstraintCommand.MAX_CONSTRAINTS) {
               throw new HaException(
-                  "there can be at most " + ConstraintCommand.MOST + " constraints");
+                  "there can be at most " + ConstraintCommand.MAX_CONSTRAINTS + " constraints");
             }
             SortedMap<String, SortedMap<String, String>> all =
                 ResourceEdit.edited(before.overrides(), resource, override);

@@ -44,7 +44,7 @@ import picocli.CommandLine.Spec;
     })
 public final class ConstraintCommand extends CommandGroup {
   /** How many constraints an administrator may make. */
-  static final int MOST = 1000;
+  static final int MAX_CONSTRAINTS = 1000;
 
   @ParentCommand private RootCommand pk;
 
@@ -194,8 +194,8 @@ public final class ConstraintCommand extends CommandGroup {
       }
       List<ResourceLocation> all = new ArrayList<>(before.constraints());
       all.add(location);
-      if (all.size() > MOST) {
-        throw new HaException("there can be at most " + MOST + " constraints");
+      if (all.size() > MAX_CONSTRAINTS) {
+        throw new HaException("there can be at most " + MAX_CONSTRAINTS + " constraints");
       }
       return before.withConstraints(all).with(CommandAuthor.note(spec, "constraint " + id));
     }

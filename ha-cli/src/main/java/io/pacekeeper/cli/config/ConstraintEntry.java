@@ -261,9 +261,7 @@ record ConstraintEntry(
     return all.put("source", source).put("application", application);
   }
 
-  /**
-   * Complains if another constraint has this id; what an unanswered try has written is the same.
-   */
+  /** Throws if another constraint has this id; what an unanswered try has written is the same. */
   static void requireNew(ClusterView view, String id, @Nullable ResourceLocation same) {
     boolean taken =
         of(view).stream().anyMatch(one -> id.equals(one.id()))

@@ -110,8 +110,9 @@ final class ConstraintForms {
   }
 
   private static void requireRoom(int constraints) {
-    if (constraints >= ConstraintCommand.MOST) {
-      throw new HaException("there can be at most " + ConstraintCommand.MOST + " constraints");
+    if (constraints >= ConstraintCommand.MAX_CONSTRAINTS) {
+      throw new HaException(
+          "there can be at most " + ConstraintCommand.MAX_CONSTRAINTS + " constraints");
     }
   }
 

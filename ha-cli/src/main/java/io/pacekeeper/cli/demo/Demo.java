@@ -26,14 +26,14 @@ public final class Demo {
   private final DemoOptions options;
   private final DemoCluster cluster;
   private final PrintWriter out;
-  private final ProgressWait patience;
+  private final ProgressWait timeout;
   private final List<String> running = new ArrayList<>();
 
   private Demo(DemoOptions options, DemoCluster cluster, PrintWriter out) {
     this.options = options;
     this.cluster = cluster;
     this.out = out;
-    this.patience = new ProgressWait(out, this::requireRunning);
+    this.timeout = new ProgressWait(out, this::requireRunning);
   }
 
   /**
@@ -100,9 +100,9 @@ public final class Demo {
     for (String node : DemoService.NODES) {
       start(node);
     }
-    patience.await("the cluster to form", cluster::isThere);
+    timeout.await("the cluster to form", cluster::isThere);
     endStandbyOfEarlierRuns();
-    patience.await("all six services to run on their preferred nodes", this::areAllServicesHome);
+    timeout.await("all six services to run on their preferred nodes", this::areAllServicesHome);
     table();
   }
 
@@ -144,7 +144,7 @@ public final class Demo {
     NodeProcess process = cluster.process(LEAVING);
     process.terminate();
     conclude("leave", "the services of " + LEAVING + " to move", before);
-    patience.await("the JVM of " + LEAVING + " to end", () -> !process.isAlive());
+    timeout.await("the JVM of " + LEAVING + " to end", () -> !process.isAlive());
     if (process.exitStatus() != 0) {
       throw new DemoFailure(LEAVING + " exited with status " + process.exitStatus());
     }
@@ -171,7 +171,7 @@ public final class Demo {
     title("unstandby: " + command("node unstandby " + STANDBY));
     setStandby(STANDBY, false);
     conclude("unstandby", "the services of " + STANDBY + " to come back", before);
-    patience.await("every service to run on its preferred node", this::areAllServicesHome);
+    timeout.await("every service to run on its preferred node", this::areAllServicesHome);
     table();
   }
 
@@ -183,7 +183,7 @@ public final class Demo {
   private void comeBack(String node, String how) throws DemoFailure, InterruptedException {
     title(node + " " + how);
     start(node);
-    patience.await("every service to run on its preferred node", this::areAllServicesHome);
+    timeout.await("every service to run on its preferred node", this::areAllServicesHome);
     table();
   }
 
@@ -221,14 +221,14 @@ public final class Demo {
   /** Waits until every service has gone on elsewhere, and says how long that took. */
   private void conclude(String step, String what, Map<String, Stay> before)
       throws DemoFailure, InterruptedException {
-    patience.await(what, () -> moves(before).size() == before.size());
+    timeout.await(what, () -> moves(before).size() == before.size());
     List<ServiceMove> moves = moves(before);
     moves.forEach(move -> say(move.describe()));
     // The slowest one counts.
     moves.stream()
         .max(Comparator.comparingLong(ServiceMove::gapNanos))
         .ifPresent(slowest -> say(slowest.result(step)));
-    patience.await("the status to show that", this::isStatusUpToDate);
+    timeout.await("the status to show that", this::isStatusUpToDate);
   }
 
   private List<ServiceMove> moves(Map<String, Stay> before) {

@@ -99,8 +99,8 @@ final class NodeProcess {
   }
 
   /** Returns whether the process is gone within that time. */
-  boolean awaitExit(Duration patience) throws InterruptedException {
-    return process.waitFor(patience.toNanos(), TimeUnit.NANOSECONDS);
+  boolean awaitExit(Duration timeout) throws InterruptedException {
+    return process.waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   int exitStatus() {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** A folder that is deleted when the command ends. */
 final class TemporaryFolder {
-  private static final int MOST_ATTEMPTS = 10;
+  private static final int MAX_ATTEMPTS = 10;
 
   private TemporaryFolder() {}
 
@@ -31,7 +31,7 @@ final class TemporaryFolder {
           Files.deleteIfExists(file);
         }
       } catch (IOException | UncheckedIOException e) {
-        if (attempt == MOST_ATTEMPTS) {
+        if (attempt == MAX_ATTEMPTS) {
           throw new HaException(
               "cannot delete the folder " + folder + ": " + FileProblem.reason(e), e);
         }

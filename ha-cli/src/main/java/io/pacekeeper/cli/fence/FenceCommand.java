@@ -67,7 +67,7 @@ public final class FenceCommand extends CommandGroup {
         fallbackValue = "5m",
         description =
             "Waits until the node is confirmed dead, for 5m by default, and fails if it is not.")
-    private @Nullable String patience;
+    private @Nullable String timeout;
 
     /** What is done to the host; one of the two, or what the cluster's options say. */
     static final class Action {
@@ -84,7 +84,7 @@ public final class FenceCommand extends CommandGroup {
 
     @Override
     public Integer call() throws InterruptedException {
-      Duration limit = patience == null ? null : CommandInput.duration("--wait", patience);
+      Duration limit = timeout == null ? null : CommandInput.duration("--wait", timeout);
       try (ZooKeeperClusterClient client = parent.pk.connect()) {
         ManualFencing request = new ManualFencing(client, node, spec.commandLine().getOut());
         FencingDocument.Request put = request.put(action.wanted(), CommandAuthor.name());

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * must end up dead; otherwise its process, by way of its lease and its companion.
  */
 final class ManualFencing {
-  private static final int MOST_ATTEMPTS = 10;
+  private static final int MAX_ATTEMPTS = 10;
 
   private final ZooKeeperClusterClient client;
   private final String node;
@@ -54,7 +54,7 @@ final class ManualFencing {
    * @throws HaException if the node is not known, or nothing and nobody could fence it
    */
   Request put(@Nullable FencingAction wanted, String by) {
-    for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       List<Stored> documents = client.documents();
       LeaseDocument lease = lease(documents);
       requireOthers(documents);
@@ -81,7 +81,7 @@ final class ManualFencing {
 
   /** Takes the request back, if there is one. */
   void withdraw() {
-    for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       List<Stored> documents = client.documents();
       ClusterLookup.requireNode(documents, node);
       Stored stored = ManualConfirmation.find(documents, DocumentKey.fencing(node));

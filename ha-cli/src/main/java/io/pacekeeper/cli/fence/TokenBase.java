@@ -27,10 +27,10 @@ final class TokenBase {
   static final long DEFAULT_TERMS = 1_000_000;
 
   /** The terms that must be left, so that nobody uses them up by mistyping a token. */
-  private static final long FEWEST_LEFT = 1_000_000;
+  private static final long MIN_TOKENS_LEFT = 1_000_000;
 
-  private static final int MOST_ATTEMPTS = 10;
-  private static final long LARGEST_NUMBER = 0xFFFF_FFFFL;
+  private static final int MAX_ATTEMPTS = 10;
+  private static final long MAX_NUMBER = 0xFFFF_FFFFL;
 
   private final ZooKeeperClusterClient client;
 
@@ -48,7 +48,7 @@ final class TokenBase {
    */
   OrderNumber raise(@Nullable OrderNumber above) {
     long wanted = -1;
-    for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       Stored stored = stored();
       TermDocument before = stored.as(TermDocument.class);
       if (before == null) {
@@ -59,7 +59,7 @@ final class TokenBase {
       }
       if (wanted >= 0 && before.term() >= wanted) {
         // A write without an answer has happened after all.
-        return new OrderNumber(wanted, LARGEST_NUMBER);
+        return new OrderNumber(wanted, MAX_NUMBER);
       }
       wanted = above == null ? before.term() + DEFAULT_TERMS : base(above, before.term());
       requireRoom(wanted);
@@ -68,13 +68,13 @@ final class TokenBase {
           client.commit(
               Transaction.of(new Transaction.Set(DocumentKey.TERM, stored.version(), after)));
       if (result instanceof CommitResult.Written) {
-        return new OrderNumber(wanted, LARGEST_NUMBER);
+        return new OrderNumber(wanted, MAX_NUMBER);
       }
       wanted = result instanceof CommitResult.Unknown ? wanted : -1;
     }
     throw new HaException(
         "the base could not be raised in "
-            + MOST_ATTEMPTS
+            + MAX_ATTEMPTS
             + " attempts because others keep changing dc/term; try again");
   }
 
@@ -106,12 +106,12 @@ final class TokenBase {
   }
 
   private static void requireRoom(long base) {
-    if (base > TermDocument.MAX_TERM - FEWEST_LEFT) {
+    if (base > TermDocument.MAX_TERM - MIN_TOKENS_LEFT) {
       throw new HaException(
           "a base of term "
               + base
               + " leaves fewer than "
-              + FEWEST_LEFT
+              + MIN_TOKENS_LEFT
               + " terms for future elections; nothing was raised");
     }
   }

@@ -61,14 +61,14 @@ public final class NodeCommand extends CommandGroup {
     }
 
     /** Returns how long to wait until nothing runs on the nodes, or null for not at all. */
-    @Nullable String patience() {
+    @Nullable String timeout() {
       return null;
     }
 
     @Override
     public Integer call() {
       nodes.requireGiven(spec);
-      VerbRunner runner = new VerbRunner(spec, patience());
+      VerbRunner runner = new VerbRunner(spec, timeout());
       try (ZooKeeperClusterClient client = parent.connect()) {
         return runner.run(client, options.verb(state, names(client, nodes)));
       }
@@ -119,15 +119,15 @@ public final class NodeCommand extends CommandGroup {
         arity = "0..1",
         fallbackValue = "2m",
         description = "Waits until nothing runs there any more, for 2m by default.")
-    private @Nullable String patience;
+    private @Nullable String timeout;
 
     Standby() {
       super(Claimable.STANDBY);
     }
 
     @Override
-    @Nullable String patience() {
-      return patience;
+    @Nullable String timeout() {
+      return timeout;
     }
   }
 

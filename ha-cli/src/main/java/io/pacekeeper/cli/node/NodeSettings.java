@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
  */
 abstract class NodeSettings<V> implements Callable<Integer> {
   /** How many values an administrator may set for one node. */
-  private static final int MOST = 100;
+  private static final int MAX_VALUES = 100;
 
   private final String kind;
 
@@ -101,8 +101,8 @@ abstract class NodeSettings<V> implements Callable<Integer> {
                   after.put(key, parsed);
                 }
               });
-          if (after.size() > MOST) {
-            throw new HaException("a node can have at most %s %s set".formatted(MOST, kind));
+          if (after.size() > MAX_VALUES) {
+            throw new HaException("a node can have at most %s %s set".formatted(MAX_VALUES, kind));
           }
           return after.equals(values(before)) ? before : with(before, after, note);
         });
@@ -121,7 +121,7 @@ abstract class NodeSettings<V> implements Callable<Integer> {
    */
   abstract V parse(String name, String value);
 
-  /** Complains if the cluster has nodes that are too old for these values. */
+  /** Throws if the cluster has nodes that are too old for these values. */
   void requireSupport(ZooKeeperClusterClient client) {}
 
   abstract SortedMap<String, V> values(NodeDocument document);

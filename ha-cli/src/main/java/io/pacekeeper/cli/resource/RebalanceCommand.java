@@ -45,11 +45,11 @@ public final class RebalanceCommand implements Callable<Integer> {
       names = "--wait",
       paramLabel = "DURATION",
       description = "How long to wait for each move, by default 2m.")
-  private String patience = ResourceMove.PATIENCE;
+  private String timeout = ResourceMove.TIMEOUT;
 
   @Override
   public Integer call() {
-    VerbRunner runner = new VerbRunner(spec, patience);
+    VerbRunner runner = new VerbRunner(spec, timeout);
     if (most < 1) {
       throw new ParameterException(
           spec.commandLine(), "--max-moves must be 1 or more, not " + most);

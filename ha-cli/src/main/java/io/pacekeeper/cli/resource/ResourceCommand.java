@@ -71,7 +71,7 @@ public final class ResourceCommand extends CommandGroup {
     super("status");
   }
 
-  /** Connects to a cluster, and complains if any node is too old for directives and requests. */
+  /** Connects to a cluster, and throws if any node is too old for directives and requests. */
   ZooKeeperClusterClient connect() {
     return pk.connectToUpToDate();
   }

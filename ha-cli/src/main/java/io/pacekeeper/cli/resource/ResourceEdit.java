@@ -79,7 +79,7 @@ public final class ResourceEdit {
     return ExitStatus.DONE;
   }
 
-  /** Complains if a resource cannot have these meta attributes and limits. */
+  /** Throws if a resource cannot have these meta attributes and limits. */
   public static void requirePossible(
       ResourceDefinition definition, SortedMap<String, String> wanted) {
     wanted.forEach(

@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 /** The commands that move resources, and keep them away from nodes. */
 final class ResourceMove {
   /** How long to wait for a move by default. */
-  static final String PATIENCE = "2m";
+  static final String TIMEOUT = "2m";
 
   private ResourceMove() {}
 
@@ -53,14 +53,14 @@ final class ResourceMove {
         names = "--wait",
         paramLabel = "DURATION",
         arity = "0..1",
-        fallbackValue = PATIENCE,
+        fallbackValue = TIMEOUT,
         description =
             "How long to wait, by default 2m. With --sticky it waits only if you use this option.")
-    private @Nullable String patience;
+    private @Nullable String timeout;
 
     @Override
     public Integer call() {
-      return new VerbRunner(spec, patience).run(new MoveResource(resource, node, sticky, null));
+      return new VerbRunner(spec, timeout).run(new MoveResource(resource, node, sticky, null));
     }
   }
 

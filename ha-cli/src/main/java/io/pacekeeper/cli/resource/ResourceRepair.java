@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
 
 /** The commands that ask nodes to do something with their resources at once. */
 final class ResourceRepair {
-  private static final String PATIENCE = "20s";
+  private static final String TIMEOUT = "20s";
 
   private ResourceRepair() {}
 
@@ -43,9 +43,9 @@ final class ResourceRepair {
     @Option(
         names = "--wait",
         paramLabel = "DURATION",
-        defaultValue = PATIENCE,
+        defaultValue = TIMEOUT,
         description = "How long to wait for answers, by default 20s.")
-    private String patience;
+    private String timeout;
 
     RequestCommand(Kind kind) {
       this.kind = kind;
@@ -53,7 +53,7 @@ final class ResourceRepair {
 
     @Override
     public Integer call() {
-      return new VerbRunner(spec, patience).run(new AskNodes(kind, resource, node, ""));
+      return new VerbRunner(spec, timeout).run(new AskNodes(kind, resource, node, ""));
     }
   }
 
@@ -115,11 +115,11 @@ final class ResourceRepair {
         paramLabel = "DURATION",
         defaultValue = "1m",
         description = "How long to wait, by default 1m.")
-    private String patience;
+    private String timeout;
 
     @Override
     public Integer call() {
-      VerbRunner runner = new VerbRunner(spec, patience);
+      VerbRunner runner = new VerbRunner(spec, timeout);
       if (operation.equals("start")) {
         throw new HaException(
             "start is not available, because the resource could become active twice; let the cluster start it with pk resource enable %s or pk resource restart %s"

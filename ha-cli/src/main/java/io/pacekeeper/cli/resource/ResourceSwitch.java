@@ -40,9 +40,9 @@ final class ResourceSwitch {
         names = "--wait",
         paramLabel = "DURATION",
         arity = "0..1",
-        fallbackValue = ResourceMove.PATIENCE,
+        fallbackValue = ResourceMove.TIMEOUT,
         description = "Waits until they have stopped, for 2m by default.")
-    private @Nullable String patience;
+    private @Nullable String timeout;
 
     @Option(
         names = "--safe",
@@ -52,7 +52,7 @@ final class ResourceSwitch {
     @Override
     public Integer call() {
       AddClaim verb = options.verb(Claimable.DISABLED, resources);
-      return new VerbRunner(spec, patience).run(safe ? verb.withoutSideEffects() : verb);
+      return new VerbRunner(spec, timeout).run(safe ? verb.withoutSideEffects() : verb);
     }
   }
 
@@ -69,13 +69,13 @@ final class ResourceSwitch {
         names = "--wait",
         paramLabel = "DURATION",
         arity = "0..1",
-        fallbackValue = ResourceMove.PATIENCE,
+        fallbackValue = ResourceMove.TIMEOUT,
         description = "Waits until they have started, for 2m by default.")
-    private @Nullable String patience;
+    private @Nullable String timeout;
 
     @Override
     public Integer call() {
-      return new VerbRunner(spec, patience).run(options.verb(Claimable.DISABLED, resources));
+      return new VerbRunner(spec, timeout).run(options.verb(Claimable.DISABLED, resources));
     }
   }
 
@@ -126,13 +126,13 @@ final class ResourceSwitch {
     @Option(
         names = "--wait",
         paramLabel = "DURATION",
-        defaultValue = ResourceMove.PATIENCE,
+        defaultValue = ResourceMove.TIMEOUT,
         description = "How long to wait for the stop, and again for the start; by default 2m.")
-    private String patience;
+    private String timeout;
 
     @Override
     public Integer call() {
-      return new VerbRunner(spec, patience).run(new RestartResource(resource));
+      return new VerbRunner(spec, timeout).run(new RestartResource(resource));
     }
   }
 }

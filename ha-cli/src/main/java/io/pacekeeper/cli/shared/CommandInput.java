@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 /** Reads values from the command line. Bad ones are reported in one sentence. */
 public final class CommandInput {
   /** Longer ones do not fit into nanoseconds. */
-  private static final Duration LONGEST = Duration.ofDays(100_000);
+  private static final Duration MAX_DURATION = Duration.ofDays(100_000);
 
   private CommandInput() {}
 
@@ -29,7 +29,7 @@ public final class CommandInput {
     } catch (IllegalArgumentException notOne) {
       duration = Duration.ZERO;
     }
-    if (duration.isNegative() || duration.isZero() || duration.compareTo(LONGEST) > 0) {
+    if (duration.isNegative() || duration.isZero() || duration.compareTo(MAX_DURATION) > 0) {
       throw new HaException(
           "invalid duration '%s' for %s: write it like 500ms, 20s, 5m, 2h or 7d"
               .formatted(text, option));

@@ -74,7 +74,7 @@ public final class ConfigEdit {
     config = change.apply(config);
   }
 
-  /** Returns a resource that an administrator has made, and complains about any other. */
+  /** Returns a resource that an administrator has made, and refuses any other. */
   public ResourceDefinition administered(String id) {
     ResourceDefinition definition = config.administered().resources().get(id);
     if (definition == null) {

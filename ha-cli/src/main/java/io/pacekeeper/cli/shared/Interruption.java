@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  * the command has done that and reported it, or after ten seconds.
  */
 public final class Interruption implements AutoCloseable {
-  private static final int PATIENCE_SECONDS = 10;
+  private static final int TIMEOUT_SECONDS = 10;
 
   private static final CountDownLatch ENDED = new CountDownLatch(1);
   private static volatile boolean requested;
@@ -25,7 +25,7 @@ public final class Interruption implements AutoCloseable {
     requested = true;
     command.interrupt();
     try {
-      ENDED.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      ENDED.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -18,7 +18,7 @@ public final class NodeSelection {
   @Option(names = "--all", description = "All nodes of the cluster.")
   private boolean all;
 
-  /** Complains unless either nodes or {@code --all} were given. */
+  /** Throws unless either nodes or {@code --all} were given. */
   public void requireGiven(CommandSpec command) {
     if (all == (named != null && !named.isEmpty())) {
       throw new ParameterException(command.commandLine(), "name one or more nodes, or use --all");
@@ -29,7 +29,7 @@ public final class NodeSelection {
    * Returns the names of the nodes.
    *
    * @param known the nodes of the cluster
-   * @param check complains about a name that is not known, before anything is changed
+   * @param check refuses a name that is not known, before anything is changed
    */
   public List<String> of(Collection<String> known, Consumer<String> check) {
     if (all || named == null) {

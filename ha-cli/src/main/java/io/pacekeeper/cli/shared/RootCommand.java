@@ -82,7 +82,7 @@ public abstract class RootCommand extends CommandGroup {
   }
 
   /**
-   * Complains if an option selects a cluster, for commands that use none.
+   * Throws if an option selects a cluster, for commands that use none.
    *
    * @param why the message
    */
@@ -103,7 +103,7 @@ public abstract class RootCommand extends CommandGroup {
     return settings(setting(cluster, "PACEKEEPER_CLUSTER"));
   }
 
-  /** Connects to a cluster, and complains if any node is too old for directives and requests. */
+  /** Connects to a cluster, and throws if any node is too old for directives and requests. */
   public ZooKeeperClusterClient connectToUpToDate() {
     ZooKeeperClusterClient client = connect();
     try {

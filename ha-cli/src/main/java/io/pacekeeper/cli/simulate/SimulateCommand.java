@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
           + " the input could not be read; 2 invalid command line."
     })
 public final class SimulateCommand implements Callable<Integer> {
-  private static final int MOST_MEGABYTES = 2_000;
+  private static final int MAX_MEGABYTES = 2_000;
   private static final int ELEMENTS_A_MEGABYTE = 31_250;
 
   @Spec private CommandSpec spec;
@@ -205,9 +205,9 @@ public final class SimulateCommand implements Callable<Integer> {
   }
 
   private CibLimits limits() {
-    if (megabytes < 1 || megabytes > MOST_MEGABYTES) {
+    if (megabytes < 1 || megabytes > MAX_MEGABYTES) {
       throw invalid(
-          "--max-size must be 1 to %s megabytes, not %s".formatted(MOST_MEGABYTES, megabytes));
+          "--max-size must be 1 to %s megabytes, not %s".formatted(MAX_MEGABYTES, megabytes));
     }
     CibLimits limits =
         CibLimits.DEFAULT

@@ -43,7 +43,7 @@ record SimulatedCluster(
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ssXXXXX", Locale.ROOT);
 
   /** Of so many differences each is said. */
-  private static final int MOST_DIFFERENCES = 6;
+  private static final int MAX_DIFFERENCES = 6;
 
   SimulatedCluster {
     differences = List.copyOf(differences);
@@ -79,9 +79,9 @@ record SimulatedCluster(
             : List.of();
     List<String> remarks = remarks(simulation);
     if (!differences.isEmpty()) {
-      int more = differences.size() - MOST_DIFFERENCES;
+      int more = differences.size() - MAX_DIFFERENCES;
       String all =
-          String.join("; ", differences.subList(0, Math.min(MOST_DIFFERENCES, differences.size())));
+          String.join("; ", differences.subList(0, Math.min(MAX_DIFFERENCES, differences.size())));
       remarks.add(
           "the decision differs from the recorded one: "
               + all

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** A file with a cluster: an input that the scheduler saved, or a CIB, as its first sign says. */
 final class SimulationFile {
   /** How far from the beginning the first sign may be. */
-  private static final int MOST_BLANKS = 1024;
+  private static final int MAX_BLANKS = 1024;
 
   private SimulationFile() {}
 
@@ -37,7 +37,7 @@ final class SimulationFile {
   static SimulationResult simulate(String name, List<Change> changes, CibLimits limits) {
     SimulationResult simulated;
     try (InputStream in = name.equals("-") ? System.in : Files.newInputStream(Path.of(name))) {
-      BufferedInputStream buffered = new BufferedInputStream(PlainInput.of(in), 2 * MOST_BLANKS);
+      BufferedInputStream buffered = new BufferedInputStream(PlainInput.of(in), 2 * MAX_BLANKS);
       int first = firstSign(buffered);
       if (first < 0) {
         throw new HaException(name + ": the file is empty");
@@ -99,10 +99,10 @@ final class SimulationFile {
 
   /** Returns the first sign that is no blank, and leaves the stream where it begins; -1: none. */
   private static int firstSign(BufferedInputStream in) throws IOException {
-    in.mark(MOST_BLANKS);
+    in.mark(MAX_BLANKS);
     int sign = in.read();
     // The byte order mark that some editors put first counts as blank, as do zeros of UTF-16.
-    for (int i = 1; i < MOST_BLANKS && isBlank(sign); i++) {
+    for (int i = 1; i < MAX_BLANKS && isBlank(sign); i++) {
       sign = in.read();
     }
     in.reset();

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Who is let in by the commands, and how that is changed, in a cluster of two nodes. */
 class AccessCommandTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @TempDir static Path folder;
   private static EmbeddedZooKeeper zooKeeper;
@@ -85,8 +85,8 @@ class AccessCommandTest {
             .toArray(String[]::new));
   }
 
-  private static void assertComplaint(Run run, String complaint) {
-    assertThat(run.err()).startsWith("pk: ").contains(complaint).hasLineCount(1);
+  private static void assertRefused(Run run, String refusal) {
+    assertThat(run.err()).startsWith("pk: ").contains(refusal).hasLineCount(1);
     assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
     assertThat(run.out()).isEmpty();
   }
@@ -143,11 +143,11 @@ class AccessCommandTest {
           {"fence", "history"}
         }) {
       if (!command[0].equals("access") || !command[1].equals("protect")) {
-        assertComplaint(pk(command), "permission denied for cluster shop");
+        assertRefused(pk(command), "permission denied for cluster shop");
       } else {
-        assertComplaint(pk(command), "credentials");
+        assertRefused(pk(command), "credentials");
       }
-      assertComplaint(
+      assertRefused(
           as(wrong, command), "it was created with other credentials than the ones given");
     }
     assertThat(as(shop, "access", "list").out()).contains("node      digest:shop\n");
@@ -185,9 +185,9 @@ class AccessCommandTest {
 
     assertThat(as(olga, "node", "standby", "node2").status()).isEqualTo(ExitStatus.DONE);
     assertThat(as(olga, "node", "unstandby", "node2").status()).isEqualTo(ExitStatus.DONE);
-    assertComplaint(as(olga, "access", "list"), "this needs the role admin");
-    assertComplaint(as(olga, "token", "raise"), "this needs the role admin");
-    assertComplaint(as(anna, "access", "revoke", "anna"), "let another admin do it");
+    assertRefused(as(olga, "access", "list"), "this needs the role admin");
+    assertRefused(as(olga, "token", "raise"), "this needs the role admin");
+    assertRefused(as(anna, "access", "revoke", "anna"), "let another admin do it");
 
     assertThat(as(anna, "access", "grant", "observer", "olga").err())
         .startsWith("pk: cannot ask for the new password of olga without a terminal");
@@ -202,14 +202,14 @@ class AccessCommandTest {
                 .out())
         .startsWith("olga is now an observer; ");
     assertThat(as(olga, "status").status()).isEqualTo(ExitStatus.DONE);
-    assertComplaint(as(olga, "node", "standby", "node2"), "this needs the role operator");
+    assertRefused(as(olga, "node", "standby", "node2"), "this needs the role operator");
     assertThat(as(anna, "host", "auth", "node1").out()).isEqualTo("node1: Authorized\n");
 
     assertThat(as(anna, "access", "revoke", "olga").out())
         .startsWith("olga no longer has a role; ");
     assertThat(as(anna, "access", "revoke", "olga").out())
         .isEqualTo("olga had no role; nothing changed\n");
-    assertComplaint(as(olga, "status"), "permission denied for cluster shop");
+    assertRefused(as(olga, "status"), "permission denied for cluster shop");
     assertThat(as(shop, "access", "revoke", "anna").status()).isEqualTo(ExitStatus.DONE);
     assertThat(as(shop, "access", "list").out()).isEqualTo("node      digest:shop\n");
   }
@@ -243,14 +243,14 @@ class AccessCommandTest {
   @Test
   @Tag("thorough")
   void whatCannotBeUsedAsASecretIsNamedAndChangesNothing() throws Exception {
-    assertComplaint(as(folder.resolve("missing").toString(), "status"), "no such file");
-    assertComplaint(
+    assertRefused(as(folder.resolve("missing").toString(), "status"), "no such file");
+    assertRefused(
         as(file("two-lines", "shop:a\nshop:b"), "status"), "must contain one line: user:password");
-    assertComplaint(
+    assertRefused(
         pk(Map.of("PACEKEEPER_CREDENTIALS", "only-a-word"), "status"),
         "PACEKEEPER_CREDENTIALS must contain one line: user:password");
-    assertComplaint(pk("status", "--ask-credentials"), "cannot ask for credentials");
-    assertComplaint(
+    assertRefused(pk("status", "--ask-credentials"), "cannot ask for credentials");
+    assertRefused(
         asked(
             List.of("shop", "secret", "one", "two"),
             "access",
@@ -259,10 +259,10 @@ class AccessCommandTest {
             "eve",
             "--ask-credentials"),
         "the two passwords differ; nothing changed");
-    assertComplaint(
+    assertRefused(
         as(shop, "access", "grant", "admin", "eve", "--password-file", file("empty", "\n")),
         "the new password of eve must be one line that is not empty");
-    assertComplaint(as(shop, "access", "grant", "admin", "world:anyone"), "scheme is 'world'");
+    assertRefused(as(shop, "access", "grant", "admin", "world:anyone"), "scheme is 'world'");
     Run role = as(shop, "access", "grant", "boss", "eve");
     assertThat(role.status()).isEqualTo(ExitStatus.NOT_UNDERSTOOD);
     assertThat(role.err()).contains("unknown role 'boss'; roles: node, admin, operator");
@@ -293,11 +293,11 @@ class AccessCommandTest {
     HaNode first = builder("open", "node1").join();
     try (HaNode second = builder("open", "node2").credentialsFile(Path.of(shop)).join()) {
       assertThat(pk(open, "access", "list").out()).startsWith("The cluster is open: ");
-      assertComplaint(pk(open, "host", "auth", "node1"), "is open to everybody");
+      assertRefused(pk(open, "host", "auth", "node1"), "is open to everybody");
       assertThat(pk(known, "host", "auth", "node1", "node2"))
           .satisfies(run -> assertThat(run.out()).isEqualTo("node2: Authorized\n"))
           .satisfies(run -> assertThat(run.err()).contains("node1: its cluster is not protected"));
-      assertComplaint(
+      assertRefused(
           pk(known, "access", "protect"),
           "nothing changed, because these nodes would be locked out: node1 (");
       assertThat(pk(open, "status").status()).isEqualTo(ExitStatus.DONE);
@@ -312,12 +312,12 @@ class AccessCommandTest {
 
       assertThat(done.err()).isEmpty();
       assertThat(done.out()).startsWith("cluster open is now protected; ");
-      assertComplaint(pk(open, "status"), "no credentials were given");
+      assertRefused(pk(open, "status"), "no credentials were given");
       assertThat(pk(known, "access", "protect").out()).isEqualTo("cluster open is protected\n");
       assertThat(pk(known, "access", "list").out()).isEqualTo("node      digest:shop\n");
       assertThat(second.name()).isEqualTo("node2");
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(() -> pk(known, "status").out().contains("ledger  Started node"));
     } finally {
       first.close();

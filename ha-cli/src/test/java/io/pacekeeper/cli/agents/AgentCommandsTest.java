@@ -58,7 +58,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AgentCommandsTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final List<HaNode> nodes = new ArrayList<>();
   private final List<String> events = new CopyOnWriteArrayList<>();
@@ -92,7 +92,7 @@ class AgentCommandsTest {
                       .build())
               .join());
     }
-    await().atMost(PATIENCE).until(() -> nodes.get(1).isActive("declared"));
+    await().atMost(TIMEOUT).until(() -> nodes.get(1).isActive("declared"));
   }
 
   @AfterAll
@@ -442,7 +442,7 @@ host run | anyone who reaches ZooKeeper
   }
 
   private static void eventually(ThrowingRunnable check) {
-    await().atMost(PATIENCE).untilAsserted(check);
+    await().atMost(TIMEOUT).untilAsserted(check);
   }
 
   private Run pk(String line) {

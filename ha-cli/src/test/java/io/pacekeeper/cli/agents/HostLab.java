@@ -40,7 +40,7 @@ import org.awaitility.core.ThrowingRunnable;
  */
 final class HostLab implements AutoCloseable {
   static final List<String> HOSTS = List.of("host1", "host2", "host3");
-  static final Duration PATIENCE = Duration.ofSeconds(90);
+  static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   private static final AtomicInteger NETWORKS =
       new AtomicInteger((int) ProcessHandle.current().pid());
@@ -112,7 +112,7 @@ final class HostLab implements AutoCloseable {
             folder + "/host-init",
             folder.toString(),
             host));
-    await().atMost(PATIENCE).until(() -> Files.exists(file(host + ".on")) || !isOn(host));
+    await().atMost(TIMEOUT).until(() -> Files.exists(file(host + ".on")) || !isOn(host));
     assertThat(isOn(host)).as(log(host)).isTrue();
     shell(
         "ip link add %s master %s up type veth peer name eth0 netns %s"
@@ -183,7 +183,7 @@ final class HostLab implements AutoCloseable {
   void eventually(ThrowingRunnable check) {
     try {
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .pollInterval(Duration.ofMillis(100))
           .ignoreExceptions()
           .untilAsserted(check);
@@ -292,7 +292,7 @@ final class HostLab implements AutoCloseable {
 
   private static String run(String... command) throws Exception {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+    assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
         .as("%s ends", List.of(command))
         .isTrue();
     String output =
@@ -309,7 +309,7 @@ final class HostLab implements AutoCloseable {
     zooKeeper.shutdown();
     Process delete = new ProcessBuilder("ip", "link", "delete", bridge).start();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> !delete.isAlive() && hosts.keySet().stream().noneMatch(this::isOn));
   }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The meters of {@code pk host run}. */
 @Timeout(240)
 class HostMetersTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Pattern URL = Pattern.compile("http://127\\.0\\.0\\.1:\\d+/metrics");
 
   @TempDir Path folder;
@@ -79,7 +79,7 @@ class HostMetersTest {
         awaitMeters(meters, "node_dc_known\\{.*} 1.0");
         String state = "state=" + folder.resolve("app.state");
         await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .untilAsserted(
                 () ->
                     assertThat(
@@ -113,7 +113,7 @@ class HostMetersTest {
         awaitMeters(meters, "cluster_health\\{.*\"healthy\".*} 1.0");
         assertThat(Run.pk(cluster, "resource", "delete", "app").status()).isZero();
         URI last = meters;
-        await().atMost(PATIENCE).until(() -> !get(last).body().contains("\"app\""));
+        await().atMost(TIMEOUT).until(() -> !get(last).body().contains("\"app\""));
         assertThat(get(meters.resolve("/other")).statusCode()).isEqualTo(404);
       } finally {
         end(host);
@@ -136,7 +136,7 @@ class HostMetersTest {
 
   private static void end(Process host) throws InterruptedException {
     host.destroy();
-    if (!host.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+    if (!host.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
       host.destroyForcibly();
       throw new AssertionError("pk host run has not ended after SIGTERM");
     }
@@ -145,7 +145,7 @@ class HostMetersTest {
   private URI address() {
     return URI.create(
         await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .until(
                 () -> URL.matcher(Files.readString(folder.resolve("out"))).results().findFirst(),
                 found -> found.isPresent())
@@ -155,7 +155,7 @@ class HostMetersTest {
 
   private void awaitMeters(URI meters, String... patterns) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () -> {
               String scrape = get(meters).body();
@@ -167,7 +167,7 @@ class HostMetersTest {
 
   private HttpResponse<String> get(URI address) throws Exception {
     return client.send(
-        HttpRequest.newBuilder(address).timeout(PATIENCE).build(),
+        HttpRequest.newBuilder(address).timeout(TIMEOUT).build(),
         HttpResponse.BodyHandlers.ofString());
   }
 }

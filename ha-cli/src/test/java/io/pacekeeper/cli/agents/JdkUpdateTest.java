@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledOnOs(OS.LINUX)
 @Tag("thorough")
 class JdkUpdateTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Path HOME = Path.of(System.getProperty("java.home"));
 
   /** Java finds its home by the real paths of these. Links are enough for the other files. */
@@ -54,7 +54,7 @@ class JdkUpdateTest {
           Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString(), "PACEKEEPER_CLUSTER", "shop");
       Process node = hostRun(copyOfJdk(), cluster);
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(folder.resolve("out"))
@@ -66,19 +66,19 @@ class JdkUpdateTest {
       String[] create =
           "resource create db ocf:test:Db --force op monitor interval=200ms".split(" ");
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .untilAsserted(() -> assertThat(Run.pk(cluster, create).err()).isEmpty());
-      await().atMost(PATIENCE).until(() -> count("actions", "start") == 1);
-      await().atMost(PATIENCE).until(() -> count("actions", "monitor") > 3);
+      await().atMost(TIMEOUT).until(() -> count("actions", "start") == 1);
+      await().atMost(TIMEOUT).until(() -> count("actions", "monitor") > 3);
       if (replaced) {
         companion(node).destroyForcibly();
-        await().atMost(PATIENCE).until(() -> count("out", "companion: ready to write") == 2);
+        await().atMost(TIMEOUT).until(() -> count("out", "companion: ready to write") == 2);
       }
       assertThat(count("actions", "stop")).isZero();
       started.add(companion(node));
       node.destroyForcibly();
       String log = "agents/companion-shop-host1-" + node.pid() + ".log";
-      await().atMost(PATIENCE).until(() -> count(log, "the host ") == 1);
+      await().atMost(TIMEOUT).until(() -> count(log, "the host ") == 1);
       assertThat(folder.resolve(log)).content().contains("the host is clean: incarnation");
       assertThat(count("actions", "stop")).isOne();
     }

@@ -174,7 +174,7 @@ class WebFailoverTest {
   }
 
   /** Strikes the host that serves the page, waits until another one does, and returns the first. */
-  private static String failOver(HostLab lab, String what, int mostSeconds, Fault fault)
+  private static String failOver(HostLab lab, String what, int maxSeconds, Fault fault)
       throws Exception {
     lab.eventually(lab::page);
     String host = lab.page();
@@ -184,7 +184,7 @@ class WebFailoverTest {
     lab.eventually(() -> assertThat(lab.page()).isNotEqualTo(host));
     Duration took = Duration.ofNanos(System.nanoTime() - begun);
     System.out.println(what + ": another host serves the page after " + took.toMillis() + " ms");
-    assertThat(took).isLessThan(Duration.ofSeconds(mostSeconds));
+    assertThat(took).isLessThan(Duration.ofSeconds(maxSeconds));
     return host;
   }
 }

@@ -24,10 +24,10 @@ class ClusterDestroyTest extends ClusterFixture {
     started("node1", "node2");
     long term = term();
     List<Kind> before = kinds("node1");
-    assertComplaint(
+    assertRefused(
         pkAnswering("shap", "cluster", "destroy"),
         "nothing was destroyed: that is not the name of the cluster");
-    assertComplaint(
+    assertRefused(
         pk("cluster", "destroy"),
         "nothing was destroyed: cannot ask for confirmation without a terminal; use --force");
     assertThat(kinds("node1")).containsAll(before);
@@ -40,7 +40,7 @@ class ClusterDestroyTest extends ClusterFixture {
     assertThat(documents().stream().map(stored -> stored.key().kind()).distinct())
         .isSubsetOf(Kind.LEASE, Kind.ELECTED, Kind.HOST, Kind.ACCESS);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () ->
                 documents().stream()

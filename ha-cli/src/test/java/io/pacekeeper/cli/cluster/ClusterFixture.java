@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Nodes in this JVM and a ZooKeeper server for the tests of {@code pk cluster}. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class ClusterFixture {
-  static final Duration PATIENCE = Duration.ofSeconds(30);
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** The nodes of the present test, which are closed after it. */
   final List<HaNode> nodes = new ArrayList<>();
@@ -87,12 +87,12 @@ abstract class ClusterFixture {
 
   void awaitWaiting(String... names) {
     for (String name : names) {
-      await().atMost(PATIENCE).until(() -> stored(DocumentKey.host(name)) != null);
+      await().atMost(TIMEOUT).until(() -> stored(DocumentKey.host(name)) != null);
     }
   }
 
   void awaitStarted(String resource, String node) {
-    await().atMost(PATIENCE).until(() -> node.equals(active(resource)));
+    await().atMost(TIMEOUT).until(() -> node.equals(active(resource)));
   }
 
   @Nullable String active(String resource) {
@@ -192,8 +192,8 @@ abstract class ClusterFixture {
     assertThat(run.status()).isEqualTo(ExitStatus.DONE);
   }
 
-  static void assertComplaint(Run run, String complaint) {
-    assertThat(run.err()).isEqualTo("pk: " + complaint + "\n");
+  static void assertRefused(Run run, String refusal) {
+    assertThat(run.err()).isEqualTo("pk: " + refusal + "\n");
     assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
     assertThat(run.out()).isEmpty();
   }

@@ -40,9 +40,9 @@ class ClusterNodeTest extends ClusterFixture {
         .contains(Kind.LEASE);
     assertThat(config().nodes()).containsOnlyKeys("node1", "node3");
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> pk("cluster", "status").out().contains("Waiting JVM: node2 ("));
-    assertComplaint(
+    assertRefused(
         pk("cluster", "start", "node2"),
         "unknown node node2; known nodes: node1, node3; a JVM of node2 is waiting: add"
             + " the node with pk cluster node add node2");
@@ -52,7 +52,7 @@ class ClusterNodeTest extends ClusterFixture {
     assertThat(added.out())
         .startsWith("node2: added (host ")
         .endsWith(", enabled\nnode2: started\n");
-    assertComplaint(
+    assertRefused(
         pk("cluster", "node", "add", "node2"),
         "node2 is already a node of the cluster; to make its JVM join, run pk cluster start node2");
 
@@ -74,7 +74,7 @@ class ClusterNodeTest extends ClusterFixture {
       three.put("node3", 3);
       client.change(DocumentKey.CONFIG, ConfigDocument.EMPTY, config -> config.withNodes(three));
     }
-    assertComplaint(
+    assertRefused(
         pk("cluster", "node", "delete", "node3"),
         "node3 is unclean: its resources may still be active, and could run twice; wait until it is"
             + " confirmed dead, or check that its JVM is gone or its host is off and use --force");

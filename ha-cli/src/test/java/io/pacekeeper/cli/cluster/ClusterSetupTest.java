@@ -27,7 +27,7 @@ class ClusterSetupTest extends ClusterFixture {
             Cluster shop has been set up.
             """);
     List<Stored> before = documents();
-    assertComplaint(
+    assertRefused(
         pk("cluster", "setup", "shop", "node1", "node3"),
         "cluster shop already exists, with node1, node2; choose another name, or delete it with pk"
             + " cluster destroy");
@@ -44,7 +44,7 @@ class ClusterSetupTest extends ClusterFixture {
     awaitWaiting("node1", "node2");
     assertThat(pk("cluster", "setup", "shop", "node1", "node2", "--enable", "--start").out())
         .contains("no node has joined yet.\n", "node1: started\n", "node2: started\n");
-    assertComplaint(
+    assertRefused(
         pk("cluster", "setup", "shop", "node1", "node2"),
         "cluster shop already exists, with node1, node2; choose another name, or delete it with pk"
             + " cluster destroy; to start it, run pk cluster start --all");
@@ -61,20 +61,20 @@ class ClusterSetupTest extends ClusterFixture {
     stranger.addListener(event -> told.add(event.describe()));
     stranger.start();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () ->
                 told.contains(
                     "node9 cannot join: it is not one of the cluster's nodes (node1): add it with"
                         + " pk cluster node add node9"));
     assertThat(stored(DocumentKey.lease("node9"))).isNull();
-    await().atMost(PATIENCE).until(() -> stored(DocumentKey.host("node9")) != null);
+    await().atMost(TIMEOUT).until(() -> stored(DocumentKey.host("node9")) != null);
   }
 
   @Test
   void anInvalidCommandChangesNothing() {
-    assertComplaint(pk("cluster", "setup", "shop", "node1", "node1"), "node node1 is named twice");
-    assertComplaint(
+    assertRefused(pk("cluster", "setup", "shop", "node1", "node1"), "node node1 is named twice");
+    assertRefused(
         pk("cluster", "setup", "shop", "node 1"),
         "the name of a node has 1 to 128 letters, digits, dots, dashes and underscores, and begins"
             + " with a letter or a digit, but it is 'node 1'");
@@ -87,20 +87,20 @@ class ClusterSetupTest extends ClusterFixture {
 
     pk("cluster", "setup", "shop", "node1");
     List<Stored> before = documents();
-    assertComplaint(
+    assertRefused(
         pk("cluster", "start", "node1", "node7"), "unknown node node7; known nodes: node1");
-    assertComplaint(pk("cluster", "stop", "node7"), "unknown node node7; known nodes: node1");
-    assertComplaint(pk("cluster", "enable", "node7"), "unknown node node7; known nodes: node1");
-    assertComplaint(
+    assertRefused(pk("cluster", "stop", "node7"), "unknown node node7; known nodes: node1");
+    assertRefused(pk("cluster", "enable", "node7"), "unknown node node7; known nodes: node1");
+    assertRefused(
         pk("cluster", "node", "delete", "node7"), "unknown node node7; known nodes: node1");
-    assertComplaint(
+    assertRefused(
         pk("cluster", "node", "delete", "node1"),
         "node1 is the last node of the cluster; to delete the cluster, run pk cluster destroy");
     assertThat(pk("cluster", "start").err())
         .isEqualTo("pk: name one or more nodes, or use --all; see pk cluster start --help\n");
     assertThat(pk("cluster", "stop", "node1", "--all").status())
         .isEqualTo(ExitStatus.NOT_UNDERSTOOD);
-    assertComplaint(
+    assertRefused(
         pk("cluster", "stop", "node1", "--wait", "soon"),
         "invalid duration 'soon' for --wait: write it like 500ms, 20s, 5m, 2h or 7d");
     assertThat(documents()).isEqualTo(before);
@@ -123,7 +123,7 @@ class ClusterSetupTest extends ClusterFixture {
           {"cluster", "node", "delete", "node1"},
           {"cluster", "destroy", "--force"}
         }) {
-      assertComplaint(
+      assertRefused(
           pk(command),
           "the cluster is at feature set 1, and this needs 2: upgrade all nodes first");
     }

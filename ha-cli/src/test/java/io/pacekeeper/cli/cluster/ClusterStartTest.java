@@ -65,7 +65,7 @@ class ClusterStartTest extends ClusterFixture {
     nodes.clear();
     start("node1", "node2");
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () ->
                 pk("cluster", "status").out().contains("  * node1: takes part, enabled")
@@ -80,10 +80,10 @@ class ClusterStartTest extends ClusterFixture {
     nodes.add(builder("node1").awaitSetup(false).join());
     nodes.add(builder("node2").awaitSetup(false).join());
     assertThat(pk("cluster", "status").out()).contains("Open: every node may join.");
-    assertComplaint(
+    assertRefused(
         pk("cluster", "node", "add", "node3"),
         "the cluster is open: every node may join, so there is no need to add one");
-    assertComplaint(
+    assertRefused(
         pk("cluster", "setup", "shop", "node1"),
         "cluster shop already exists, and every node may join it; choose another name, or delete it"
             + " with pk cluster destroy");

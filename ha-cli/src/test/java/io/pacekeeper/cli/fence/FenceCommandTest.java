@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What an administrator says of a node that died: {@code shop} has a living node, and a dead one.
  */
 class FenceCommandTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final LeaseDocument LOST =
       new LeaseDocument(
           LeaseDocument.State.HELD, "i-lost", Duration.ofSeconds(20), Duration.ofSeconds(2));
@@ -51,7 +51,7 @@ class FenceCommandTest {
             .companion(Companion.OFF)
             .resource(Resource.whileRunning("ledger", FenceCommandTest::idle).build())
             .join();
-    await().atMost(PATIENCE).until(() -> pk("status").out().contains("ledger  Started living"));
+    await().atMost(TIMEOUT).until(() -> pk("status").out().contains("ledger  Started living"));
     try (ZooKeeperClusterClient client = client()) {
       client.commit(
           Transaction.of(

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an administrator has done to nodes that live: there is a device for {@code two} alone. */
 class FenceNodeCommandTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @TempDir Path folder;
   private final Queue<String> calls = new ConcurrentLinkedQueue<>();
@@ -44,7 +44,7 @@ class FenceNodeCommandTest {
     one = join("one");
     two = join("two");
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> pk("status").out().matches("(?s).*ledger +Started (one|two).*"));
   }
 
@@ -121,7 +121,7 @@ class FenceNodeCommandTest {
     assertThat(calls).containsExactly("off two");
     assertThat(pk("fence", "history", "two").out())
         .contains("two: confirmed dead by device, incarnation");
-    await().atMost(PATIENCE).until(() -> isOnline("two"));
+    await().atMost(TIMEOUT).until(() -> isOnline("two"));
   }
 
   @Test
@@ -160,7 +160,7 @@ class FenceNodeCommandTest {
     assertThat(pk("fence", "withdraw", "two").err()).isEmpty();
     assertThat(pk("fence", "withdraw", "two").err())
         .isEqualTo("pk: there is no request to fence two\n");
-    await().atMost(PATIENCE).until(() -> isOnline("two"));
+    await().atMost(TIMEOUT).until(() -> isOnline("two"));
   }
 
   @Test
@@ -178,7 +178,7 @@ class FenceNodeCommandTest {
     assertThat(both.err()).contains("--off", "--reboot").hasLineCount(1);
     assertThat(pk("fence", "node", "two", "--wait", "soon").err()).contains("soon").hasLineCount(1);
     two.close();
-    await().atMost(PATIENCE).until(() -> !isOnline("two"));
+    await().atMost(TIMEOUT).until(() -> !isOnline("two"));
     assertThat(pk("fence", "node", "one").err())
         .isEqualTo("pk: no other node takes part in the cluster that could fence one\n");
     assertThat(calls).isEmpty();

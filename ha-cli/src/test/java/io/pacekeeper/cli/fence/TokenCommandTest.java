@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tokens after ZooKeeper was restored: {@code bank} has one service, that writes to a database. */
 class TokenCommandTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @TempDir Path folder;
   private final String database = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
@@ -57,7 +57,7 @@ class TokenCommandTest {
     zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"));
     zooKeeper.start();
     startNode();
-    await().atMost(PATIENCE).until(() -> accepted.size() == 1);
+    await().atMost(TIMEOUT).until(() -> accepted.size() == 1);
   }
 
   @AfterEach
@@ -107,7 +107,7 @@ class TokenCommandTest {
     for (int election = 2; election <= 3; election++) {
       int expected = election;
       startNode();
-      await().atMost(PATIENCE).until(() -> accepted.size() == expected);
+      await().atMost(TIMEOUT).until(() -> accepted.size() == expected);
       node.close();
     }
     zooKeeper.stop();
@@ -158,7 +158,7 @@ class TokenCommandTest {
     restoreABackup();
     long newest = accepted.get(2);
     startNode();
-    await().atMost(PATIENCE).until(() -> !refused.isEmpty());
+    await().atMost(TIMEOUT).until(() -> !refused.isEmpty());
     assertThat(refused.get(0)).as("a token of the restored cluster").isLessThan(newest);
     assertThat(accepted).hasSize(3);
 
@@ -166,7 +166,7 @@ class TokenCommandTest {
 
     assertThat(raised.err()).isEmpty();
     assertThat(raised.out()).startsWith("every new token is larger than ");
-    await().atMost(PATIENCE).until(() -> accepted.size() == 4);
+    await().atMost(TIMEOUT).until(() -> accepted.size() == 4);
     assertThat(accepted).isSorted();
     assertThat(OrderNumber.ofToken(accepted.get(3)).term()).isEqualTo(term()).isGreaterThan(1000);
     assertThatThrownBy(() -> claim(newest)).isInstanceOf(StaleTokenException.class);
@@ -182,7 +182,7 @@ class TokenCommandTest {
 
     assertThat(raised.out()).hasLineCount(1);
     startNode();
-    await().atMost(PATIENCE).until(() -> accepted.size() == 4);
+    await().atMost(TIMEOUT).until(() -> accepted.size() == 4);
     assertThat(refused).isEmpty();
     assertThat(accepted.get(3)).isGreaterThan(newest);
   }
@@ -203,7 +203,7 @@ class TokenCommandTest {
                 .formatted(
                     new OrderNumber(term + 1, 0xFFFF_FFFFL).token(),
                     new OrderNumber(term + 1, 0xFFFF_FFFFL)));
-    await().atMost(PATIENCE).until(() -> term() == term + 2);
+    await().atMost(TIMEOUT).until(() -> term() == term + 2);
     assertThat(pk("status").out()).contains("ledger  Started node1");
     assertThat(accepted).hasSize(1);
   }

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code pk simulate} on a live cluster of two nodes, and on what its scheduler has saved. */
 class SimulateClusterTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String AT_REST = "Transition Summary:\n\nExecuting Cluster Transition:\n\n";
 
@@ -63,8 +63,8 @@ class SimulateClusterTest {
               .resource(service("cache").cloned(clone -> {}).build())
               .join());
     }
-    await().atMost(PATIENCE).until(() -> simulate().contains(AT_REST));
-    await().atMost(PATIENCE).until(() -> simulate().contains("* Started: [ node1 node2 ]"));
+    await().atMost(TIMEOUT).until(() -> simulate().contains(AT_REST));
+    await().atMost(TIMEOUT).until(() -> simulate().contains("* Started: [ node1 node2 ]"));
   }
 
   private static Resource.Builder service(String id) {
@@ -130,7 +130,7 @@ class SimulateClusterTest {
     pk("node", "standby", "node1");
 
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () -> {
               String now = simulate();
@@ -141,7 +141,7 @@ class SimulateClusterTest {
             });
     pk("node", "unstandby", "node1");
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> simulate().contains("* ledger: Started node1\n\n" + AT_REST));
   }
 
@@ -269,7 +269,7 @@ class SimulateClusterTest {
             .resource(service("ledger").build())
             .join()) {
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(
               () ->
                   node.status().resources().stream()

@@ -134,7 +134,7 @@ public record AskNodes(
               this::withdraw,
               "the request was withdrawn",
               "the nodes may still carry out the request for "
-                  + Durations.format(AdministratorRequests.OLDEST));
+                  + Durations.format(AdministratorRequests.MAX_AGE));
     }
 
     private String id(Requester caller) {
@@ -147,13 +147,13 @@ public record AskNodes(
 
     private static List<NodeRequest> with(
         List<NodeRequest> open, NodeRequest request, String node) {
-      Instant oldest = request.at().minus(AdministratorRequests.OLDEST);
+      Instant oldest = request.at().minus(AdministratorRequests.MAX_AGE);
       List<NodeRequest> all = new ArrayList<>(open);
       all.removeIf(other -> other.at().isBefore(oldest) || other.id().equals(request.id()));
       if (all.size() >= RequestsDocument.LIMIT) {
         throw Refusals.notPossible(
             "%s has %s unanswered requests; try again in %s minutes, when they expire"
-                .formatted(node, all.size(), AdministratorRequests.OLDEST.toMinutes()));
+                .formatted(node, all.size(), AdministratorRequests.MAX_AGE.toMinutes()));
       }
       all.add(request);
       return all;

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 
 /** Finds what a command names, or reports what the cluster has instead. */
 public final class ClusterLookup {
-  private static final int MOST_NAMED = 20;
+  private static final int MAX_NAMED = 20;
 
   private ClusterLookup() {}
 
@@ -38,7 +38,7 @@ public final class ClusterLookup {
   }
 
   /**
-   * Complains unless the cluster has a node.
+   * Throws unless the cluster has a node.
    *
    * @throws io.pacekeeper.api.ChangeRefusedException if it has none of that name, with the nodes
    *     that it has
@@ -61,7 +61,7 @@ public final class ClusterLookup {
   }
 
   /**
-   * Complains unless any document of the cluster is about a node.
+   * Throws unless any document of the cluster is about a node.
    *
    * @throws io.pacekeeper.api.ChangeRefusedException if there is none, with the nodes that are
    *     known
@@ -78,7 +78,7 @@ public final class ClusterLookup {
   /** Returns a complaint that there is no node, resource or other thing of this name. */
   public static HaException unknown(String kind, String name, Collection<String> known) {
     String suggestion = SpellingSuggestion.of(name, known);
-    List<String> first = known.stream().limit(MOST_NAMED).toList();
+    List<String> first = known.stream().limit(MAX_NAMED).toList();
     int more = known.size() - first.size();
     String all =
         known.isEmpty()

@@ -75,7 +75,7 @@ public final class ConfigChecks {
     }
   }
 
-  /** Complains if a change contradicts the rest of the configuration, or cannot hold. */
+  /** Throws if a change contradicts the rest of the configuration, or cannot hold. */
   public static ConfigDocument withoutNewWarnings(ConfigDocument before, ConfigDocument after) {
     List<String> warnings = new ArrayList<>(EffectiveResources.of(after).warnings());
     warnings.removeAll(EffectiveResources.of(before).warnings());

@@ -83,7 +83,7 @@ public final class MoveConstraints {
         view, DocumentKey.DIRECTIVES, DirectivesDocument.class, DirectivesDocument.EMPTY);
   }
 
-  /** Complains if a resource, or the first member of a group, is disabled. */
+  /** Throws if a resource, or the first member of a group, is disabled. */
   static void requireWanted(ResourceTarget target) {
     if (target.first().targetRole() == TargetRole.STOPPED) {
       throw Refusals.notPossible(
@@ -92,7 +92,7 @@ public final class MoveConstraints {
     }
   }
 
-  /** Complains if the cluster leaves a resource alone, such as in maintenance. */
+  /** Throws if the cluster leaves a resource alone, such as in maintenance. */
   static void requireManaged(ClusterView view, ResourceTarget target, String verb) {
     Inspection.Held held =
         Scheduler.inspect(view.cib(), view.now()).held().get(target.first().id());
@@ -103,7 +103,7 @@ public final class MoveConstraints {
     }
   }
 
-  /** Complains if a resource is a clone, whose instances run on many nodes. */
+  /** Throws if a resource is a clone, whose instances run on many nodes. */
   static void requireSingle(ResourceTarget target) {
     if (target.first().cloning() != null) {
       throw Refusals.notPossible(
@@ -169,7 +169,7 @@ public final class MoveConstraints {
     return node;
   }
 
-  /** Complains if a resource would not stay on a node without the constraint that moved it. */
+  /** Throws if a resource would not stay on a node without the constraint that moved it. */
   static void requireStays(ClusterView view, ResourceLocation location, ChangeNote note) {
     String resource = location.resource();
     String node = String.valueOf(location.location().node());

@@ -11,10 +11,10 @@ import java.util.UUID;
 
 /** The location constraints behind moves and bans. Every tool gives them the same ids. */
 public final class Moves {
-  private static final int LONGEST_ID = 128;
+  private static final int MAX_ID = 128;
 
   /** How many moves and bans there may be. */
-  private static final int MOST = 1000;
+  private static final int MAX_MOVES = 1000;
 
   private Moves() {}
 
@@ -31,9 +31,7 @@ public final class Moves {
   /** Returns an id that is not too long. */
   public static String shortened(String id) {
     String hash = UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8)).toString();
-    return id.length() <= LONGEST_ID
-        ? id
-        : id.substring(0, LONGEST_ID - hash.length() - 1) + "-" + hash;
+    return id.length() <= MAX_ID ? id : id.substring(0, MAX_ID - hash.length() - 1) + "-" + hash;
   }
 
   /** Returns the directives with a constraint, in place of one with the same id. */
@@ -42,10 +40,10 @@ public final class Moves {
     List<ResourceLocation> all = new ArrayList<>(directives.locations());
     all.removeIf(other -> other.id().equals(location.id()) && !areTwoBans(location, other));
     all.add(location);
-    if (all.size() > MOST) {
+    if (all.size() > MAX_MOVES) {
       throw Refusals.notPossible(
           "there can be at most %s moves and bans; remove some with pk resource clear"
-              .formatted(MOST));
+              .formatted(MAX_MOVES));
     }
     return directives.withLocations(all, note);
   }

@@ -16,11 +16,11 @@ import java.util.TreeSet;
 /** What else the cluster would stop if resources were disabled. */
 final class StopEffects {
   /** After so many transitions the cluster does not come to rest. */
-  private static final int MOST_TRANSITIONS = 10;
+  private static final int MAX_TRANSITIONS = 10;
 
   private StopEffects() {}
 
-  /** Complains if others would stop, move or be demoted, which they would not do anyway. */
+  /** Throws if others would stop, move or be demoted, which they would not do anyway. */
   static void requireNone(ClusterView view, ClusterView disabled, Collection<String> resources) {
     Set<String> others = stops(disabled.cib(), view.now());
     others.removeAll(resources);
@@ -35,7 +35,7 @@ final class StopEffects {
   private static Set<String> stops(Cib cib, Instant now) {
     Set<String> stopped = new TreeSet<>();
     Cib current = cib;
-    for (int i = 0; i < MOST_TRANSITIONS; i++) {
+    for (int i = 0; i < MAX_TRANSITIONS; i++) {
       Transition transition = Scheduler.schedule(current, now);
       if (transition.actions().isEmpty()) {
         break;

@@ -188,7 +188,7 @@ public final class ClusterProperty {
     add(
         all,
         "history-limit",
-        "How many entries the history keeps, 1 to " + ClusterOptions.MOST_HISTORY + ".",
+        "How many entries the history keeps, 1 to " + ClusterOptions.MAX_HISTORY + ".",
         options -> Integer.toString(options.historyLimit()),
         (edited, value) -> edited.historyLimit = AttributeValue.number(value));
   }

@@ -127,9 +127,9 @@ final class EditedDefinition {
             name.equals("ordered") ? AttributeValue.flag(value) : clone.ordered(),
             clone.globallyUnique(),
             clone.promotion());
-    if (cloning.globallyUnique() && cloning.max() > InstanceLimit.MOST) {
+    if (cloning.globallyUnique() && cloning.max() > InstanceLimit.MAX_INSTANCES) {
       throw new IllegalArgumentException(
-          "a cluster has at most " + InstanceLimit.MOST + " numbered instances");
+          "a cluster has at most " + InstanceLimit.MAX_INSTANCES + " numbered instances");
     }
   }
 

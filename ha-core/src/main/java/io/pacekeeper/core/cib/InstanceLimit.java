@@ -15,7 +15,7 @@ import java.util.TreeMap;
  */
 final class InstanceLimit {
   /** The most numbered instances of all resources together. */
-  static final int MOST = 10_000;
+  static final int MAX_INSTANCES = 10_000;
 
   private InstanceLimit() {}
 
@@ -38,7 +38,7 @@ final class InstanceLimit {
     }
     List<List<ResourceDefinition>> clones = new ArrayList<>(units.values());
     clones.sort(Comparator.comparingLong(InstanceLimit::total));
-    int left = MOST;
+    int left = MAX_INSTANCES;
     for (int i = 0; i < clones.size(); i++) {
       List<ResourceDefinition> members = clones.get(i);
       int most =
@@ -47,7 +47,7 @@ final class InstanceLimit {
         if (instances(clone) > most) {
           warnings.add(
               "resource %s is to have %s instances, but a cluster has at most %s numbered ones, so it gets %s: lower its clone-max"
-                  .formatted(clone.id(), instances(clone), MOST, most));
+                  .formatted(clone.id(), instances(clone), MAX_INSTANCES, most));
           EditedDefinition edited = new EditedDefinition(clone);
           edited.instances("clone-max", Integer.toString(most));
           definitions.put(clone.id(), edited.build());

@@ -26,7 +26,7 @@ public record LeaseOptions(
   /** The shortest lease that can be asked for. */
   public static final Duration SHORTEST = Duration.ofMillis(500);
 
-  private static final Duration LONGEST_KILL_BUDGET = Duration.ofSeconds(1);
+  private static final Duration MAX_KILL_BUDGET = Duration.ofSeconds(1);
 
   /**
    * How long a JVM takes to halt: it waits some 300 ms for threads that are in native code, and
@@ -76,7 +76,7 @@ public record LeaseOptions(
     Duration length = Durations.atMostTenYears(wanted);
     Duration tenth = length.dividedBy(10);
     Duration quarter = length.dividedBy(4);
-    Duration kill = shorter(quarter, shorter(longer(tenth, HALT), LONGEST_KILL_BUDGET));
+    Duration kill = shorter(quarter, shorter(longer(tenth, HALT), MAX_KILL_BUDGET));
     Duration margin = tenth.plus(longer(Duration.ZERO, HALT.minus(kill)));
     return new LeaseOptions(length, margin, length.dividedBy(RENEWALS), quarter, kill);
   }

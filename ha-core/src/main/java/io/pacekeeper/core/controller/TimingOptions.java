@@ -24,7 +24,7 @@ public record TimingOptions(
     Duration restartDelay,
     Duration releaseTime) {
   // Before the defaults, whose check needs it.
-  private static final Duration SHORTEST_RESYNC = Duration.ofMillis(100);
+  private static final Duration MIN_RESYNC = Duration.ofMillis(100);
 
   /**
    * Drains for up to one minute, resyncs each minute, waits one second for other nodes, and delays
@@ -48,7 +48,7 @@ public record TimingOptions(
     requireNotNegative("startupDelay", startupDelay);
     requireNotNegative("restartDelay", restartDelay);
     requireNotNegative("releaseTime", releaseTime);
-    if (resyncInterval.compareTo(SHORTEST_RESYNC) < 0) {
+    if (resyncInterval.compareTo(MIN_RESYNC) < 0) {
       throw new IllegalArgumentException(
           "resyncInterval must be 100 ms or longer, but it is " + Durations.format(resyncInterval));
     }

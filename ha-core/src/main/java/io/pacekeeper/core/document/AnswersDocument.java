@@ -13,7 +13,7 @@ public record AnswersDocument(String process, List<Answer> answers) implements D
   /** How many answers are kept. */
   public static final int LIMIT = 20;
 
-  private static final int LONGEST_TEXT = 500;
+  private static final int MAX_TEXT = 500;
 
   /**
    * The answer to one request.
@@ -25,7 +25,7 @@ public record AnswersDocument(String process, List<Answer> answers) implements D
    */
   public record Answer(String request, boolean done, String text, Instant at) {
     public Answer {
-      text = text.length() > LONGEST_TEXT ? text.substring(0, LONGEST_TEXT) + " ..." : text;
+      text = text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + " ..." : text;
     }
   }
 

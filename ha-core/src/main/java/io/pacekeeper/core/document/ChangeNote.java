@@ -19,11 +19,11 @@ public record ChangeNote(
   /** How many notes a document keeps. */
   public static final int LIMIT = 50;
 
-  private static final int LONGEST_WHAT = 200;
+  private static final int MAX_TEXT_LENGTH = 200;
 
   public ChangeNote {
-    if (what != null && what.length() > LONGEST_WHAT) {
-      what = what.substring(0, LONGEST_WHAT) + " ...";
+    if (what != null && what.length() > MAX_TEXT_LENGTH) {
+      what = what.substring(0, MAX_TEXT_LENGTH) + " ...";
     }
   }
 

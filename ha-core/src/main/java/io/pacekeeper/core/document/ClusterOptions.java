@@ -38,7 +38,14 @@ public record ClusterOptions(
   public static final int DEFAULT_HISTORY_LIMIT = 100;
 
   /** How many entries the history may keep: it is written whole each time. */
-  public static final int MOST_HISTORY = 500;
+  public static final int MAX_HISTORY = 500;
+
+  /**
+   * The former name of {@link #MAX_HISTORY}.
+   *
+   * @deprecated Use {@link #MAX_HISTORY}.
+   */
+  @Deprecated public static final int MOST_HISTORY = MAX_HISTORY;
 
   /** Pacemaker's default of {@code cluster-delay}: a minute. */
   public static final Duration DEFAULT_CLUSTER_DELAY = Duration.ofSeconds(60);
@@ -55,9 +62,9 @@ public record ClusterOptions(
       throw new IllegalArgumentException(
           "clusterDelay must not be negative, but is " + Durations.format(clusterDelay));
     }
-    if (historyLimit < 1 || historyLimit > MOST_HISTORY) {
+    if (historyLimit < 1 || historyLimit > MAX_HISTORY) {
       throw new IllegalArgumentException(
-          "historyLimit must be 1 to " + MOST_HISTORY + ", but is " + historyLimit);
+          "historyLimit must be 1 to " + MAX_HISTORY + ", but is " + historyLimit);
     }
   }
 

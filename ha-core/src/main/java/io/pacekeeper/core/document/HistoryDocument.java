@@ -23,7 +23,7 @@ public record HistoryDocument(List<Entry> entries, List<DepartedNode> departed)
   /** Nothing happened. */
   public static final HistoryDocument EMPTY = new HistoryDocument(List.of());
 
-  private static final int LONGEST_TEXT = 300;
+  private static final int MAX_TEXT = 300;
 
   /** The kinds of events. */
   public enum Kind {
@@ -68,7 +68,7 @@ public record HistoryDocument(List<Entry> entries, List<DepartedNode> departed)
       String text,
       boolean goodNews) {
     public Entry {
-      text = text.length() > LONGEST_TEXT ? text.substring(0, LONGEST_TEXT) + " ..." : text;
+      text = text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + " ..." : text;
     }
 
     /** Makes one as versions have stored it that mark good news only by their text. */

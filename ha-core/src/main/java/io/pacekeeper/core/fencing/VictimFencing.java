@@ -30,7 +30,7 @@ final class VictimFencing {
   /** How long is waited after the first round in which every level failed; doubled each time. */
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
   /** How long is waited between rounds after as many as {@code stonith-max-attempts}. */
   static final Duration RARELY = Duration.ofMinutes(5);
@@ -295,7 +295,7 @@ final class VictimFencing {
       return RARELY;
     }
     Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.min(rounds - 1, 10));
-    return pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE;
+    return pause.compareTo(MAX_PAUSE) < 0 ? pause : MAX_PAUSE;
   }
 
   private void confirm(Instant wall) {

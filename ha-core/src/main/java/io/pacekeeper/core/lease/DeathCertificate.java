@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Documents of other incarnations stay as they are.
  */
 public final class DeathCertificate {
-  private static final int LONGEST_REASON = 300;
+  private static final int MAX_REASON = 300;
 
   private final String node;
   private final String incarnation;
@@ -45,7 +45,7 @@ public final class DeathCertificate {
    * @param killedFor why the companion has killed it, or empty if it has not
    */
   public DeathCertificate(String node, String incarnation, Host host, String killedFor) {
-    String reason = killedFor.substring(0, Math.min(killedFor.length(), LONGEST_REASON));
+    String reason = killedFor.substring(0, Math.min(killedFor.length(), MAX_REASON));
     this.detail = reason.isEmpty() ? "" : "its companion has killed the JVM: ".concat(reason);
     this.host = host;
     this.node = node;

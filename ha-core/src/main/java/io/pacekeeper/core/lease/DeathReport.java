@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeathReport<T> {
   /** How long a server may take to answer before the caller asks another one. */
-  public static final Duration ANSWER_PATIENCE = Duration.ofSeconds(2);
+  public static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
 
   private static final long RETRY_NANOS = Duration.ofMillis(5).toNanos();
 

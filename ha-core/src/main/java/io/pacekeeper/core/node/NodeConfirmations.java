@@ -128,7 +128,7 @@ public final class NodeConfirmations {
   }
 
   /** Returns how long it takes at most to see that an open node has not renewed its lease. */
-  public Duration longestLease() {
+  public Duration maxLease() {
     return Duration.ofNanos(
         open.keySet().stream()
             .map(leases::get)

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param begun when the log was begun, which tells it from another log under the same node name
  * @param completeFrom the log has every run that ended after this time
- * @param runs the runs; a stored log has at most {@link #MOST_RUNS}
+ * @param runs the runs; a stored log has at most {@link #MAX_RUNS}
  * @param leaseStops when the node has stopped or demoted resources because of its lease
  * @param stamp when the report was written; null if nothing runs that the log does not have
  */
@@ -25,9 +25,9 @@ public record RunLog(
     List<LeaseStop> leaseStops,
     @Nullable Stamp stamp) {
   /** How many runs are stored. */
-  public static final int MOST_RUNS = 100;
+  public static final int MAX_RUNS = 100;
 
-  private static final int MOST_LEASE_STOPS = 10;
+  private static final int MAX_LEASE_STOPS = 10;
 
   /**
    * A time in which a resource ran: from the end of its start until its stop began or it failed.
@@ -78,7 +78,7 @@ public record RunLog(
     leaseStops =
         List.copyOf(
             leaseStops.subList(
-                Math.max(0, leaseStops.size() - MOST_LEASE_STOPS), leaseStops.size()));
+                Math.max(0, leaseStops.size() - MAX_LEASE_STOPS), leaseStops.size()));
   }
 
   /** Returns the same with another stamp. */
@@ -88,7 +88,7 @@ public record RunLog(
 
   /** Returns the same with only the runs that were over last, as many as are stored. */
   public RunLog bounded() {
-    int tooMany = runs.size() - MOST_RUNS;
+    int tooMany = runs.size() - MAX_RUNS;
     if (tooMany <= 0) {
       return this;
     }

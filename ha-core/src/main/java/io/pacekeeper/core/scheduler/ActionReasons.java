@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class ActionReasons {
   private static final String RESTART = "restart";
 
-  private final Roster roster;
+  private final DecisionIndex decisionIndex;
   private final NodeStatus nodes;
   private final History history;
   private final Decision decision;
@@ -46,25 +46,25 @@ final class ActionReasons {
    *     only if a node is unsuitable for a reason of the resource
    */
   ActionReasons(
-      Roster roster,
+      DecisionIndex decisionIndex,
       NodeStatus nodes,
       History history,
       Decision decision,
       Supplier<ExplainedDecision> explanation) {
-    this.roster = roster;
+    this.decisionIndex = decisionIndex;
     this.nodes = nodes;
     this.history = history;
     this.decision = decision;
     this.explanation = explanation;
   }
 
-  Roster roster() {
-    return roster;
+  DecisionIndex decisionIndex() {
+    return decisionIndex;
   }
 
   /** Returns when a resource is tried again that no node could start, or null. */
   @Nullable Instant nextAttempt(int r) {
-    return Retries.nextAttempt(roster, history, nodes, decision, r);
+    return Retries.nextAttempt(decisionIndex, history, nodes, decision, r);
   }
 
   History history() {
@@ -94,16 +94,16 @@ final class ActionReasons {
         return stopped(r, place, step.node(), step.cause());
       }
     }
-    if (roster.resources.get(r).isAnonymousClone() || status.unclean().isEmpty()) {
+    if (decisionIndex.resources.get(r).isAnonymousClone() || status.unclean().isEmpty()) {
       return "inactive";
     }
-    return roster.nodeName(status.unclean().get(0).node()) + " is unclean";
+    return decisionIndex.nodeName(status.unclean().get(0).node()) + " is unclean";
   }
 
   /** Returns whether the active instance moves to where this start is. */
   private boolean isMoved(int r, Place place, Step start) {
     return place.name().equals(start.name())
-        && (!roster.resources.get(r).isAnonymousClone() || place.node() == start.node());
+        && (!decisionIndex.resources.get(r).isAnonymousClone() || place.node() == start.node());
   }
 
   private String stop(Step step) {
@@ -160,7 +160,7 @@ final class ActionReasons {
   }
 
   private int target(int r, Place place) {
-    boolean alike = roster.resources.get(r).isAnonymousClone();
+    boolean alike = decisionIndex.resources.get(r).isAnonymousClone();
     for (Assigned assigned : decision.assigned(r)) {
       if (assigned.name().equals(place.name()) && (!alike || assigned.node() == place.node())) {
         return assigned.node();
@@ -170,7 +170,7 @@ final class ActionReasons {
   }
 
   private String stopped(int r, Place place, int target, @Nullable String cause) {
-    ResourceDefinition definition = roster.resources.get(r);
+    ResourceDefinition definition = decisionIndex.resources.get(r);
     long active =
         history.of(r).active().stream().filter(one -> one.name().equals(place.name())).count();
     if (active > 1 && !definition.isAnonymousClone()) {
@@ -178,7 +178,7 @@ final class ActionReasons {
     }
     String reason = toStop(r, place, target);
     if (reason == null) {
-      reason = cause == null ? RESTART : roster.inNamesOfUser(cause);
+      reason = cause == null ? RESTART : decisionIndex.inNamesOfUser(cause);
     }
     return reason;
   }
@@ -189,7 +189,7 @@ final class ActionReasons {
       return forNowhere(r, place.node());
     }
     if (place.phase() == Phase.FAILED) {
-      boolean outdated = roster.nodes.get(place.node()).resource(place.name()).outdated();
+      boolean outdated = decisionIndex.nodes.get(place.node()).resource(place.name()).outdated();
       String failure = outdated ? "new parameters" : History.describe(place.failure());
       return target == place.node()
           ? failure
@@ -214,14 +214,14 @@ final class ActionReasons {
       boolean isPromoted = other != null && other.promotion().stage() == Stage.PROMOTED;
       boolean here = assigned.name().equals(step.name()) && assigned.node() == step.node();
       if (assigned.promoted() && !here && !isPromoted) {
-        return roster.nodeName(assigned.node()) + " is to be promoted";
+        return decisionIndex.nodeName(assigned.node()) + " is to be promoted";
       }
     }
-    if (roster.resources.get(r).targetRole() == TargetRole.UNPROMOTED) {
+    if (decisionIndex.resources.get(r).targetRole() == TargetRole.UNPROMOTED) {
       return "target-role is Unpromoted";
     }
-    for (TicketConstraint needed : roster.resources.get(r).constraints().tickets()) {
-      if (roster.tickets.get(needed.ticket()) != TicketStatus.GRANTED) {
+    for (TicketConstraint needed : decisionIndex.resources.get(r).constraints().tickets()) {
+      if (decisionIndex.tickets.get(needed.ticket()) != TicketStatus.GRANTED) {
         return without(needed.ticket());
       }
     }
@@ -235,15 +235,15 @@ final class ActionReasons {
   }
 
   private String forNowhere(int r, int current) {
-    if (roster.isOrphan(r)) {
-      return roster.resource(roster.resources.get(r).id()) >= 0
+    if (decisionIndex.isOrphan(r)) {
+      return decisionIndex.resource(decisionIndex.resources.get(r).id()) >= 0
           ? "the instance is not configured any more"
           : "no application declares it";
     }
-    if (roster.resources.get(r).targetRole() == TargetRole.STOPPED) {
+    if (decisionIndex.resources.get(r).targetRole() == TargetRole.STOPPED) {
       return "target-role is Stopped";
     }
-    if (roster.options.stopAllResources()) {
+    if (decisionIndex.options.stopAllResources()) {
       return "stop-all-resources is on";
     }
     NodeFailures stopped = history.of(r).stopped();
@@ -251,29 +251,29 @@ final class ActionReasons {
       return "on-fail=stop after "
           + History.describe(stopped.failure())
           + " on "
-          + roster.nodeName(stopped.node());
+          + decisionIndex.nodeName(stopped.node());
     }
-    String ticket = Tickets.missing(roster.resources.get(r), roster.tickets);
+    String ticket = Tickets.missing(decisionIndex.resources.get(r), decisionIndex.tickets);
     if (ticket != null) {
       return without(ticket);
     }
-    if (current == Decision.NOWHERE && roster.lackOfMembers != null) {
-      return roster.lackOfMembers;
+    if (current == Decision.NOWHERE && decisionIndex.lackOfMembers != null) {
+      return decisionIndex.lackOfMembers;
     }
     Lock lock = history.of(r).lock();
     if (lock != null) {
-      return "shutdown-lock keeps it for " + roster.nodeName(lock.node());
+      return "shutdown-lock keeps it for " + decisionIndex.nodeName(lock.node());
     }
     if (current != Decision.NOWHERE && isKept(r, current)) {
-      return roster.nodeName(current) + " is leaving, and shutdown-lock keeps it there";
+      return decisionIndex.nodeName(current) + " is leaving, and shutdown-lock keeps it there";
     }
     if (current == Decision.NOWHERE) {
       return "no node can run it";
     }
     int others = decision.assigned(r).size();
-    if (roster.resources.get(r).isAnonymousClone() && others > 0) {
+    if (decisionIndex.resources.get(r).isAnonymousClone() && others > 0) {
       // All other members of a group have to follow the first one.
-      List<Integer> group = roster.groupOf(r);
+      List<Integer> group = decisionIndex.groupOf(r);
       return effectiveScore(group == null ? r : group.get(0), current) < 0
           ? whyNot(r, current)
           : "other nodes are preferred for the %s instances".formatted(others);
@@ -284,15 +284,15 @@ final class ActionReasons {
   private String without(String ticket) {
     return "the ticket "
         + ticket
-        + (roster.tickets.get(ticket) == TicketStatus.STANDBY
+        + (decisionIndex.tickets.get(ticket) == TicketStatus.STANDBY
             ? " is in standby"
             : " is not granted");
   }
 
   private boolean isKept(int r, int node) {
-    return roster.options.transition().shutdownLock()
-        && roster.nodes.get(node).leaving()
-        && roster.resources.get(r).cloning() == null;
+    return decisionIndex.options.transition().shutdownLock()
+        && decisionIndex.nodes.get(node).leaving()
+        && decisionIndex.resources.get(r).cloning() == null;
   }
 
   private String toMove(int r, int current, int target) {
@@ -300,10 +300,10 @@ final class ActionReasons {
       return whyNot(r, current);
     }
     if (decision.score(r, target) > decision.score(r, current)) {
-      return roster.nodeName(target) + " has a higher score";
+      return decisionIndex.nodeName(target) + " has a higher score";
     }
-    return roster.nodeName(target)
-        + (roster.options.placement().strategy() == PlacementStrategy.BALANCED
+    return decisionIndex.nodeName(target)
+        + (decisionIndex.options.placement().strategy() == PlacementStrategy.BALANCED
             ? " has more capacity left"
             : " has fewer resources");
   }
@@ -311,12 +311,14 @@ final class ActionReasons {
   private String whyNot(int r, int node) {
     Obstacle obstacle = nodes.obstacle(node);
     if (obstacle != null) {
-      return roster.nodeName(node) + " is " + obstacle.state();
+      return decisionIndex.nodeName(node) + " is " + obstacle.state();
     }
     if (explained == null) {
       explained = explanation.get();
     }
-    return roster.nodeName(node) + " " + explained.cases(r).whyNot(roster.nodeName(node));
+    return decisionIndex.nodeName(node)
+        + " "
+        + explained.cases(r).whyNot(decisionIndex.nodeName(node));
   }
 
   /** Returns the score of a node for a resource; -INFINITY if the node takes no resources. */

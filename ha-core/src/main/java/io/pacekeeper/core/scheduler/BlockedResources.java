@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * or through a resource that they need.
  */
 final class BlockedResources {
-  private final Roster roster;
+  private final DecisionIndex decisionIndex;
   private final ResourceStatus[] statuses;
   private final Set<Integer> blocked;
 
@@ -34,8 +34,9 @@ final class BlockedResources {
   /** The resources that must be promoted nowhere. */
   private final BitSet toDemote = new BitSet();
 
-  private BlockedResources(Roster roster, ResourceStatus[] statuses, Set<Integer> blocked) {
-    this.roster = roster;
+  private BlockedResources(
+      DecisionIndex decisionIndex, ResourceStatus[] statuses, Set<Integer> blocked) {
+    this.decisionIndex = decisionIndex;
     this.statuses = statuses;
     this.blocked = blocked;
   }
@@ -45,8 +46,9 @@ final class BlockedResources {
    *
    * @param holds the blocked resources, each with the reason
    */
-  static BlockedResources hold(Roster roster, ResourceStatus[] statuses, Map<Integer, Hold> holds) {
-    BlockedResources all = new BlockedResources(roster, statuses, holds.keySet());
+  static BlockedResources hold(
+      DecisionIndex decisionIndex, ResourceStatus[] statuses, Map<Integer, Hold> holds) {
+    BlockedResources all = new BlockedResources(decisionIndex, statuses, holds.keySet());
     if (!holds.isEmpty()) {
       all.findDemands();
       holds.forEach(all::hold);
@@ -91,28 +93,28 @@ final class BlockedResources {
   }
 
   private void findDemands(int r) {
-    ResourceDefinition definition = roster.resources.get(r);
-    List<Integer> group = roster.groupOf(r);
+    ResourceDefinition definition = decisionIndex.resources.get(r);
+    List<Integer> group = decisionIndex.groupOf(r);
     // The tickets and constraints of a member of a cloned group hold for the whole clone.
     List<Integer> unit = group != null && definition.cloning() != null ? group : List.of(r);
     boolean stops =
         definition.targetRole() == TargetRole.STOPPED
-            || roster.options.stopAllResources()
+            || decisionIndex.options.stopAllResources()
             || (group != null && ends(group.subList(0, group.indexOf(r)), Role.STARTED));
     boolean demotes = false;
     for (int member : unit) {
-      ResourceDefinition one = roster.resources.get(member);
-      stops |= Tickets.missing(one, roster.tickets) != null;
+      ResourceDefinition one = decisionIndex.resources.get(member);
+      stops |= Tickets.missing(one, decisionIndex.tickets) != null;
       demotes |= one.targetRole() == TargetRole.UNPROMOTED || lacksTicket(one);
       for (OrderConstraint order : one.constraints().orders()) {
         stops |=
             order.kind() == OrderKind.MANDATORY
                 && order.symmetrical()
-                && ends(roster.members(order.first()), order.firstRole());
+                && ends(decisionIndex.members(order.first()), order.firstRole());
       }
       for (ColocationConstraint colocation : one.constraints().colocations()) {
         if (colocation.score() >= Score.INFINITY
-            && ends(roster.members(colocation.with()), colocation.withRole())) {
+            && ends(decisionIndex.members(colocation.with()), colocation.withRole())) {
           stops |= colocation.role() != Role.PROMOTED;
           demotes = true;
         }
@@ -124,7 +126,7 @@ final class BlockedResources {
 
   private boolean lacksTicket(ResourceDefinition definition) {
     return definition.constraints().tickets().stream()
-        .anyMatch(needed -> roster.tickets.get(needed.ticket()) != TicketStatus.GRANTED);
+        .anyMatch(needed -> decisionIndex.tickets.get(needed.ticket()) != TicketStatus.GRANTED);
   }
 
   /** Returns whether one of these resources loses a role. One that is left alone keeps it. */

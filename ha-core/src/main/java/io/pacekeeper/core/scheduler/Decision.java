@@ -34,7 +34,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decision of the policy engine, in the numbers of the {@link Roster}: the node of each
+ * The decision of the policy engine, in the numbers of the {@link DecisionIndex}: the node of each
  * resource and instance, and the steps to get there. Actions that no node carries out are left out.
  */
 final class Decision {
@@ -70,7 +70,7 @@ final class Decision {
     }
   }
 
-  private final Roster roster;
+  private final DecisionIndex decisionIndex;
   private final WorkingSet working;
   private final Map<String, Integer> numbers = new HashMap<>();
   private final List<Integer> order = new ArrayList<>();
@@ -88,20 +88,21 @@ final class Decision {
 
   private final String scores;
 
-  private Decision(Roster roster, PolicyDecision decided, IndependentResources independent) {
-    this.roster = roster;
+  private Decision(
+      DecisionIndex decisionIndex, PolicyDecision decided, IndependentResources independent) {
+    this.decisionIndex = decisionIndex;
     this.working = decided.working();
     this.scores = decided.scores();
-    this.tops = new WorkingResource[roster.resources.size()];
-    this.nodes = new int[roster.nodes.size()];
-    for (int r = 0; r < roster.resources.size(); r++) {
+    this.tops = new WorkingResource[decisionIndex.resources.size()];
+    this.nodes = new int[decisionIndex.nodes.size()];
+    for (int r = 0; r < decisionIndex.resources.size(); r++) {
       if (!independent.contains(r)) {
-        numbers.put(roster.engineId(r), r);
+        numbers.put(decisionIndex.engineId(r), r);
       }
       assigned.add(new ArrayList<>(1));
     }
     for (WorkingNode node : decided.working().nodes()) {
-      nodes[roster.node(node.name())] = node.index();
+      nodes[decisionIndex.node(node.name())] = node.index();
     }
     for (WorkingResource resource : working.resources()) {
       independent.before(resource).forEach(r -> read(r, independent));
@@ -116,18 +117,26 @@ final class Decision {
 
   /** Returns the decision of the engine. */
   static Decision of(
-      Roster roster, NodeStatus nodes, History history, Instant now, boolean listScores) {
+      DecisionIndex decisionIndex,
+      NodeStatus nodes,
+      History history,
+      Instant now,
+      boolean listScores) {
     IndependentResources independent =
         listScores
-            ? IndependentResources.none(roster, nodes, history)
-            : IndependentResources.of(roster, nodes, history);
+            ? IndependentResources.none(decisionIndex, nodes, history)
+            : IndependentResources.of(decisionIndex, nodes, history);
     return of(
-        roster, unpack(roster, nodes, history, independent, null, now), independent, listScores);
+        decisionIndex,
+        unpack(decisionIndex, nodes, history, independent, null, now),
+        independent,
+        listScores);
   }
 
   /** Returns a decision that can tell the {@linkplain #score scores} of every resource. */
-  static Decision withScores(Roster roster, NodeStatus nodes, History history, Instant now) {
-    return explained(roster, nodes, history, now, null, null);
+  static Decision withScores(
+      DecisionIndex decisionIndex, NodeStatus nodes, History history, Instant now) {
+    return explained(decisionIndex, nodes, history, now, null, null);
   }
 
   /**
@@ -138,38 +147,43 @@ final class Decision {
    *     id
    */
   static Decision explained(
-      Roster roster,
+      DecisionIndex decisionIndex,
       NodeStatus nodes,
       History history,
       Instant now,
       @Nullable Reasons reasons,
       @Nullable Map<String, LocationConstraint> origins) {
-    IndependentResources none = IndependentResources.none(roster, nodes, history);
-    Unpacked unpacked = unpack(roster, nodes, history, none, origins, now);
+    IndependentResources none = IndependentResources.none(decisionIndex, nodes, history);
+    Unpacked unpacked = unpack(decisionIndex, nodes, history, none, origins, now);
     unpacked.working().setReasons(reasons);
-    return of(roster, unpacked, none, false);
+    return of(decisionIndex, unpacked, none, false);
   }
 
   private static Unpacked unpack(
-      Roster roster,
+      DecisionIndex decisionIndex,
       NodeStatus nodes,
       History history,
       IndependentResources independent,
       @Nullable Map<String, LocationConstraint> origins,
       Instant now) {
-    PolicyInput input = EngineInput.of(roster, history, independent, origins);
+    PolicyInput input = EngineInput.of(decisionIndex, history, independent, origins);
     Unpacked unpacked =
-        Unpacking.unpack(input, KnownNodes.of(roster, nodes, history, independent), time(now));
-    new EnginePins(roster, history).applyTo(unpacked.working());
+        Unpacking.unpack(
+            input, KnownNodes.of(decisionIndex, nodes, history, independent), time(now));
+    new EnginePins(decisionIndex, history).applyTo(unpacked.working());
     history.pins().hindsight().applyTo(unpacked.working());
     return unpacked;
   }
 
   private static Decision of(
-      Roster roster, Unpacked unpacked, IndependentResources independent, boolean listScores) {
+      DecisionIndex decisionIndex,
+      Unpacked unpacked,
+      IndependentResources independent,
+      boolean listScores) {
     independent.takeTurnsIn(unpacked.working());
     unpacked.working().avoidMistakes();
-    return new Decision(roster, PolicyEngine.decideWhatIsKnown(unpacked, listScores), independent);
+    return new Decision(
+        decisionIndex, PolicyEngine.decideWhatIsKnown(unpacked, listScores), independent);
   }
 
   private static RuleTime time(Instant now) {
@@ -180,7 +194,7 @@ final class Decision {
     order.add(r);
     int node = independent.node(r);
     if (node != NOWHERE) {
-      String id = roster.resources.get(r).id();
+      String id = decisionIndex.resources.get(r).id();
       assigned.get(r).add(new Assigned(id, node, false));
       if (independent.isInactive(r)) {
         steps.add(new Step(Operation.START, r, id, node, new HashSet<>(0), null, false));
@@ -200,9 +214,9 @@ final class Decision {
       }
       WorkingNode node = primitive.assigned();
       if (node != null) {
-        String name = roster.reportName(number, primitive.id());
+        String name = decisionIndex.reportName(number, primitive.id());
         boolean promoted = primitive.nextRole() == Role.PROMOTED;
-        assigned.get(number).add(new Assigned(name, roster.node(node.name()), promoted));
+        assigned.get(number).add(new Assigned(name, decisionIndex.node(node.name()), promoted));
       }
     } else {
       resource.children().forEach(this::read);
@@ -225,8 +239,8 @@ final class Decision {
           new Step(
               operation,
               number,
-              roster.reportName(number, primitive.id()),
-              roster.node(node.name()),
+              decisionIndex.reportName(number, primitive.id()),
+              decisionIndex.node(node.name()),
               new HashSet<>(4),
               action.reason(),
               operation == Operation.STOP && node.equals(primitive.lockNode()));
@@ -301,7 +315,7 @@ final class Decision {
 
   /** Returns the scores with the user's names; empty if they were not recorded. */
   String scores() {
-    return roster.inNamesOfUser(scores);
+    return decisionIndex.inNamesOfUser(scores);
   }
 
   /** Returns the assigned nodes of a resource and its instances. */

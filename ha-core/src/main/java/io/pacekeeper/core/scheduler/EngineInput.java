@@ -64,7 +64,7 @@ final class EngineInput {
   private static final Map<String, String> ATTRIBUTES =
       Map.of("class", STANDARD, "provider", PROVIDER, "type", TYPE);
 
-  private final Roster roster;
+  private final DecisionIndex decisionIndex;
   private final History history;
   private final EnginePins pins;
   private final List<ConstraintDefinition> constraints = new ArrayList<>();
@@ -73,13 +73,13 @@ final class EngineInput {
   private final @Nullable Map<String, LocationConstraint> origins;
 
   private EngineInput(
-      Roster roster,
+      DecisionIndex decisionIndex,
       History history,
       IndependentResources independent,
       @Nullable Map<String, LocationConstraint> origins) {
-    this.roster = roster;
+    this.decisionIndex = decisionIndex;
     this.history = history;
-    this.pins = new EnginePins(roster, history);
+    this.pins = new EnginePins(decisionIndex, history);
     this.origins = origins;
     this.independent = independent;
   }
@@ -91,11 +91,11 @@ final class EngineInput {
    *     id; null if it is not needed
    */
   static PolicyInput of(
-      Roster roster,
+      DecisionIndex decisionIndex,
       History history,
       IndependentResources independent,
       @Nullable Map<String, LocationConstraint> origins) {
-    EngineInput input = new EngineInput(roster, history, independent, origins);
+    EngineInput input = new EngineInput(decisionIndex, history, independent, origins);
     List<io.pacekeeper.core.policy.model.ResourceDefinition> resources = input.resources();
     input.addConstraints();
     return new PolicyInput(
@@ -114,8 +114,8 @@ final class EngineInput {
 
   private List<NodeDefinition> nodes() {
     List<NodeDefinition> nodes = new ArrayList<>();
-    for (int n = 0; n < roster.nodes.size(); n++) {
-      String name = roster.nodeName(n);
+    for (int n = 0; n < decisionIndex.nodes.size(); n++) {
+      String name = decisionIndex.nodeName(n);
       nodes.add(
           new NodeDefinition(
               name,
@@ -131,23 +131,24 @@ final class EngineInput {
   private AttributeSet options() {
     List<Attribute> options = new ArrayList<>();
     options.add(
-        new Attribute("symmetric-cluster", Boolean.toString(roster.options.symmetricCluster())));
+        new Attribute(
+            "symmetric-cluster", Boolean.toString(decisionIndex.options.symmetricCluster())));
     options.add(new Attribute("stop-all-resources", Boolean.toString(stopsAll())));
     // The lease fences, and whoever is started waits for that by what is added here.
     options.add(new Attribute("stonith-enabled", "false"));
     options.add(new Attribute("enable-startup-probes", "false"));
-    TransitionOptions transition = roster.options.transition();
+    TransitionOptions transition = decisionIndex.options.transition();
     if (transition.shutdownLock()) {
       options.add(new Attribute("shutdown-lock", "true"));
       long limit = transition.shutdownLockLimit().toSeconds();
       options.add(new Attribute("shutdown-lock-limit", limit + "s"));
     }
-    EnginePlacement.addOptions(roster.options.placement(), options);
+    EnginePlacement.addOptions(decisionIndex.options.placement(), options);
     return set("cib-bootstrap-options", options);
   }
 
   private boolean stopsAll() {
-    return roster.options.stopAllResources();
+    return decisionIndex.options.stopAllResources();
   }
 
   /** Returns the utilization attributes without those that are zero. */
@@ -164,12 +165,12 @@ final class EngineInput {
   /** Returns the resources by id and group name, with the orphans last. */
   private List<io.pacekeeper.core.policy.model.ResourceDefinition> resources() {
     Map<String, io.pacekeeper.core.policy.model.ResourceDefinition> byName = new TreeMap<>();
-    for (Map.Entry<String, List<Integer>> group : roster.groups().entrySet()) {
+    for (Map.Entry<String, List<Integer>> group : decisionIndex.groups().entrySet()) {
       byName.put(group.getKey(), group(group.getKey(), group.getValue()));
     }
-    for (int r = 0; r < roster.resources.size(); r++) {
-      ClonePolicy cloning = roster.resources.get(r).cloning();
-      if (roster.groupOf(r) == null && !independent.contains(r)) {
+    for (int r = 0; r < decisionIndex.resources.size(); r++) {
+      ClonePolicy cloning = decisionIndex.resources.get(r).cloning();
+      if (decisionIndex.groupOf(r) == null && !independent.contains(r)) {
         PrimitiveDefinition primitive = primitive(r);
         // A group may have the same name, and then comes first.
         byName.put(
@@ -185,11 +186,11 @@ final class EngineInput {
     boolean tolerant = true;
     List<PrimitiveDefinition> primitives = new ArrayList<>();
     for (int member : members) {
-      priority = Math.max(priority, roster.resources.get(member).priority());
-      tolerant &= roster.resources.get(member).needs().allowUnhealthyNodes();
+      priority = Math.max(priority, decisionIndex.resources.get(member).priority());
+      tolerant &= decisionIndex.resources.get(member).needs().allowUnhealthyNodes();
       primitives.add(primitive(member));
     }
-    String id = Roster.groupId(name);
+    String id = DecisionIndex.groupId(name);
     List<Attribute> meta = new ArrayList<>();
     meta.add(new Attribute("priority", Integer.toString(priority)));
     if (tolerant) {
@@ -197,7 +198,7 @@ final class EngineInput {
     }
     GroupDefinition group =
         new GroupDefinition(id, Map.of(), List.of(set(id, meta)), List.of(), List.of(), primitives);
-    ClonePolicy cloning = roster.cloning(name);
+    ClonePolicy cloning = decisionIndex.cloning(name);
     return cloning == null ? group : clone(cloning, new ArrayList<>(meta), group);
   }
 
@@ -212,7 +213,7 @@ final class EngineInput {
       io.pacekeeper.core.policy.model.ResourceDefinition child) {
     if (cloning.max() > 0) {
       // No node runs two that are alike, so more would only take time.
-      int most = cloning.globallyUnique() ? cloning.max() : Math.max(1, roster.nodes.size());
+      int most = cloning.globallyUnique() ? cloning.max() : Math.max(1, decisionIndex.nodes.size());
       meta.add(new Attribute("clone-max", Integer.toString(Math.min(cloning.max(), most))));
     }
     meta.add(new Attribute("clone-node-max", Integer.toString(cloning.nodeMax())));
@@ -229,13 +230,13 @@ final class EngineInput {
       meta.add(new Attribute("promoted-max", Integer.toString(promotion.max())));
       meta.add(new Attribute("promoted-node-max", Integer.toString(promotion.nodeMax())));
     }
-    String id = Roster.cloneId(child.id());
+    String id = DecisionIndex.cloneId(child.id());
     return new CloneDefinition(
         id, false, Map.of(), List.of(set(id, meta)), List.of(), List.of(), child);
   }
 
   private PrimitiveDefinition primitive(int r) {
-    String id = roster.engineId(r);
+    String id = decisionIndex.engineId(r);
     return new PrimitiveDefinition(
         id,
         STANDARD,
@@ -244,12 +245,12 @@ final class EngineInput {
         ATTRIBUTES,
         List.of(set(id, meta(r))),
         List.of(),
-        utilization(id + "-utilization", roster.resources.get(r).needs().utilization()),
+        utilization(id + "-utilization", decisionIndex.resources.get(r).needs().utilization()),
         List.of());
   }
 
   private List<Attribute> meta(int r) {
-    ResourceDefinition definition = roster.resources.get(r);
+    ResourceDefinition definition = decisionIndex.resources.get(r);
     ResourceStatus status = history.of(r);
     List<Attribute> meta = new ArrayList<>();
     // If a resource is active on several nodes, none is preferred, as in Pacemaker.
@@ -263,7 +264,7 @@ final class EngineInput {
     }
     if (definition.targetRole() == TargetRole.STOPPED
         || status.stopped() != null
-        || roster.isOrphan(r)) {
+        || decisionIndex.isOrphan(r)) {
       meta.add(new Attribute("target-role", "Stopped"));
     } else if (definition.targetRole() == TargetRole.UNPROMOTED) {
       meta.add(new Attribute("target-role", word(Role.UNPROMOTED)));
@@ -282,20 +283,21 @@ final class EngineInput {
   }
 
   private void addConstraints() {
-    for (int r = 0; r < roster.resources.size(); r++) {
+    for (int r = 0; r < decisionIndex.resources.size(); r++) {
       if (independent.contains(r)) {
         continue;
       }
-      ResourceDefinition definition = roster.resources.get(r);
+      ResourceDefinition definition = decisionIndex.resources.get(r);
       for (LocationConstraint location : definition.locations()) {
         int before = constraints.size();
-        addLocation("location", r, roster.matching(location), location.score(), location.role());
+        addLocation(
+            "location", r, decisionIndex.matching(location), location.score(), location.role());
         for (int i = before; origins != null && i < constraints.size(); i++) {
           origins.put(constraints.get(i).id(), location);
         }
       }
-      addLocation("location", r, roster.withoutCode(r), -Score.INFINITY, Role.STARTED);
-      if (roster.lackOfMembers != null) {
+      addLocation("location", r, decisionIndex.withoutCode(r), -Score.INFINITY, Role.STARTED);
+      if (decisionIndex.lackOfMembers != null) {
         banWhereInactive(r);
       }
       for (TicketConstraint ticket : definition.constraints().tickets()) {
@@ -329,7 +331,7 @@ final class EngineInput {
       constraints.add(
           new LocationDefinition(
               nextId(kind),
-              roster.engineTop(r),
+              decisionIndex.engineTop(r),
               null,
               null,
               Score.format(score),
@@ -343,19 +345,19 @@ final class EngineInput {
   }
 
   private List<String> names(BitSet nodes) {
-    return List.copyOf(nodes.stream().mapToObj(roster::nodeName).toList());
+    return List.copyOf(nodes.stream().mapToObj(decisionIndex::nodeName).toList());
   }
 
   private BitSet allNodes() {
     BitSet all = new BitSet();
-    all.set(0, roster.nodes.size());
+    all.set(0, decisionIndex.nodes.size());
     return all;
   }
 
   /** Keeps a resource from being stopped for a move that could not be finished. */
   private void banWhereInactive(int r) {
     // A ban of one member holds for its group, so a group may stay wherever a member is.
-    List<Integer> group = roster.groupOf(r);
+    List<Integer> group = decisionIndex.groupOf(r);
     if (group != null && group.get(0) != r) {
       return;
     }
@@ -373,7 +375,7 @@ final class EngineInput {
   /** The engine learns only of missing tickets. {@link History} freezes, and the DC fences. */
   private void addTicket(int r, TicketConstraint ticket) {
     boolean frozen = ticket.lossPolicy() == LossPolicy.FREEZE && history.of(r).hold() != null;
-    if (frozen || roster.tickets.get(ticket.ticket()) == TicketStatus.GRANTED) {
+    if (frozen || decisionIndex.tickets.get(ticket.ticket()) == TicketStatus.GRANTED) {
       return;
     }
     if (ticket.role() == Role.PROMOTED && ticket.lossPolicy() != LossPolicy.STOP) {
@@ -382,7 +384,7 @@ final class EngineInput {
       constraints.add(
           new TicketDefinition(
               nextId("ticket"),
-              roster.engineTop(r),
+              decisionIndex.engineTop(r),
               null,
               null,
               ticket.ticket(),
@@ -393,17 +395,17 @@ final class EngineInput {
   }
 
   private void addColocation(int r, ColocationConstraint colocation) {
-    String with = roster.engineRef(colocation.with());
+    String with = decisionIndex.engineRef(colocation.with());
     boolean counts = history.supposed().hasSay(r, colocation);
     // The colocation of a member also places the rest of its group, so it cannot be left out.
     if (with != null
-        && !with.equals(roster.engineTop(r))
+        && !with.equals(decisionIndex.engineTop(r))
         && !history.stuck().staysWithout(r, colocation.with())
-        && (counts || roster.groupOf(r) != null)) {
+        && (counts || decisionIndex.groupOf(r) != null)) {
       constraints.add(
           new ColocationDefinition(
               nextId("colocation"),
-              roster.engineTop(r),
+              decisionIndex.engineTop(r),
               with,
               Score.format(colocation.score()),
               word(colocation.role()),
@@ -418,15 +420,15 @@ final class EngineInput {
   }
 
   private void addOrder(int r, OrderConstraint order) {
-    String first = roster.engineRef(order.first());
+    String first = decisionIndex.engineRef(order.first());
     if (first != null
-        && !first.equals(roster.engineTop(r))
+        && !first.equals(decisionIndex.engineTop(r))
         && !history.stuck().staysWithout(r, order.first())) {
       constraints.add(
           new OrderDefinition(
               nextId("order"),
               first,
-              roster.engineTop(r),
+              decisionIndex.engineTop(r),
               order.firstRole() == Role.PROMOTED ? "promote" : "start",
               "start",
               null,

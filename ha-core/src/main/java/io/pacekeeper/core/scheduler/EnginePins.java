@@ -28,12 +28,12 @@ final class EnginePins {
   /** The nodes on which a resource must not get a role. */
   record Ban(int resource, BitSet nodes, Role role) {}
 
-  private final Roster roster;
+  private final DecisionIndex decisionIndex;
   private final History history;
   private final Pins pins;
 
-  EnginePins(Roster roster, History history) {
-    this.roster = roster;
+  EnginePins(DecisionIndex decisionIndex, History history) {
+    this.decisionIndex = decisionIndex;
     this.history = history;
     this.pins = history.pins();
   }
@@ -51,14 +51,16 @@ final class EnginePins {
       return;
     }
     WorkingNode node = primitive.runningOn().get(0);
-    int r = roster.ofEngine(primitive.definition().id());
+    int r = decisionIndex.ofEngine(primitive.definition().id());
     Place place =
-        history.of(r).place(roster.reportName(r, primitive.id()), roster.node(node.name()));
-    if (place != null && pins.fixes(place, roster)) {
+        history
+            .of(r)
+            .place(decisionIndex.reportName(r, primitive.id()), decisionIndex.node(node.name()));
+    if (place != null && pins.fixes(place, decisionIndex)) {
       primitive.clear(ResourceFlag.MANAGED);
       stick(primitive, node);
       primitive.setUtilization(Map.of());
-    } else if (place != null && pins.keepsNode(place, roster)) {
+    } else if (place != null && pins.keepsNode(place, decisionIndex)) {
       stick(primitive, node);
     }
   }
@@ -76,13 +78,13 @@ final class EnginePins {
   /** Returns the capacity of a node without what its fixed instances take. */
   SortedMap<String, Integer> capacity(int node) {
     if (pins.fixed().isEmpty()) {
-      return roster.nodes.get(node).capacity();
+      return decisionIndex.nodes.get(node).capacity();
     }
-    SortedMap<String, Integer> left = new TreeMap<>(roster.nodes.get(node).capacity());
-    for (int r = 0; r < roster.resources.size(); r++) {
-      Map<String, Integer> needs = roster.resources.get(r).needs().utilization();
+    SortedMap<String, Integer> left = new TreeMap<>(decisionIndex.nodes.get(node).capacity());
+    for (int r = 0; r < decisionIndex.resources.size(); r++) {
+      Map<String, Integer> needs = decisionIndex.resources.get(r).needs().utilization();
       for (Place place : history.of(r).active()) {
-        if (place.node() == node && pins.fixes(place, roster)) {
+        if (place.node() == node && pins.fixes(place, decisionIndex)) {
           needs.forEach(
               (name, need) -> left.computeIfPresent(name, (same, has) -> Math.max(0, has - need)));
         }
@@ -94,12 +96,13 @@ final class EnginePins {
   /** Returns the bans that keep a resource from joining a fixed instance that has to avoid it. */
   List<Ban> bans() {
     List<Ban> bans = new ArrayList<>();
-    for (int r = 0; !pins.fixed().isEmpty() && r < roster.resources.size(); r++) {
-      for (ColocationConstraint apart : roster.resources.get(r).constraints().colocations()) {
+    for (int r = 0; !pins.fixed().isEmpty() && r < decisionIndex.resources.size(); r++) {
+      for (ColocationConstraint apart :
+          decisionIndex.resources.get(r).constraints().colocations()) {
         if (apart.score() > -Score.INFINITY) {
           continue;
         }
-        for (int other : roster.members(apart.with())) {
+        for (int other : decisionIndex.members(apart.with())) {
           BitSet nodes = fixedOn(r, apart.role());
           history.of(other).active().stream()
               .filter(place -> apart.withRole() != Role.PROMOTED || place.isPromoted())
@@ -117,7 +120,7 @@ final class EnginePins {
     BitSet nodes = new BitSet();
     for (Place place : history.of(r).active()) {
       boolean hasRole = role == Role.STARTED || place.isPromoted() == (role == Role.PROMOTED);
-      if (hasRole && pins.fixes(place, roster)) {
+      if (hasRole && pins.fixes(place, decisionIndex)) {
         nodes.set(place.node());
       }
     }

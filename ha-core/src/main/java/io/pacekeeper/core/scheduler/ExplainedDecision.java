@@ -13,14 +13,14 @@ import java.util.Map;
 
 /** A decision for which the engine recorded its reasons, which takes more time and memory. */
 final class ExplainedDecision {
-  private final Roster roster;
+  private final DecisionIndex decisionIndex;
   private final Decision decision;
   private final Reasons reasons;
   private final LivePhrases phrases;
 
   private ExplainedDecision(
-      Roster roster, Decision decision, Reasons reasons, LivePhrases phrases) {
-    this.roster = roster;
+      DecisionIndex decisionIndex, Decision decision, Reasons reasons, LivePhrases phrases) {
+    this.decisionIndex = decisionIndex;
     this.decision = decision;
     this.reasons = reasons;
     this.phrases = phrases;
@@ -32,16 +32,16 @@ final class ExplainedDecision {
    * @param directives the location constraints that administrators made, which have ids
    */
   static ExplainedDecision of(
-      Roster roster,
+      DecisionIndex decisionIndex,
       NodeStatus nodes,
       History history,
       Instant now,
       List<ResourceLocation> directives) {
     Map<String, LocationConstraint> origins = new HashMap<>();
     Reasons reasons = new Reasons();
-    Decision decision = Decision.explained(roster, nodes, history, now, reasons, origins);
-    LivePhrases phrases = new LivePhrases(roster, nodes, history, origins, directives);
-    return new ExplainedDecision(roster, decision, reasons, phrases);
+    Decision decision = Decision.explained(decisionIndex, nodes, history, now, reasons, origins);
+    LivePhrases phrases = new LivePhrases(decisionIndex, nodes, history, origins, directives);
+    return new ExplainedDecision(decisionIndex, decision, reasons, phrases);
   }
 
   Decision decision() {
@@ -50,17 +50,17 @@ final class ExplainedDecision {
 
   /** Explains the score of each node for a resource. */
   NodeCases cases(int resource) {
-    WorkingResource subject = decision.working().find(roster.engineTop(resource));
+    WorkingResource subject = decision.working().find(decisionIndex.engineTop(resource));
     if (subject == null) {
       throw new IllegalStateException(
-          "the engine does not know " + roster.resources.get(resource).id());
+          "the engine does not know " + decisionIndex.resources.get(resource).id());
     }
     return NodeCases.of(decision.working(), reasons, phrases, subject);
   }
 
   /** Returns whether only the free capacity of a node is too small. */
   boolean lacksCapacity(int resource) {
-    WorkingResource subject = decision.working().find(roster.engineId(resource));
+    WorkingResource subject = decision.working().find(decisionIndex.engineId(resource));
     // Capacity is checked last, on the nodes that nothing else rules out.
     return subject != null
         && decision.working().nodes().stream()

@@ -32,7 +32,7 @@ final class Explainer {
   private static final Comparator<NodeCase> HERE_FIRST =
       Comparator.comparing(node -> !node.verdict().equals(LEFT_ALONE));
 
-  private final Roster roster;
+  private final DecisionIndex decisionIndex;
   private final History history;
   private final Decision decision;
   private final ActionReasons reasons;
@@ -42,7 +42,7 @@ final class Explainer {
   private final int target;
 
   private Explainer(ActionReasons reasons, int resource, NodeCases cases) {
-    this.roster = reasons.roster();
+    this.decisionIndex = reasons.decisionIndex();
     this.history = reasons.history();
     this.decision = reasons.decision();
     this.reasons = reasons;
@@ -60,8 +60,9 @@ final class Explainer {
   /** Returns why nothing is done with a resource that is pinned; null for any other. */
   private @Nullable Hold pinned() {
     ResourceStatus status = history.of(resource);
-    String id = roster.resources.get(resource).id();
-    return status.active().stream().anyMatch(place -> history.pins().keepsNode(place, roster))
+    String id = decisionIndex.resources.get(resource).id();
+    return status.active().stream()
+                .anyMatch(place -> history.pins().keepsNode(place, decisionIndex))
             && decision.steps().stream().noneMatch(step -> step.resource() == resource)
         ? new Hold(
             status.currentNode(),
@@ -86,7 +87,7 @@ final class Explainer {
       remedy = "remove the cause of the failure, which pk status shows";
     }
 
-    String id = roster.resources.get(resource).id();
+    String id = decisionIndex.resources.get(resource).id();
     return new Explanation(
         id, target == Decision.NOWHERE ? null : places(), id + " " + summary, nodes, remedy);
   }
@@ -107,10 +108,13 @@ final class Explainer {
   private SortedSet<String> heldOn() {
     SortedSet<String> nodes = new TreeSet<>();
     if (target != Decision.NOWHERE) {
-      nodes.add(roster.nodeName(target));
+      nodes.add(decisionIndex.nodeName(target));
     }
-    if (roster.resources.get(resource).cloning() != null) {
-      history.of(resource).active().forEach(place -> nodes.add(roster.nodeName(place.node())));
+    if (decisionIndex.resources.get(resource).cloning() != null) {
+      history
+          .of(resource)
+          .active()
+          .forEach(place -> nodes.add(decisionIndex.nodeName(place.node())));
     }
     return nodes;
   }
@@ -119,11 +123,11 @@ final class Explainer {
     if (hold != null) {
       return String.join(", ", heldOn());
     }
-    if (roster.resources.get(resource).cloning() == null) {
-      return roster.nodeName(target);
+    if (decisionIndex.resources.get(resource).cloning() == null) {
+      return decisionIndex.nodeName(target);
     }
     return decision.assigned(resource).stream()
-        .map(place -> roster.nodeName(place.node()))
+        .map(place -> decisionIndex.nodeName(place.node()))
         .distinct()
         .sorted()
         .collect(Collectors.joining(", "));
@@ -134,7 +138,9 @@ final class Explainer {
       String where = hold.node() == Decision.NOWHERE ? "runs nowhere" : "is left alone";
       return where + ", because it " + hold.reason();
     }
-    return roster.resources.get(resource).cloning() == null ? summaryOfOne() : summaryOfClone();
+    return decisionIndex.resources.get(resource).cloning() == null
+        ? summaryOfOne()
+        : summaryOfClone();
   }
 
   private String summaryOfClone() {
@@ -146,16 +152,16 @@ final class Explainer {
         history.of(resource).active().stream().filter(place -> !place.isStarting()).toList();
     return PlaceWords.instances(
         new Instances(
-            running.stream().map(place -> roster.nodeName(place.node())).toList(),
+            running.stream().map(place -> decisionIndex.nodeName(place.node())).toList(),
             running.stream()
                 .filter(place -> place.promotion().stage() == Stage.PROMOTED)
-                .map(place -> roster.nodeName(place.node()))
+                .map(place -> decisionIndex.nodeName(place.node()))
                 .toList()),
         new Instances(
-            assigned.stream().map(place -> roster.nodeName(place.node())).toList(),
+            assigned.stream().map(place -> decisionIndex.nodeName(place.node())).toList(),
             assigned.stream()
                 .filter(Assigned::promoted)
-                .map(place -> roster.nodeName(place.node()))
+                .map(place -> decisionIndex.nodeName(place.node()))
                 .toList()),
         cases.waiting());
   }
@@ -171,7 +177,7 @@ final class Explainer {
       if (target == Decision.NOWHERE) {
         return "is to stop and run nowhere: " + why;
       }
-      String node = roster.nodeName(target);
+      String node = decisionIndex.nodeName(target);
       String places = nodes(stops);
       return stops.stream().allMatch(stop -> stop.node() != target)
               && history.of(resource).active().stream().anyMatch(place -> place.node() == target)
@@ -181,17 +187,18 @@ final class Explainer {
     }
     String reason = reasons.of(starts.get(0));
     if (stops.isEmpty()) {
-      return "is to start on " + roster.nodeName(target) + afterWhat() + ": " + reason;
+      return "is to start on " + decisionIndex.nodeName(target) + afterWhat() + ": " + reason;
     }
     return stops.size() == 1 && stops.get(0).node() == target
-        ? "is to restart on " + roster.nodeName(target) + ": " + reason
-        : "is to move from %s to %s: %s".formatted(nodes(stops), roster.nodeName(target), reason);
+        ? "is to restart on " + decisionIndex.nodeName(target) + ": " + reason
+        : "is to move from %s to %s: %s"
+            .formatted(nodes(stops), decisionIndex.nodeName(target), reason);
   }
 
   /** Describes a resource with which nothing is to be done now. */
   private String summaryWithoutSteps() {
     List<Place> active = history.of(resource).active();
-    String node = target == Decision.NOWHERE ? null : roster.nodeName(target);
+    String node = target == Decision.NOWHERE ? null : decisionIndex.nodeName(target);
     if (active.isEmpty()) {
       Cause cause = cases.waiting();
       return node == null
@@ -200,7 +207,7 @@ final class Explainer {
               List.of(), node, cause == null ? new Cause("for what it starts after", null) : cause);
     }
     Set<String> places = new TreeSet<>();
-    active.forEach(place -> places.add(roster.nodeName(place.node())));
+    active.forEach(place -> places.add(decisionIndex.nodeName(place.node())));
     Cause blocked = cases.stopWaits();
     if (blocked != null || node == null || !places.equals(Set.of(node))) {
       return PlaceWords.waiting(places, node, blocked);
@@ -212,19 +219,19 @@ final class Explainer {
 
   private String nodes(List<Step> steps) {
     return steps.stream()
-        .map(step -> roster.nodeName(step.node()))
+        .map(step -> decisionIndex.nodeName(step.node()))
         .collect(Collectors.joining(" and "));
   }
 
   /** Explains a start that waits for what has to start first. */
   private String afterWhat() {
-    if (roster.lackOfMembers != null) {
+    if (decisionIndex.lackOfMembers != null) {
       return " once min-members nodes are online";
     }
-    for (OrderConstraint order : roster.resources.get(resource).constraints().orders()) {
-      for (int first : roster.members(order.first())) {
+    for (OrderConstraint order : decisionIndex.resources.get(resource).constraints().orders()) {
+      for (int first : decisionIndex.members(order.first())) {
         List<Place> places = history.of(first).active();
-        String id = roster.resources.get(first).id();
+        String id = decisionIndex.resources.get(first).id();
         if (places.stream().anyMatch(Place::isStarting)) {
           return " once " + id + " has started";
         }
@@ -248,21 +255,23 @@ final class Explainer {
     Lock lock = history.of(resource).lock();
     if (lock != null) {
       return "let it run on %s, or set shutdown-lock to false"
-          .formatted(roster.nodeName(lock.node()));
+          .formatted(decisionIndex.nodeName(lock.node()));
     }
     return isWithoutCode()
         ? cases.remedy()
             + "; or, if it is not needed any more, pk resource forget "
-            + roster.resources.get(resource).id()
+            + decisionIndex.resources.get(resource).id()
         : cases.remedy();
   }
 
   /** Returns whether it is declared, but no member has code for it. */
   private boolean isWithoutCode() {
-    String id = roster.resources.get(resource).id();
+    String id = decisionIndex.resources.get(resource).id();
     List<NodeState> members =
-        roster.nodes.stream().filter(node -> node.membership() == Membership.ONLINE).toList();
-    return !roster.isOrphan(resource)
+        decisionIndex.nodes.stream()
+            .filter(node -> node.membership() == Membership.ONLINE)
+            .toList();
+    return !decisionIndex.isOrphan(resource)
         && !members.isEmpty()
         && members.stream().noneMatch(node -> node.agents().contains(id));
   }

@@ -64,13 +64,13 @@ final class History {
     this.nextExpiry = nextExpiry;
   }
 
-  static History of(Roster roster, Instant now) {
-    return of(roster, now, Pins.NONE);
+  static History of(DecisionIndex decisionIndex, Instant now) {
+    return of(decisionIndex, now, Pins.NONE);
   }
 
   /** Reads what the nodes say. */
-  static History of(Roster roster, Instant now, Pins pins) {
-    return new Reader(roster, now).read(pins);
+  static History of(DecisionIndex decisionIndex, Instant now, Pins pins) {
+    return new Reader(decisionIndex, now).read(pins);
   }
 
   Pins pins() {
@@ -116,7 +116,7 @@ final class History {
   }
 
   private static final class Reader {
-    private final Roster roster;
+    private final DecisionIndex decisionIndex;
     private final Instant now;
     private final @Nullable Notes[] notes;
     private final @Nullable String[] standbyBy;
@@ -125,18 +125,18 @@ final class History {
     private final Map<Integer, Integer> orderedOn = new HashMap<>();
     private @Nullable Instant nextExpiry;
 
-    Reader(Roster roster, Instant now) {
-      this.roster = roster;
+    Reader(DecisionIndex decisionIndex, Instant now) {
+      this.decisionIndex = decisionIndex;
       this.now = now;
-      this.notes = new Notes[roster.resources.size()];
-      this.standbyBy = new String[roster.nodes.size()];
+      this.notes = new Notes[decisionIndex.resources.size()];
+      this.standbyBy = new String[decisionIndex.nodes.size()];
     }
 
     History read(Pins pins) {
-      for (int n = 0; n < roster.nodes.size(); n++) {
-        NodeState node = roster.nodes.get(n);
+      for (int n = 0; n < decisionIndex.nodes.size(); n++) {
+        NodeState node = decisionIndex.nodes.get(n);
         for (Map.Entry<String, ResourceState> entry : node.resources().entrySet()) {
-          int resource = roster.resource(entry.getKey(), entry.getValue().phase());
+          int resource = decisionIndex.resource(entry.getKey(), entry.getValue().phase());
           if (resource >= 0 && node.membership() != Membership.UNCLEAN) {
             readLock(n, resource, entry.getValue());
           }
@@ -149,15 +149,15 @@ final class History {
       for (int r = 0; r < notes.length; r++) {
         statuses[r] = status(r, notes[r]);
       }
-      StuckResources stuck = StuckResources.hold(roster, statuses);
-      BlockedResources blocked = BlockedResources.hold(roster, statuses, failedProbes);
+      StuckResources stuck = StuckResources.hold(decisionIndex, statuses);
+      BlockedResources blocked = BlockedResources.hold(decisionIndex, statuses, failedProbes);
       return new History(
           statuses,
           standbyBy,
           nextExpiry,
           stuck,
           blocked,
-          new SupposedPlaces(roster, statuses, unprobedOn, orderedOn),
+          new SupposedPlaces(decisionIndex, statuses, unprobedOn, orderedOn),
           pins);
     }
 
@@ -172,9 +172,9 @@ final class History {
 
     /** Records the node that a resource is locked to; the one that left last wins. */
     private void readLock(int n, int r, ResourceState state) {
-      TransitionOptions options = roster.options.transition();
+      TransitionOptions options = decisionIndex.options.transition();
       Instant since = state.lockedSince();
-      if (!options.shutdownLock() || since == null || isCloned(r) || roster.isOrphan(r)) {
+      if (!options.shutdownLock() || since == null || isCloned(r) || decisionIndex.isOrphan(r)) {
         return;
       }
       if (!options.shutdownLockLimit().isZero()) {
@@ -200,7 +200,7 @@ final class History {
 
     private void read(int n, int r, String name, ResourceState state) {
       Notes note = note(r);
-      Membership membership = roster.nodes.get(n).membership();
+      Membership membership = decisionIndex.nodes.get(n).membership();
       if (membership == Membership.UNCLEAN) {
         if (state.phase().isPossiblyActive()) {
           note.unclean.add(new Unclean(name, n, state.isPossiblyPromoted()));
@@ -216,12 +216,12 @@ final class History {
     /** Records the failures that have not expired, and returns the last one if it has not. */
     private @Nullable Failure readFailures(
         int n, int r, String name, ResourceState state, Notes note) {
-      if (roster.isOrphan(r)) {
+      if (decisionIndex.isOrphan(r)) {
         return null;
       }
-      ResourceDefinition definition = roster.resources.get(r);
+      ResourceDefinition definition = decisionIndex.resources.get(r);
       if (state.failedProbe() != null
-          && roster.nodes.get(n).resource(definition.id()).isUnprobed()) {
+          && decisionIndex.nodes.get(n).resource(definition.id()).isUnprobed()) {
         return null; // It blocks the resource. A ban would also move what that is tied to.
       }
       Instant expiry = FailureTimeout.expiry(definition, state);
@@ -253,13 +253,14 @@ final class History {
 
     private void readActive(
         int n, int r, String name, ResourceState state, @Nullable Failure failure, Notes note) {
-      NodeState node = roster.nodes.get(n);
+      NodeState node = decisionIndex.nodes.get(n);
       Phase phase = state.phase();
       @Nullable OnFail onFail = failure == null ? null : failure.onFail();
       boolean unknown =
           phase == Phase.UNKNOWN || state.promotion().stage() == PromotionState.Stage.UNKNOWN;
       boolean pending = node.membership() == Membership.PENDING;
-      boolean unprobed = unknown && state.token() == 0 && roster.resources.get(r).agent() != null;
+      boolean unprobed =
+          unknown && state.token() == 0 && decisionIndex.resources.get(r).agent() != null;
       Failure probe = unprobed ? FailedProbes.find(node.resources(), name) : null;
       if (unprobed) {
         unprobedOn.computeIfAbsent(r, any -> new BitSet()).set(n);
@@ -296,7 +297,7 @@ final class History {
               new Hold(
                   n,
                   "is blocked by " + describe(state.failure()) + " on " + node.name(),
-                  "clean up " + roster.resources.get(r).id());
+                  "clean up " + decisionIndex.resources.get(r).id());
         }
         phase = Phase.BLOCKED;
       }
@@ -314,7 +315,7 @@ final class History {
     }
 
     private boolean isCloned(int r) {
-      return roster.resources.get(r).cloning() != null;
+      return decisionIndex.resources.get(r).cloning() != null;
     }
 
     /**
@@ -323,7 +324,7 @@ final class History {
      * could have any of those with numbers.
      */
     private boolean isOneByItself(int r, String name, boolean pending) {
-      ResourceDefinition definition = roster.resources.get(r);
+      ResourceDefinition definition = decisionIndex.resources.get(r);
       return definition.isAnonymousClone()
           || (definition.isGloballyUnique() && InstanceName.isNumbered(name) && !pending);
     }
@@ -354,7 +355,7 @@ final class History {
       }
       Hold unmanaged = unmanaged(r, at);
       if (unmanaged == null && note.underMaintenance != null) {
-        String name = roster.nodeName(note.underMaintenance);
+        String name = decisionIndex.nodeName(note.underMaintenance);
         return new Hold(
             at, "is on " + name + ", which is in maintenance", "end the maintenance of " + name);
       }
@@ -362,8 +363,9 @@ final class History {
     }
 
     private @Nullable Hold heldByPolicy(int r, Notes note, int at) {
-      ResourceDefinition definition = roster.resources.get(r);
-      String nodes = roster.isOrphan(r) ? null : roster.activeTwice.get(definition.id());
+      ResourceDefinition definition = decisionIndex.resources.get(r);
+      String nodes =
+          decisionIndex.isOrphan(r) ? null : decisionIndex.activeTwice.get(definition.id());
       if (nodes != null) {
         return new Hold(
             at,
@@ -375,15 +377,15 @@ final class History {
       }
       String ticket =
           Tickets.freezing(
-              definition, note.active.stream().anyMatch(Place::isPromoted), roster.tickets);
+              definition, note.active.stream().anyMatch(Place::isPromoted), decisionIndex.tickets);
       return ticket == null
           ? null
           : new Hold(at, "is frozen without the ticket " + ticket, "pk ticket grant " + ticket);
     }
 
     private @Nullable Hold unmanaged(int r, int at) {
-      ResourceDefinition definition = roster.resources.get(r);
-      if (roster.options.maintenanceMode()) {
+      ResourceDefinition definition = decisionIndex.resources.get(r);
+      if (decisionIndex.options.maintenanceMode()) {
         return new Hold(
             at, "is in maintenance with the whole cluster", "set maintenance-mode to false");
       }

@@ -27,7 +27,7 @@ import java.util.Set;
  * on its node, so it is counted there at the turn that the engine would give it.
  */
 final class IndependentResources {
-  private final Roster roster;
+  private final DecisionIndex decisionIndex;
   private final NodeStatus status;
   private final History history;
   private final BitSet chosen = new BitSet();
@@ -41,22 +41,23 @@ final class IndependentResources {
   private List<Integer> last = List.of();
   private int turn;
 
-  private IndependentResources(Roster roster, NodeStatus status, History history) {
-    this.roster = roster;
+  private IndependentResources(DecisionIndex decisionIndex, NodeStatus status, History history) {
+    this.decisionIndex = decisionIndex;
     this.status = status;
     this.history = history;
-    this.places = new int[roster.resources.size()];
-    this.scores = new int[roster.nodes.size()];
+    this.places = new int[decisionIndex.resources.size()];
+    this.scores = new int[decisionIndex.nodes.size()];
   }
 
   /** Leaves every resource to the engine, which alone can list scores and reasons. */
-  static IndependentResources none(Roster roster, NodeStatus status, History history) {
-    return new IndependentResources(roster, status, history);
+  static IndependentResources none(
+      DecisionIndex decisionIndex, NodeStatus status, History history) {
+    return new IndependentResources(decisionIndex, status, history);
   }
 
-  static IndependentResources of(Roster roster, NodeStatus status, History history) {
-    IndependentResources found = none(roster, status, history);
-    if (roster.lackOfMembers == null && ShortcutTerms.allow(roster.options)) {
+  static IndependentResources of(DecisionIndex decisionIndex, NodeStatus status, History history) {
+    IndependentResources found = none(decisionIndex, status, history);
+    if (decisionIndex.lackOfMembers == null && ShortcutTerms.allow(decisionIndex.options)) {
       found.choose();
     }
     return found;
@@ -64,14 +65,14 @@ final class IndependentResources {
 
   private void choose() {
     Set<String> tied = new HashSet<>();
-    for (ResourceDefinition one : roster.resources) {
+    for (ResourceDefinition one : decisionIndex.resources) {
       if (hasTies(one)) {
         one.constraints().orders().forEach(order -> tied.add(order.first()));
         one.constraints().colocations().forEach(colocation -> tied.add(colocation.with()));
       }
     }
-    for (int r = 0; r < places.length && !roster.isOrphan(r); r++) {
-      ResourceDefinition one = roster.resources.get(r);
+    for (int r = 0; r < places.length && !decisionIndex.isOrphan(r); r++) {
+      ResourceDefinition one = decisionIndex.resources.get(r);
       if (ShortcutTerms.allow(one) && !tied.contains(one.id()) && needsNoStop(r)) {
         chosen.set(r);
         turns.add(r);
@@ -95,20 +96,20 @@ final class IndependentResources {
     }
     if (known.active().isEmpty()) {
       places[r] = hold == null ? Decision.NOWHERE : hold.node();
-      return hold == null || (hold.unsure() && roster.isUp(hold.node()));
+      return hold == null || (hold.unsure() && decisionIndex.isUp(hold.node()));
     }
     ResourceStatus.Place place = known.active().get(0);
     places[r] = place.node();
     return hold == null
         && known.active().size() == 1
         && !place.isPromoted()
-        && !history.pins().keepsNode(place, roster)
+        && !history.pins().keepsNode(place, decisionIndex)
         && (place.phase() == Phase.STARTED || place.phase() == Phase.STARTING)
         && stays(r, place.node());
   }
 
   private boolean stays(int r, int node) {
-    ResourceDefinition one = roster.resources.get(r);
+    ResourceDefinition one = decisionIndex.resources.get(r);
     if (!canRun(r, node) || one.stickiness() <= 0) {
       return false;
     }
@@ -126,7 +127,7 @@ final class IndependentResources {
   }
 
   private boolean canRun(int r, int node) {
-    return status.isAvailable(node) && roster.hasCode(r, node);
+    return status.isAvailable(node) && decisionIndex.hasCode(r, node);
   }
 
   private void score(ResourceDefinition one) {
@@ -134,7 +135,7 @@ final class IndependentResources {
     // The engine adds the last constraint first, which matters once a sum reaches INFINITY.
     for (int i = one.locations().size() - 1; i >= 0; i--) {
       LocationConstraint location = one.locations().get(i);
-      BitSet nodes = roster.matching(location);
+      BitSet nodes = decisionIndex.matching(location);
       for (int n = nodes.nextSetBit(0); n >= 0; n = nodes.nextSetBit(n + 1)) {
         scores[n] = Score.add(scores[n], location.score());
       }
@@ -142,7 +143,7 @@ final class IndependentResources {
   }
 
   private int priority(int r) {
-    return Score.clamp(roster.resources.get(r).priority());
+    return Score.clamp(decisionIndex.resources.get(r).priority());
   }
 
   boolean contains(int resource) {
@@ -152,7 +153,7 @@ final class IndependentResources {
   /** Has the engine give each resource its turn. */
   void takeTurnsIn(WorkingSet working) {
     WorkingNode[] nodes = new WorkingNode[scores.length];
-    working.nodes().forEach(node -> nodes[roster.node(node.name())] = node);
+    working.nodes().forEach(node -> nodes[decisionIndex.node(node.name())] = node);
     working.setBeforeAssignment(
         next -> {
           int first = turn;
@@ -172,7 +173,7 @@ final class IndependentResources {
       return priority(r) > other.priority();
     }
     int sign = other.id().indexOf('@');
-    return roster
+    return decisionIndex
             .resources
             .get(r)
             .id()
@@ -191,7 +192,7 @@ final class IndependentResources {
 
   /** Chooses by score, then by the fewest resources, then by name. */
   private int best(int r, WorkingNode[] nodes) {
-    score(roster.resources.get(r));
+    score(decisionIndex.resources.get(r));
     int best = Decision.NOWHERE;
     for (int n = 0; n < nodes.length; n++) {
       boolean better =

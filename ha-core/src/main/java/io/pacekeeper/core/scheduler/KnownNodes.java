@@ -24,7 +24,7 @@ final class KnownNodes {
   /** The default promotion score. */
   private static final int DEFAULT_PROMOTION_SCORE = 1;
 
-  private final Roster roster;
+  private final DecisionIndex decisionIndex;
   private final NodeStatus status;
   private final Pins pins;
   private final List<Facts> facts = new ArrayList<>();
@@ -37,23 +37,26 @@ final class KnownNodes {
     final Map<String, Long> locks = new HashMap<>(0);
   }
 
-  private KnownNodes(Roster roster, NodeStatus status, Pins pins) {
+  private KnownNodes(DecisionIndex decisionIndex, NodeStatus status, Pins pins) {
     this.pins = pins;
-    this.roster = roster;
+    this.decisionIndex = decisionIndex;
     this.status = status;
-    roster.nodes.forEach(node -> facts.add(new Facts()));
+    decisionIndex.nodes.forEach(node -> facts.add(new Facts()));
   }
 
   static List<KnownNode> of(
-      Roster roster, NodeStatus status, History history, IndependentResources independent) {
-    KnownNodes nodes = new KnownNodes(roster, status, history.pins());
-    for (int r = 0; r < roster.resources.size(); r++) {
+      DecisionIndex decisionIndex,
+      NodeStatus status,
+      History history,
+      IndependentResources independent) {
+    KnownNodes nodes = new KnownNodes(decisionIndex, status, history.pins());
+    for (int r = 0; r < decisionIndex.resources.size(); r++) {
       if (!independent.contains(r)) {
         nodes.add(r, history.of(r), history.supposed().node(r));
       }
     }
     List<KnownNode> known = new ArrayList<>();
-    for (int n = 0; n < roster.nodes.size(); n++) {
+    for (int n = 0; n < decisionIndex.nodes.size(); n++) {
       known.add(nodes.node(n));
     }
     return known;
@@ -73,33 +76,33 @@ final class KnownNodes {
       facts
           .get(failures.node())
           .failCounts
-          .put(roster.engineName(r, failures.name()), failures.failcount());
+          .put(decisionIndex.engineName(r, failures.name()), failures.failcount());
     }
     Lock lock = resource.lock();
     if (lock != null && resource.active().isEmpty() && resource.unclean().isEmpty()) {
-      facts.get(lock.node()).locks.put(roster.engineId(r), lock.since().getEpochSecond());
+      facts.get(lock.node()).locks.put(decisionIndex.engineId(r), lock.since().getEpochSecond());
     }
   }
 
   /** A resource that could be active counts as active, so that nothing that depends on it moves. */
   private Place supposed(int r, int node) {
-    String id = roster.resources.get(r).id();
-    String name = roster.resources.get(r).isGloballyUnique() ? InstanceName.of(id, 0) : id;
+    String id = decisionIndex.resources.get(r).id();
+    String name = decisionIndex.resources.get(r).isGloballyUnique() ? InstanceName.of(id, 0) : id;
     return new Place(name, node, Phase.UNKNOWN, null, PromotionState.NONE, Certainty.UNANSWERED);
   }
 
   private void add(int r, Place place, Response response) {
-    String name = roster.engineName(r, place.name());
+    String name = decisionIndex.engineName(r, place.name());
     Facts node = facts.get(place.node());
     node.resources.add(new KnownResource(name, place.isPromoted(), response));
     // If nothing is known of an instance, it is not known that it could be promoted either.
-    if (roster.resources.get(r).isPromotable() && place.certainty() != Certainty.NONE) {
+    if (decisionIndex.resources.get(r).isPromotable() && place.certainty() != Certainty.NONE) {
       Integer score = place.promotion().score();
-      if (score != null && score < 0 && roster.groupOf(r) != null) {
+      if (score != null && score < 0 && decisionIndex.groupOf(r) != null) {
         // The scores of a group are added up, and the others must not outweigh a refusal.
         score = -Score.INFINITY;
       }
-      if ((score == null || score >= 0) && pins.keepsPromotion(place, roster)) {
+      if ((score == null || score >= 0) && pins.keepsPromotion(place, decisionIndex)) {
         score = Score.INFINITY;
       }
       node.promotionScores.put(name, score == null ? DEFAULT_PROMOTION_SCORE : score);
@@ -126,21 +129,21 @@ final class KnownNodes {
 
   /** Returns whether what is active on a node is left as it is. */
   private boolean isInMaintenance(int n) {
-    var node = roster.nodes.get(n);
+    var node = decisionIndex.nodes.get(n);
     return node.maintenance() || node.membership() == Membership.PENDING;
   }
 
   private KnownNode node(int n) {
-    var node = roster.nodes.get(n);
+    var node = decisionIndex.nodes.get(n);
     boolean maintenance = isInMaintenance(n);
     Facts known = facts.get(n);
     return new KnownNode(
         node.name(),
-        roster.isUp(n),
+        decisionIndex.isUp(n),
         !maintenance && !status.isAvailable(n),
         maintenance,
-        roster.options.transition().shutdownLock() && node.leaving(),
-        EnginePlacement.health(roster.options.placement(), node.attributes()),
+        decisionIndex.options.transition().shutdownLock() && node.leaving(),
+        EnginePlacement.health(decisionIndex.options.placement(), node.attributes()),
         known.resources,
         known.failCounts,
         known.promotionScores,

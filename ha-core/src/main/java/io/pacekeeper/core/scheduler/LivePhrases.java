@@ -20,19 +20,19 @@ import org.jspecify.annotations.Nullable;
  * administrators.
  */
 final class LivePhrases implements Phrases {
-  private final Roster roster;
+  private final DecisionIndex decisionIndex;
   private final NodeStatus nodes;
   private final History history;
   private final Map<String, LocationConstraint> origins;
   private final List<ResourceLocation> directives;
 
   LivePhrases(
-      Roster roster,
+      DecisionIndex decisionIndex,
       NodeStatus nodes,
       History history,
       Map<String, LocationConstraint> origins,
       List<ResourceLocation> directives) {
-    this.roster = roster;
+    this.decisionIndex = decisionIndex;
     this.nodes = nodes;
     this.history = history;
     this.origins = origins;
@@ -41,7 +41,7 @@ final class LivePhrases implements Phrases {
 
   @Override
   public String name(WorkingResource resource) {
-    return roster.name(resource.id(), resource.definition().id());
+    return decisionIndex.name(resource.id(), resource.definition().id());
   }
 
   @Override
@@ -61,12 +61,12 @@ final class LivePhrases implements Phrases {
     }
     LocationConstraint location = origins.get(id);
     if (location == null) {
-      boolean orphan = roster.isOrphan(number(resource));
+      boolean orphan = decisionIndex.isOrphan(number(resource));
       return new Cause("no code for it", orphan ? null : "deploy its code on " + node.name());
     }
     String words =
         location.rule() == null ? "location " + location.node() : "rule " + location.rule();
-    String name = roster.resources.get(number(resource)).id();
+    String name = decisionIndex.resources.get(number(resource)).id();
     for (ResourceLocation directive : directives) {
       if (directive.resource().equals(name) && directive.location().equals(location)) {
         String remedy = directive.id().equals(Releases.ID) ? "cleanup" : "clear";
@@ -77,7 +77,7 @@ final class LivePhrases implements Phrases {
   }
 
   private int number(WorkingPrimitive resource) {
-    return roster.ofEngine(resource.definition().id());
+    return decisionIndex.ofEngine(resource.definition().id());
   }
 
   /** A constraint in a definition, which has no id. */
@@ -88,20 +88,20 @@ final class LivePhrases implements Phrases {
 
   @Override
   public @Nullable Cause obstacle(WorkingNode node) {
-    Obstacle obstacle = nodes.obstacle(roster.node(node.name()));
+    Obstacle obstacle = nodes.obstacle(decisionIndex.node(node.name()));
     return obstacle == null ? null : new Cause(obstacle.state(), obstacle.remedy());
   }
 
   @Override
   public Cause stopped(WorkingPrimitive primitive) {
     int r = number(primitive);
-    ResourceDefinition definition = roster.resources.get(r);
-    if (roster.isOrphan(r)) {
+    ResourceDefinition definition = decisionIndex.resources.get(r);
+    if (decisionIndex.isOrphan(r)) {
       return new Cause("no application declares it", "declare it");
     }
     NodeFailures stopped = history.of(r).stopped();
     if (stopped != null) {
-      String node = roster.nodeName(stopped.node());
+      String node = decisionIndex.nodeName(stopped.node());
       return new Cause(
           "on-fail=stop after " + History.describe(stopped.failure()) + " on " + node,
           "clean up " + definition.id() + " on " + node);

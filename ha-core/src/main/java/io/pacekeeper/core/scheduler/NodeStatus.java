@@ -20,10 +20,10 @@ final class NodeStatus {
     this.obstacles = obstacles;
   }
 
-  static NodeStatus of(Roster roster, History history) {
-    @Nullable Obstacle[] obstacles = new Obstacle[roster.nodes.size()];
+  static NodeStatus of(DecisionIndex decisionIndex, History history) {
+    @Nullable Obstacle[] obstacles = new Obstacle[decisionIndex.nodes.size()];
     for (int n = 0; n < obstacles.length; n++) {
-      obstacles[n] = obstacle(roster.nodes.get(n), history.standbyBy(n));
+      obstacles[n] = obstacle(decisionIndex.nodes.get(n), history.standbyBy(n));
     }
     return new NodeStatus(obstacles);
   }

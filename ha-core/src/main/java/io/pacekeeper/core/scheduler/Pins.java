@@ -26,9 +26,9 @@ record Pins(
   /** An instance on a node, or its promotion there. */
   record Placement(String name, String node, boolean promoted) {
     /** Returns what a stop or a demotion ends. */
-    static Placement endedBy(Step step, Roster roster) {
+    static Placement endedBy(Step step, DecisionIndex decisionIndex) {
       return new Placement(
-          step.name(), roster.nodeName(step.node()), step.operation() == Operation.DEMOTE);
+          step.name(), decisionIndex.nodeName(step.node()), step.operation() == Operation.DEMOTE);
     }
 
     String resource() {
@@ -57,28 +57,28 @@ record Pins(
   }
 
   /** Returns whether an instance stays on its node. */
-  boolean keepsNode(Place place, Roster roster) {
-    return keeps(place, roster, false) || fixes(place, roster);
+  boolean keepsNode(Place place, DecisionIndex decisionIndex) {
+    return keeps(place, decisionIndex, false) || fixes(place, decisionIndex);
   }
 
   /** Returns whether an instance stays promoted. */
-  boolean keepsPromotion(Place place, Roster roster) {
-    return place.isPromoted() && keeps(place, roster, true);
+  boolean keepsPromotion(Place place, DecisionIndex decisionIndex) {
+    return place.isPromoted() && keeps(place, decisionIndex, true);
   }
 
   /** Returns whether nothing at all is done with an instance. */
-  boolean fixes(Place place, Roster roster) {
+  boolean fixes(Place place, DecisionIndex decisionIndex) {
     return !fixed.isEmpty()
         && runsWell(place)
-        && (fixed.contains(placement(place, roster, false))
-            || fixed.contains(placement(place, roster, place.isPromoted())));
+        && (fixed.contains(placement(place, decisionIndex, false))
+            || fixed.contains(placement(place, decisionIndex, place.isPromoted())));
   }
 
-  private boolean keeps(Place place, Roster roster, boolean promoted) {
+  private boolean keeps(Place place, DecisionIndex decisionIndex, boolean promoted) {
     if (isEmpty() || !runsWell(place)) {
       return false;
     }
-    Placement placement = placement(place, roster, promoted);
+    Placement placement = placement(place, decisionIndex, promoted);
     return restless.contains(placement.resource()) || sticky.contains(placement);
   }
 
@@ -87,7 +87,7 @@ record Pins(
     return place.phase() == Phase.STARTED || place.isStarting();
   }
 
-  private static Placement placement(Place place, Roster roster, boolean promoted) {
-    return new Placement(place.name(), roster.nodeName(place.node()), promoted);
+  private static Placement placement(Place place, DecisionIndex decisionIndex, boolean promoted) {
+    return new Placement(place.name(), decisionIndex.nodeName(place.node()), promoted);
   }
 }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Rebalancing {
   /** More decisions than a cluster needs to come to rest. */
-  private static final int MOST_DECISIONS = 6;
+  private static final int MAX_DECISIONS = 6;
 
   /**
    * One move.
@@ -44,7 +44,7 @@ public final class Rebalancing {
   public record Move(String resource, String from, String to, String reason, List<String> along) {}
 
   private final Instant now;
-  private final Roster roster;
+  private final DecisionIndex decisionIndex;
   private final Set<String> moved = new HashSet<>();
 
   /** The scores of the resources that are tied to no other, which no move changes. */
@@ -56,7 +56,7 @@ public final class Rebalancing {
   private Rebalancing(Cib cib, Instant now) {
     this.cib = cib;
     this.now = now;
-    this.roster = Roster.of(cib);
+    this.decisionIndex = DecisionIndex.of(cib);
     this.homes = homes(cib);
     this.fromNothing = withoutStickiness(cib.resources().keySet());
   }
@@ -90,7 +90,8 @@ public final class Rebalancing {
                 && !isAvoided(definition)
             ? fromNothing
             : withoutStickiness(tied);
-    ToIntFunction<String> score = node -> scores.score(roster.resource(id), roster.node(node));
+    ToIntFunction<String> score =
+        node -> scores.score(decisionIndex.resource(id), decisionIndex.node(node));
     Map<String, Long> loads = loads(cib);
     List<String> nodes = new ArrayList<>(cib.nodes().keySet());
     nodes.sort(
@@ -131,7 +132,7 @@ public final class Rebalancing {
         || !next.keySet().containsAll(homes.keySet())
         || !along.stream().allMatch(this::mayMove)
         || (!preferred && imbalance(after) >= imbalance(cib))
-        || !Deliberation.of(after, now, false).steps().isEmpty()) {
+        || !SchedulingResult.of(after, now, false).steps().isEmpty()) {
       return null;
     }
     cib = after;
@@ -149,12 +150,12 @@ public final class Rebalancing {
 
   private Cib atRest(Cib start) {
     Cib current = start;
-    for (int i = 0; i < MOST_DECISIONS; i++) {
-      Deliberation decided = Deliberation.of(current, now, false);
+    for (int i = 0; i < MAX_DECISIONS; i++) {
+      SchedulingResult decided = SchedulingResult.of(current, now, false);
       if (decided.steps().isEmpty()) {
         break;
       }
-      current = RoundTrip.after(current, decided.steps(), decided.roster());
+      current = RoundTrip.after(current, decided.steps(), decided.decisionIndex());
     }
     return current;
   }
@@ -193,7 +194,7 @@ public final class Rebalancing {
     Cib changed =
         cib.withResources(loose)
             .withOptions(ClusterProperty.of("placement-strategy").unset(cib.options()));
-    Roster all = Roster.of(changed);
+    DecisionIndex all = DecisionIndex.of(changed);
     History history = History.of(all, now);
     return Decision.withScores(all, NodeStatus.of(all, history), history, now);
   }

@@ -29,7 +29,7 @@ final class Releases {
   static final String ID = "released";
 
   /** More attempts than it takes unless releases contradict each other through other resources. */
-  private static final int MOST_ATTEMPTS = 10;
+  private static final int MAX_ATTEMPTS = 10;
 
   /** A resource that a node has given up. Later ones have larger tokens. */
   private record Release(String resource, long token, ResourceLocation ban) {}
@@ -43,7 +43,7 @@ final class Releases {
       return List.of();
     }
     Map<String, Integer> possible = null;
-    for (int i = 0; i < MOST_ATTEMPTS && !releases.isEmpty(); i++) {
+    for (int i = 0; i < MAX_ATTEMPTS && !releases.isEmpty(); i++) {
       List<ResourceLocation> bans = releases.stream().map(Release::ban).toList();
       Map<String, Integer> running = running(cib.with(bans), now);
       if (runsEverything(cib, running)) {
@@ -127,15 +127,15 @@ final class Releases {
 
   /** Returns how much would run of each resource. A promoted instance counts twice. */
   private static Map<String, Integer> running(Cib cib, Instant now) {
-    Roster roster = Roster.of(cib);
-    Decision decision = Deliberation.of(roster, now, Pins.NONE, false).decision();
+    DecisionIndex decisionIndex = DecisionIndex.of(cib);
+    Decision decision = SchedulingResult.of(decisionIndex, now, Pins.NONE, false).decision();
     Map<String, Integer> running = new HashMap<>();
-    for (int r = 0; r < roster.resources.size(); r++) {
+    for (int r = 0; r < decisionIndex.resources.size(); r++) {
       int count = 0;
       for (Decision.Assigned place : decision.assigned(r)) {
         count += place.promoted() ? 2 : 1;
       }
-      running.put(roster.resources.get(r).id(), count);
+      running.put(decisionIndex.resources.get(r).id(), count);
     }
     return running;
   }

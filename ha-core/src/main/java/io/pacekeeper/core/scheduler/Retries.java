@@ -40,9 +40,9 @@ import org.jspecify.annotations.Nullable;
  * @param cib the cluster without the bans that were lifted
  * @param decided the decision about it
  */
-record Retries(Cib cib, Deliberation decided) {
+record Retries(Cib cib, SchedulingResult decided) {
   /** After so many nodes that other constraints rule out, all remaining bans are lifted at once. */
-  private static final int MOST_PASSED = 4;
+  private static final int MAX_PASSED = 4;
 
   private static final Comparator<Ban> IN_TURN = Comparator.comparingLong(Ban::token);
 
@@ -65,7 +65,7 @@ record Retries(Cib cib, Deliberation decided) {
   }
 
   /** Decides about a cluster, and again with fewer bans while that could give more a node. */
-  static Retries decide(Cib cib, Function<Cib, Deliberation> decider) {
+  static Retries decide(Cib cib, Function<Cib, SchedulingResult> decider) {
     Retries banned = new Retries(cib, decider.apply(cib));
     List<Ban> lifted = new ArrayList<>();
     Retries inTurn = banned.lift(decider, IN_TURN, ban -> true, lifted);
@@ -81,13 +81,13 @@ record Retries(Cib cib, Deliberation decided) {
 
   /** Lifts the allowed bans in this order, and adds them to a list. */
   private Retries lift(
-      Function<Cib, Deliberation> decider,
+      Function<Cib, SchedulingResult> decider,
       Comparator<Ban> order,
       Predicate<Ban> allowed,
       List<Ban> lifted) {
     Retries last = this;
-    for (int passed = 0; passed <= MOST_PASSED; passed++) {
-      List<Ban> more = last.toLift(order, allowed, passed == MOST_PASSED);
+    for (int passed = 0; passed <= MAX_PASSED; passed++) {
+      List<Ban> more = last.toLift(order, allowed, passed == MAX_PASSED);
       if (more.isEmpty()) {
         break;
       }
@@ -106,12 +106,12 @@ record Retries(Cib cib, Deliberation decided) {
   private Set<Placement> endings() {
     return decided.steps().stream()
         .filter(decided::isVoluntary)
-        .map(step -> Placement.endedBy(step, decided.roster()))
+        .map(step -> Placement.endedBy(step, decided.decisionIndex()))
         .collect(Collectors.toSet());
   }
 
   private boolean runsElsewhere(Ban ban) {
-    int r = decided.roster().resource(InstanceName.resource(ban.name()));
+    int r = decided.decisionIndex().resource(InstanceName.resource(ban.name()));
     return decided.decision().assigned(r).stream().anyMatch(one -> one.name().equals(ban.name()));
   }
 
@@ -125,9 +125,9 @@ record Retries(Cib cib, Deliberation decided) {
 
   /** Returns when the next instance of a resource is tried that waits for a delay, or null. */
   static @Nullable Instant nextAttempt(
-      Roster roster, History history, NodeStatus nodes, Decision decision, int r) {
-    return bans(roster, history, nodes, r).stream()
-        .filter(bans -> missing(roster, decision, r, bans.get(0).name()) > 0)
+      DecisionIndex decisionIndex, History history, NodeStatus nodes, Decision decision, int r) {
+    return bans(decisionIndex, history, nodes, r).stream()
+        .filter(bans -> missing(decisionIndex, decision, r, bans.get(0).name()) > 0)
         .flatMap(
             bans ->
                 bans.stream()
@@ -140,27 +140,27 @@ record Retries(Cib cib, Deliberation decided) {
   }
 
   private List<Ban> toLift(Comparator<Ban> order, Predicate<Ban> allowed, boolean all) {
-    Roster roster = decided.roster();
+    DecisionIndex decisionIndex = decided.decisionIndex();
     List<Ban> lifted = new ArrayList<>();
     List<ResourceDefinition> lacking = new ArrayList<>();
-    for (int r = 0; r < roster.resources.size(); r++) {
-      for (List<Ban> bans : bans(roster, decided.history(), decided.nodes(), r)) {
-        long missing = missing(roster, decided.decision(), r, bans.get(0).name());
+    for (int r = 0; r < decisionIndex.resources.size(); r++) {
+      for (List<Ban> bans : bans(decisionIndex, decided.history(), decided.nodes(), r)) {
+        long missing = missing(decisionIndex, decided.decision(), r, bans.get(0).name());
         if (missing > 0 && bans.stream().allMatch(ban -> ban.retry().due())) {
           bans.stream()
               .filter(ban -> ban.stopped() && allowed.test(ban))
               .sorted(order)
               .limit(all ? bans.size() : missing)
               .forEach(lifted::add);
-          lacking.add(roster.resources.get(r));
+          lacking.add(decisionIndex.resources.get(r));
         }
       }
     }
     // A node that one resource only avoids may be the last one on which the rest of its group can
     // run.
-    for (int r = 0; !lacking.isEmpty() && r < roster.resources.size(); r++) {
-      for (List<Ban> bans : bans(roster, decided.history(), decided.nodes(), r)) {
-        ResourceDefinition avoiding = roster.resources.get(r);
+    for (int r = 0; !lacking.isEmpty() && r < decisionIndex.resources.size(); r++) {
+      for (List<Ban> bans : bans(decisionIndex, decided.history(), decided.nodes(), r)) {
+        ResourceDefinition avoiding = decisionIndex.resources.get(r);
         List<Ban> old = bans.stream().filter(ban -> ban.old() && ban.stopped()).toList();
         if (!old.isEmpty() && lacking.stream().anyMatch(one -> mustRunWith(one, avoiding))) {
           lifted.addAll(old);
@@ -181,22 +181,22 @@ record Retries(Cib cib, Deliberation decided) {
 
   /** Returns the bans of a wanted resource that can be lifted, by instance. */
   private static Collection<List<Ban>> bans(
-      Roster roster, History history, NodeStatus nodes, int r) {
+      DecisionIndex decisionIndex, History history, NodeStatus nodes, int r) {
     ResourceStatus status = history.of(r);
     if (status.failures().isEmpty()
         || status.hold() != null
         || status.stopped() != null
-        || roster.options.stopAllResources()
-        || roster.resources.get(r).targetRole() == TargetRole.STOPPED) {
+        || decisionIndex.options.stopAllResources()
+        || decisionIndex.resources.get(r).targetRole() == TargetRole.STOPPED) {
       return List.of();
     }
 
     SortedMap<String, List<Ban>> bans = new TreeMap<>();
     for (NodeFailures failures : status.failures()) {
       int n = failures.node();
-      ResourceState state = roster.nodes.get(n).resource(failures.name());
+      ResourceState state = decisionIndex.nodes.get(n).resource(failures.name());
       Failure.Retry retry = state.retry();
-      if (retry != null && nodes.isAvailable(n) && roster.hasCode(r, n)) {
+      if (retry != null && nodes.isAvailable(n) && decisionIndex.hasCode(r, n)) {
         bans.computeIfAbsent(failures.name(), name -> new ArrayList<>())
             .add(
                 new Ban(
@@ -212,20 +212,20 @@ record Retries(Cib cib, Deliberation decided) {
   }
 
   /** Returns how many instances of this name have no node. */
-  private static long missing(Roster roster, Decision decision, int r, String name) {
-    ResourceDefinition definition = roster.resources.get(r);
+  private static long missing(DecisionIndex decisionIndex, Decision decision, int r, String name) {
+    ResourceDefinition definition = decisionIndex.resources.get(r);
     ClonePolicy cloning = definition.cloning();
     if (cloning == null || cloning.globallyUnique()) {
       return decision.assigned(r).stream().anyMatch(one -> one.name().equals(name)) ? 0 : 1;
     }
-    long wanted = cloning.max() > 0 ? cloning.max() : roster.nodes.size();
+    long wanted = cloning.max() > 0 ? cloning.max() : decisionIndex.nodes.size();
     return wanted - decision.assigned(r).size();
   }
 
   private Cib without(List<Ban> lifted) {
     Map<String, SortedMap<String, ResourceState>> states = new HashMap<>();
     for (Ban ban : lifted) {
-      NodeState node = decided.roster().nodes.get(ban.node());
+      NodeState node = decided.decisionIndex().nodes.get(ban.node());
       states
           .computeIfAbsent(node.name(), name -> new TreeMap<>(node.resources()))
           .put(ban.name(), new ResourceState(Phase.STOPPED, ban.token(), 0, null));

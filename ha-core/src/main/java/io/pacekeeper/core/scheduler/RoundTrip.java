@@ -39,13 +39,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class RoundTrip {
   /** More decisions than a way back takes: none of random clusters took more than three. */
-  private static final int LONGEST = 10;
+  private static final int MAX_DECISIONS = 10;
 
   /**
    * Up to how many steps a decision is also followed step by step. For more, that would take longer
    * than a lease, and the limit of moves has to be enough.
    */
-  private static final int MOST_FOLLOWED = 100;
+  private static final int MAX_FOLLOWED = 100;
 
   private static final List<Operation> IN_ORDER =
       List.of(Operation.DEMOTE, Operation.STOP, Operation.START, Operation.PROMOTE);
@@ -61,21 +61,21 @@ final class RoundTrip {
   private RoundTrip() {}
 
   /** Returns the circle that a decision leads to, or null if none is found. */
-  static @Nullable Circle of(Cib cib, Deliberation decided, Instant now) {
+  static @Nullable Circle of(Cib cib, SchedulingResult decided, Instant now) {
     if (!canLeadBack(decided)) {
       return null;
     }
     // The DC decides again after each report, so a decision can be carried out in part.
-    List<BiFunction<Cib, Deliberation, Set<Step>>> parts =
+    List<BiFunction<Cib, SchedulingResult, Set<Step>>> parts =
         List.of(
             (then, next) -> next.steps(),
             (then, next) -> next(next),
             (then, next) -> ordered(next),
             (then, next) -> orderedWhileStopping(then, next, now));
     boolean numbered =
-        decided.roster().resources.stream().anyMatch(ResourceDefinition::isGloballyUnique);
+        decided.decisionIndex().resources.stream().anyMatch(ResourceDefinition::isGloballyUnique);
     return parts.stream()
-        .limit(decided.steps().size() > MOST_FOLLOWED ? 1 : parts.size() - (numbered ? 0 : 1))
+        .limit(decided.steps().size() > MAX_FOLLOWED ? 1 : parts.size() - (numbered ? 0 : 1))
         .map(part -> walk(cib, decided, now, part))
         .filter(Objects::nonNull)
         .findFirst()
@@ -88,14 +88,17 @@ final class RoundTrip {
    * @param part what is carried out before the next decision
    */
   private static @Nullable Circle walk(
-      Cib cib, Deliberation decided, Instant now, BiFunction<Cib, Deliberation, Set<Step>> part) {
+      Cib cib,
+      SchedulingResult decided,
+      Instant now,
+      BiFunction<Cib, SchedulingResult, Set<Step>> part) {
     // The present state is not among them: what is under way or has failed does not come again.
     List<Map<Placement, Phase>> states = new ArrayList<>();
     List<Placement> ended = new ArrayList<>();
     List<Integer> endedBefore = new ArrayList<>();
     Cib then = cib;
-    Deliberation next = decided;
-    for (int i = 0; i < LONGEST; i++) {
+    SchedulingResult next = decided;
+    for (int i = 0; i < MAX_DECISIONS; i++) {
       Set<Step> steps = part.apply(then, next);
       if (steps.isEmpty()) {
         return null;
@@ -103,10 +106,10 @@ final class RoundTrip {
       // Also what is never reached: its move is the reason for the stops that come before it.
       for (Step step : next.steps()) {
         if (next.isVoluntary(step)) {
-          ended.add(Placement.endedBy(step, next.roster()));
+          ended.add(Placement.endedBy(step, next.decisionIndex()));
         }
       }
-      then = after(then, steps, next.roster());
+      then = after(then, steps, next.decisionIndex());
       Map<Placement, Phase> state = placements(then);
       int first = states.indexOf(state);
       if (first >= 0) {
@@ -117,7 +120,7 @@ final class RoundTrip {
       }
       states.add(state);
       endedBefore.add(ended.size());
-      next = Deliberation.of(Roster.of(then), now, decided.history().pins(), false);
+      next = SchedulingResult.of(DecisionIndex.of(then), now, decided.history().pins(), false);
     }
     return null;
   }
@@ -138,7 +141,7 @@ final class RoundTrip {
   }
 
   /** Returns the steps that wait for no other one. */
-  private static Set<Step> next(Deliberation decided) {
+  private static Set<Step> next(SchedulingResult decided) {
     Set<Step> steps = decided.steps();
     return steps.stream()
         .filter(step -> Collections.disjoint(step.after(), steps))
@@ -149,14 +152,14 @@ final class RoundTrip {
    * Returns the steps that nodes are ordered at once: those that wait for no other node, as many as
    * the cluster's limits allow.
    */
-  private static Set<Step> ordered(Deliberation decided) {
-    TransitionOptions limits = decided.roster().options.transition();
+  private static Set<Step> ordered(SchedulingResult decided) {
+    TransitionOptions limits = decided.decisionIndex().options.transition();
     Set<Step> ordered = new LinkedHashSet<>();
     Multiset<Integer> nodes = HashMultiset.create();
     for (Step step : StepOrder.of(decided)) {
       // What other instances are notified of is ordered only when nothing comes before it.
       boolean notified =
-          decided.roster().resources.get(step.resource()).handling().notifyTimeout() != null;
+          decided.decisionIndex().resources.get(step.resource()).handling().notifyTimeout() != null;
       boolean waits =
           step.after().stream()
               .anyMatch(
@@ -177,31 +180,32 @@ final class RoundTrip {
    * the place of a numbered instance again. The engine may place an instance that is stopping
    * elsewhere than one that runs or has stopped.
    */
-  private static Set<Step> orderedWhileStopping(Cib cib, Deliberation decided, Instant now) {
-    Roster roster = decided.roster();
+  private static Set<Step> orderedWhileStopping(Cib cib, SchedulingResult decided, Instant now) {
+    DecisionIndex decisionIndex = decided.decisionIndex();
     Set<Step> steps = ordered(decided);
     List<Step> stops =
         steps.stream()
             .filter(step -> step.operation() == Operation.STOP && decided.isVoluntary(step))
-            .filter(step -> roster.resources.get(step.resource()).isGloballyUnique())
+            .filter(step -> decisionIndex.resources.get(step.resource()).isGloballyUnique())
             .toList();
     if (stops.isEmpty()) {
       return steps;
     }
-    SortedMap<String, NodeState> nodes = new TreeMap<>(after(cib, steps, roster).nodes());
+    SortedMap<String, NodeState> nodes = new TreeMap<>(after(cib, steps, decisionIndex).nodes());
     for (Step stop : stops) {
       ResourceState stopping =
-          roster.nodes.get(stop.node()).resource(stop.name()).with(Phase.STOPPING);
+          decisionIndex.nodes.get(stop.node()).resource(stop.name()).with(Phase.STOPPING);
       nodes.computeIfPresent(
-          roster.nodeName(stop.node()),
+          decisionIndex.nodeName(stop.node()),
           (name, node) -> {
             SortedMap<String, ResourceState> states = new TreeMap<>(node.resources());
             states.put(stop.name(), stopping);
             return node.withResources(states);
           });
     }
-    Deliberation meanwhile =
-        Deliberation.of(Roster.of(cib.withNodes(nodes)), now, decided.history().pins(), false);
+    SchedulingResult meanwhile =
+        SchedulingResult.of(
+            DecisionIndex.of(cib.withNodes(nodes)), now, decided.history().pins(), false);
     List<Step> back =
         ordered(meanwhile).stream()
             .filter(step -> step.operation() == Operation.START)
@@ -221,18 +225,18 @@ final class RoundTrip {
   }
 
   /** Returns whether anything healthy is to be stopped or demoted where it could stay. */
-  private static boolean canLeadBack(Deliberation decided) {
-    Roster roster = decided.roster();
-    return roster.nodes.stream().noneMatch(node -> node.membership() == Membership.UNCLEAN)
+  private static boolean canLeadBack(SchedulingResult decided) {
+    DecisionIndex decisionIndex = decided.decisionIndex();
+    return decisionIndex.nodes.stream().noneMatch(node -> node.membership() == Membership.UNCLEAN)
         && decided.steps().stream().anyMatch(decided::isVoluntary);
   }
 
   /** Returns the cluster after these steps and everything that is under way. */
-  static Cib after(Cib cib, Collection<Step> steps, Roster roster) {
+  static Cib after(Cib cib, Collection<Step> steps, DecisionIndex decisionIndex) {
     Map<String, List<Step>> byNode =
         steps.stream()
             .sorted(Comparator.comparing(step -> IN_ORDER.indexOf(step.operation())))
-            .collect(Collectors.groupingBy(step -> roster.nodeName(step.node())));
+            .collect(Collectors.groupingBy(step -> decisionIndex.nodeName(step.node())));
     SortedMap<String, NodeState> nodes = new TreeMap<>(cib.nodes());
     nodes.replaceAll((name, node) -> after(node, byNode.getOrDefault(name, List.of())));
     return cib.withNodes(nodes);

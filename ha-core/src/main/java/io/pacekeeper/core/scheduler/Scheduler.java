@@ -50,16 +50,17 @@ public final class Scheduler {
   /** Returns what is to be done. */
   public static Transition schedule(Cib cib, Instant now) {
     List<ResourceLocation> releases = Releases.of(cib, now);
-    Deliberation decided = Deliberation.of(cib.with(releases), now, false);
+    SchedulingResult decided = SchedulingResult.of(cib.with(releases), now, false);
     return TransitionBuilder.of(decided, reasons(decided, now, releases));
   }
 
   /** Returns what would be done without the guard against endless moves, to see what it costs. */
   public static Transition scheduleUnguarded(Cib cib, Instant now) {
     List<ResourceLocation> releases = Releases.of(cib, now);
-    Deliberation decided =
+    SchedulingResult decided =
         Retries.decide(
-                cib.with(releases), each -> Deliberation.of(Roster.of(each), now, Pins.NONE, false))
+                cib.with(releases),
+                each -> SchedulingResult.of(DecisionIndex.of(each), now, Pins.NONE, false))
             .decided();
     return TransitionBuilder.of(decided, reasons(decided, now, releases));
   }
@@ -67,22 +68,25 @@ public final class Scheduler {
   /** Returns what is to be done, with what is left undone and why, and the scores. */
   public static Inspection inspect(Cib cib, Instant now) {
     List<ResourceLocation> releases = Releases.of(cib, now);
-    Deliberation decided = Deliberation.of(cib.with(releases), now, true);
-    Roster roster = decided.roster();
+    SchedulingResult decided = SchedulingResult.of(cib.with(releases), now, true);
+    DecisionIndex decisionIndex = decided.decisionIndex();
     History history = decided.history();
     Decision decision = decided.decision();
     SortedMap<String, Held> held = new TreeMap<>();
-    for (int r = 0; r < roster.resources.size(); r++) {
+    for (int r = 0; r < decisionIndex.resources.size(); r++) {
       Hold hold = history.of(r).hold();
       if (hold != null) {
-        held.put(roster.reportName(r, roster.engineId(r)), new Held(hold.reason(), hold.unsure()));
+        held.put(
+            decisionIndex.reportName(r, decisionIndex.engineId(r)),
+            new Held(hold.reason(), hold.unsure()));
       }
     }
     Set<Step> begun = decided.steps();
     List<Withheld> withheld = new ArrayList<>();
     for (Step step : decision.steps()) {
       if (!begun.contains(step)) {
-        withheld.add(new Withheld(step.operation(), step.name(), roster.nodeName(step.node())));
+        withheld.add(
+            new Withheld(step.operation(), step.name(), decisionIndex.nodeName(step.node())));
       }
     }
     return new Inspection(
@@ -127,9 +131,10 @@ public final class Scheduler {
     List<ResourceLocation> named = new ArrayList<>(directives);
     List<ResourceLocation> releases = Releases.of(cib, now);
     named.addAll(releases);
-    Deliberation decided = Deliberation.of(cib.with(releases).withRestless(restless), now, false);
-    Roster roster = decided.roster();
-    int number = roster.known(resource);
+    SchedulingResult decided =
+        SchedulingResult.of(cib.with(releases).withRestless(restless), now, false);
+    DecisionIndex decisionIndex = decided.decisionIndex();
+    int number = decisionIndex.known(resource);
     if (number < 0) {
       throw new IllegalArgumentException(
           "unknown resource "
@@ -139,9 +144,9 @@ public final class Scheduler {
     }
     History history = decided.history();
     NodeStatus nodes = decided.nodes();
-    ExplainedDecision explained = ExplainedDecision.of(roster, nodes, history, now, named);
+    ExplainedDecision explained = ExplainedDecision.of(decisionIndex, nodes, history, now, named);
     ActionReasons reasons =
-        new ActionReasons(roster, nodes, history, explained.decision(), () -> explained);
+        new ActionReasons(decisionIndex, nodes, history, explained.decision(), () -> explained);
     return Explainer.explain(reasons, number, explained.cases(number));
   }
 
@@ -150,16 +155,17 @@ public final class Scheduler {
     if (!cib.options().placement().countsCapacity()) {
       return List.of();
     }
-    Roster roster = Roster.of(cib.with(Releases.of(cib, now)));
-    History history = History.of(roster, now);
-    NodeStatus nodes = NodeStatus.of(roster, history);
-    ExplainedDecision explained = ExplainedDecision.of(roster, nodes, history, now, List.of());
+    DecisionIndex decisionIndex = DecisionIndex.of(cib.with(Releases.of(cib, now)));
+    History history = History.of(decisionIndex, now);
+    NodeStatus nodes = NodeStatus.of(decisionIndex, history);
+    ExplainedDecision explained =
+        ExplainedDecision.of(decisionIndex, nodes, history, now, List.of());
     List<String> lacking = new ArrayList<>();
-    for (int r = 0; r < roster.resources.size(); r++) {
+    for (int r = 0; r < decisionIndex.resources.size(); r++) {
       if (history.of(r).hold() == null
           && explained.decision().node(r) == Decision.NOWHERE
           && explained.lacksCapacity(r)) {
-        lacking.add(roster.resources.get(r).id());
+        lacking.add(decisionIndex.resources.get(r).id());
       }
     }
     return lacking;
@@ -169,13 +175,13 @@ public final class Scheduler {
   public static SortedMap<String, Instant> nextAttempts(Cib cib, Instant now) {
     SortedMap<String, Instant> attempts = new TreeMap<>();
     if (Retries.waitsForDelay(cib)) {
-      Deliberation decided = Deliberation.of(cib.with(Releases.of(cib, now)), now, false);
-      for (int r = 0; r < decided.roster().resources.size(); r++) {
+      SchedulingResult decided = SchedulingResult.of(cib.with(Releases.of(cib, now)), now, false);
+      for (int r = 0; r < decided.decisionIndex().resources.size(); r++) {
         Instant at =
             Retries.nextAttempt(
-                decided.roster(), decided.history(), decided.nodes(), decided.decision(), r);
+                decided.decisionIndex(), decided.history(), decided.nodes(), decided.decision(), r);
         if (at != null) {
-          attempts.put(decided.roster().resources.get(r).id(), at);
+          attempts.put(decided.decisionIndex().resources.get(r).id(), at);
         }
       }
     }
@@ -183,14 +189,14 @@ public final class Scheduler {
   }
 
   private static ActionReasons reasons(
-      Deliberation decided, Instant now, List<ResourceLocation> releases) {
-    Roster roster = decided.roster();
+      SchedulingResult decided, Instant now, List<ResourceLocation> releases) {
+    DecisionIndex decisionIndex = decided.decisionIndex();
     History history = decided.history();
     return new ActionReasons(
-        roster,
+        decisionIndex,
         decided.nodes(),
         history,
         decided.decision(),
-        () -> ExplainedDecision.of(roster, decided.nodes(), history, now, releases));
+        () -> ExplainedDecision.of(decisionIndex, decided.nodes(), history, now, releases));
   }
 }

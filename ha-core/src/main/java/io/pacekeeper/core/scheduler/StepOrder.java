@@ -14,7 +14,7 @@ final class StepOrder {
   private StepOrder() {}
 
   /** Returns the steps that may begin, sorted by resource as far as their dependencies allow. */
-  static List<Step> of(Deliberation decided) {
+  static List<Step> of(SchedulingResult decided) {
     Map<Step, Integer> open = new HashMap<>();
     Map<Step, List<Step>> next = new HashMap<>();
     PriorityQueue<Step> ready = new PriorityQueue<>(byResource(decided));
@@ -38,9 +38,9 @@ final class StepOrder {
     return sorted;
   }
 
-  private static Comparator<Step> byResource(Deliberation decided) {
+  private static Comparator<Step> byResource(SchedulingResult decided) {
     List<Integer> order = decided.decision().order();
-    int[] places = new int[decided.roster().resources.size()];
+    int[] places = new int[decided.decisionIndex().resources.size()];
     for (int i = 0; i < order.size(); i++) {
       places[order.get(i)] = i;
     }

@@ -25,7 +25,7 @@ import java.util.Map;
  * resource is managed as usual.
  */
 final class StuckResources {
-  private final Roster roster;
+  private final DecisionIndex decisionIndex;
   private final ResourceStatus[] statuses;
 
   /** What is left alone, and is of no use to others. */
@@ -34,15 +34,15 @@ final class StuckResources {
   /** What is left alone and active, though it needs something that is missing. */
   private final BitSet staying = new BitSet();
 
-  private StuckResources(Roster roster, ResourceStatus[] statuses) {
-    this.roster = roster;
+  private StuckResources(DecisionIndex decisionIndex, ResourceStatus[] statuses) {
+    this.decisionIndex = decisionIndex;
     this.statuses = statuses;
   }
 
   /** Adds to what is known of the resources which of them are left alone. */
-  static StuckResources hold(Roster roster, ResourceStatus[] statuses) {
-    StuckResources stuck = new StuckResources(roster, statuses);
-    if (!roster.circles.isEmpty()) {
+  static StuckResources hold(DecisionIndex decisionIndex, ResourceStatus[] statuses) {
+    StuckResources stuck = new StuckResources(decisionIndex, statuses);
+    if (!decisionIndex.circles.isEmpty()) {
       stuck.hold();
     }
     return stuck;
@@ -53,14 +53,14 @@ final class StuckResources {
    * constraint, or it would stop everything that needs the active one.
    */
   boolean staysWithout(int r, String needed) {
-    return staying.get(r) && roster.members(needed).stream().anyMatch(missing::get);
+    return staying.get(r) && decisionIndex.members(needed).stream().anyMatch(missing::get);
   }
 
   private void hold() {
     Deque<Integer> open = new ArrayDeque<>();
-    roster.circles.forEach(
+    decisionIndex.circles.forEach(
         (id, circle) -> {
-          int r = roster.resource(id);
+          int r = decisionIndex.resource(id);
           hold(
               r,
               "starts after itself: " + circle,
@@ -73,13 +73,13 @@ final class StuckResources {
     Map<Integer, List<Integer>> dependents = dependents();
     while (!open.isEmpty()) {
       int needed = open.remove();
-      String id = roster.resources.get(needed).id();
+      String id = decisionIndex.resources.get(needed).id();
       for (int r : dependents.getOrDefault(needed, List.of())) {
         boolean inactive = statuses[r].active().isEmpty();
         if (!missing.get(r) && (inactive || isToStay(r))) {
           hold(r, "needs " + id + ", which is left alone", "see why " + id + " does not run");
           // The order within a group cannot be hidden from the engine.
-          List<Integer> group = roster.groupOf(r);
+          List<Integer> group = decisionIndex.groupOf(r);
           if (inactive || (group != null && group.contains(needed))) {
             missing.set(r);
             open.add(r);
@@ -94,8 +94,8 @@ final class StuckResources {
   /** What has failed or is disabled is stopped as usual. */
   private boolean isToStay(int r) {
     return statuses[r].hold() != null
-        || (roster.resources.get(r).targetRole() != TargetRole.STOPPED
-            && !roster.options.stopAllResources()
+        || (decisionIndex.resources.get(r).targetRole() != TargetRole.STOPPED
+            && !decisionIndex.options.stopAllResources()
             && statuses[r].active().stream().anyMatch(Pins::runsWell));
   }
 
@@ -110,11 +110,11 @@ final class StuckResources {
   /** Returns which resources can run only if another one does. */
   private Map<Integer, List<Integer>> dependents() {
     Map<Integer, List<Integer>> dependents = new HashMap<>();
-    for (int r = 0; r < roster.resources.size(); r++) {
-      ResourceDefinition definition = roster.resources.get(r);
+    for (int r = 0; r < decisionIndex.resources.size(); r++) {
+      ResourceDefinition definition = decisionIndex.resources.get(r);
       for (OrderConstraint order : definition.constraints().orders()) {
         if (order.kind() == OrderKind.MANDATORY) {
-          add(roster.members(order.first()), r, dependents);
+          add(decisionIndex.members(order.first()), r, dependents);
         }
       }
       for (ColocationConstraint colocation : definition.constraints().colocations()) {
@@ -122,11 +122,11 @@ final class StuckResources {
             colocation.role() != Role.PROMOTED
                 || statuses[r].active().stream().anyMatch(Place::isPromoted);
         if (colocation.score() >= Score.INFINITY && binds) {
-          add(roster.members(colocation.with()), r, dependents);
+          add(decisionIndex.members(colocation.with()), r, dependents);
         }
       }
       GroupMembership group = definition.group();
-      List<Integer> members = group == null ? null : roster.groupOf(r);
+      List<Integer> members = group == null ? null : decisionIndex.groupOf(r);
       if (members != null) {
         add(members.subList(0, members.indexOf(r)), r, dependents);
       }

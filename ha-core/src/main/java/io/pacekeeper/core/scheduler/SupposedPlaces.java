@@ -14,7 +14,7 @@ import java.util.Map;
  * that is only because it is not probed, the place is a guess, and must not move anything else.
  */
 final class SupposedPlaces {
-  private final Roster roster;
+  private final DecisionIndex decisionIndex;
   private final ResourceStatus[] statuses;
   private final Map<Integer, BitSet> unprobedOn;
   private final Map<Integer, Integer> orderedOn;
@@ -27,11 +27,11 @@ final class SupposedPlaces {
    * @param orderedOn a node on which a resource could be active for another reason
    */
   SupposedPlaces(
-      Roster roster,
+      DecisionIndex decisionIndex,
       ResourceStatus[] statuses,
       Map<Integer, BitSet> unprobedOn,
       Map<Integer, Integer> orderedOn) {
-    this.roster = roster;
+    this.decisionIndex = decisionIndex;
     this.statuses = statuses;
     this.unprobedOn = unprobedOn;
     this.orderedOn = orderedOn;
@@ -63,8 +63,8 @@ final class SupposedPlaces {
     return node == null
         || (colocation.score() > 0
             && unprobedOn.getOrDefault(r, new BitSet()).get(node)
-            && activeOn(roster.members(colocation.with())).get(node)
-            && roster.resources.get(r).constraints().orders().stream()
+            && activeOn(decisionIndex.members(colocation.with())).get(node)
+            && decisionIndex.resources.get(r).constraints().orders().stream()
                 .anyMatch(order -> order.first().equals(colocation.with())));
   }
 
@@ -73,14 +73,14 @@ final class SupposedPlaces {
     return hold != null
             && hold.unsure()
             && statuses[r].active().isEmpty()
-            && roster.isUp(hold.node())
+            && decisionIndex.isUp(hold.node())
         ? hold.node()
         : Decision.NOWHERE;
   }
 
   /** Prefers the node of its group, and then one of those that it has to be together with. */
   private int guess(int r, BitSet candidates, List<Integer> partners) {
-    List<Integer> group = roster.groupOf(r);
+    List<Integer> group = decisionIndex.groupOf(r);
     BitSet ofGroup = activeOn(group == null ? List.of() : group);
     BitSet best = ofGroup.isEmpty() ? activeOn(partners) : (BitSet) ofGroup.clone();
     best.and(candidates);
@@ -100,9 +100,10 @@ final class SupposedPlaces {
   private ListMultimap<Integer, Integer> partners() {
     ListMultimap<Integer, Integer> partners = ArrayListMultimap.create();
     for (int r = 0; r < statuses.length; r++) {
-      for (ColocationConstraint colocation : roster.resources.get(r).constraints().colocations()) {
+      for (ColocationConstraint colocation :
+          decisionIndex.resources.get(r).constraints().colocations()) {
         if (colocation.score() > 0) {
-          for (int other : roster.members(colocation.with())) {
+          for (int other : decisionIndex.members(colocation.with())) {
             partners.put(r, other);
             partners.put(other, r);
           }

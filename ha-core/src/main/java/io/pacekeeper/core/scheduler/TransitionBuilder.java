@@ -32,7 +32,7 @@ import java.util.TreeSet;
  * their dependencies allow. An action never depends on one with a larger number.
  */
 final class TransitionBuilder {
-  private final Roster roster;
+  private final DecisionIndex decisionIndex;
   private final History history;
   private final Decision decision;
   private final ActionReasons reasons;
@@ -40,15 +40,15 @@ final class TransitionBuilder {
   private final int[] fences;
   private final Map<Step, Integer> numbers = new HashMap<>();
 
-  private TransitionBuilder(Deliberation decided, ActionReasons reasons) {
-    this.roster = decided.roster();
+  private TransitionBuilder(SchedulingResult decided, ActionReasons reasons) {
+    this.decisionIndex = decided.decisionIndex();
     this.history = decided.history();
     this.decision = decided.decision();
     this.reasons = reasons;
-    this.fences = new int[roster.nodes.size()];
+    this.fences = new int[decisionIndex.nodes.size()];
   }
 
-  static Transition of(Deliberation decided, ActionReasons reasons) {
+  static Transition of(SchedulingResult decided, ActionReasons reasons) {
     TransitionBuilder graph = new TransitionBuilder(decided, reasons);
     graph.fence();
     StepOrder.of(decided).forEach(graph::add);
@@ -61,9 +61,10 @@ final class TransitionBuilder {
   private void fence() {
     Arrays.fill(fences, -1);
     for (int n = 0; n < fences.length; n++) {
-      if (roster.nodes.get(n).membership() == Membership.UNCLEAN) {
+      if (decisionIndex.nodes.get(n).membership() == Membership.UNCLEAN) {
         fences[n] = actions.size();
-        actions.add(new FenceAction(fences[n], roster.nodeName(n), List.of(), "node is unclean"));
+        actions.add(
+            new FenceAction(fences[n], decisionIndex.nodeName(n), List.of(), "node is unclean"));
       }
     }
   }
@@ -83,7 +84,7 @@ final class TransitionBuilder {
             number,
             step.operation(),
             step.name(),
-            roster.nodeName(step.node()),
+            decisionIndex.nodeName(step.node()),
             reduced(after),
             reasons.of(step),
             step.locks(),
@@ -94,7 +95,7 @@ final class TransitionBuilder {
   private boolean migrates(Step step) {
     int r = step.resource();
     if (step.operation() != Operation.STOP
-        || roster.resources.get(r).handling().migration() == null) {
+        || decisionIndex.resources.get(r).handling().migration() == null) {
       return false;
     }
     List<Place> places =
@@ -138,7 +139,7 @@ final class TransitionBuilder {
 
   /** Returns whether a step has to wait for the fencing of a node. */
   private boolean endsBefore(Unclean place, Step step) {
-    var definition = roster.resources.get(step.resource());
+    var definition = decisionIndex.resources.get(step.resource());
     if (step.operation() == Operation.PROMOTE) {
       return place.promoted();
     }
@@ -149,20 +150,21 @@ final class TransitionBuilder {
   /** Returns the node of each resource; the nodes of an anonymous clone are joined. */
   private SortedMap<String, String> assignment() {
     // In the order of the roster, which leaves little to sort.
-    Map<String, String> nodes = Maps.newLinkedHashMapWithExpectedSize(roster.resources.size());
-    for (int r = 0; r < roster.resources.size(); r++) {
+    Map<String, String> nodes =
+        Maps.newLinkedHashMapWithExpectedSize(decisionIndex.resources.size());
+    for (int r = 0; r < decisionIndex.resources.size(); r++) {
       Hold hold = history.of(r).hold();
-      if (hold != null && roster.resources.get(r).cloning() == null) {
+      if (hold != null && decisionIndex.resources.get(r).cloning() == null) {
         if (hold.node() >= 0) {
           nodes.merge(
-              roster.reportName(r, roster.engineId(r)),
-              roster.nodeName(hold.node()),
+              decisionIndex.reportName(r, decisionIndex.engineId(r)),
+              decisionIndex.nodeName(hold.node()),
               TransitionBuilder::joined);
         }
         continue;
       }
       for (Assigned place : decision.assigned(r)) {
-        nodes.merge(place.name(), roster.nodeName(place.node()), TransitionBuilder::joined);
+        nodes.merge(place.name(), decisionIndex.nodeName(place.node()), TransitionBuilder::joined);
       }
     }
     nodes.replaceAll(

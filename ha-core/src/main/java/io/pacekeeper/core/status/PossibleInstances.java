@@ -24,7 +24,7 @@ import java.util.TreeMap;
  */
 final class PossibleInstances {
   /** A promotion follows in the decision after the start, and so does what waits for it. */
-  private static final int MOST_DECISIONS = 4;
+  private static final int MAX_DECISIONS = 4;
 
   private record Key(String resource, boolean promoted) {}
 
@@ -51,7 +51,7 @@ final class PossibleInstances {
     asked = true;
     try {
       Cib supposed = sound(cib);
-      for (int i = 0; i < MOST_DECISIONS; i++) {
+      for (int i = 0; i < MAX_DECISIONS; i++) {
         Transition transition = Scheduler.scheduleUnguarded(supposed, now);
         supposed = PlayedCib.of(supposed, transition, now).cib();
         count(supposed).forEach((key, count) -> counts.merge(key, count, Math::max));

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 /** Says when the services are tried again whose starts have failed. */
 final class RetryWarning {
   /** An outage can hit thousands of services. */
-  private static final int MOST_NAMED = 5;
+  private static final int MAX_NAMED = 5;
 
   private RetryWarning() {}
 
@@ -26,8 +26,8 @@ final class RetryWarning {
       return List.of();
     }
 
-    String names = String.join(", ", attempts.keySet().stream().limit(MOST_NAMED).toList());
-    int more = attempts.size() - MOST_NAMED;
+    String names = String.join(", ", attempts.keySet().stream().limit(MAX_NAMED).toList());
+    int more = attempts.size() - MAX_NAMED;
     return List.of(
         "%s could not be started, and no other node is left: the next attempt is at %s"
             .formatted(

@@ -21,7 +21,7 @@ import java.util.List;
 public record ClusterSimulation(
     Cib cib, Inspection inspection, Cib revised, String summary, boolean complete) {
   /** The limit of transitions after which the cluster counts as restless. */
-  private static final int MOST_TRANSITIONS = 10;
+  private static final int MAX_TRANSITIONS = 10;
 
   /**
    * Changes a cluster, decides about it and plays the decision through.
@@ -45,7 +45,7 @@ public record ClusterSimulation(
     list(text, played.lines());
     Inspection next = Scheduler.inspect(played.cib(), now);
     int transitions = 1;
-    while (!next.transition().actions().isEmpty() && transitions < MOST_TRANSITIONS) {
+    while (!next.transition().actions().isEmpty() && transitions < MAX_TRANSITIONS) {
       played = PlayedCib.of(played.cib(), next.transition(), now);
       text.append("\nExecuting the Transition that follows:\n");
       list(text, played.lines());

@@ -89,7 +89,7 @@ final class LeaseRules {
   }
 
   /** Returns how long an observer of such a lease waits. */
-  int patience(int kind) {
+  int timeout(int kind) {
     return (int) (documents[kind].length().toNanos() + documents[kind].margin().toNanos());
   }
 

@@ -372,7 +372,7 @@ final class LeaseWorld {
       int version = version(digits, base, value.version());
       boolean lower = digits.flag(value.waitNanos() < rules.length);
       int kind = lower ? LeaseRules.LOWERED : LeaseRules.HELD;
-      int wait = rules.patience(kind);
+      int wait = rules.timeout(kind);
       int age = digits.digit((int) Math.min(wait, observer.now - value.sinceNanos()), wait + 1);
       observer.seen = digits.isReading() ? observed(rules.reading(version, kind), -age) : seen;
     }
@@ -382,9 +382,9 @@ final class LeaseWorld {
     observer.sinceExtra = digits.digit(Math.min(observer.sinceExtra, period), period + 1);
     if (rules.has(Fault.OBSERVED_WHEN_ASKED)) {
       Integer asked = observer.asked;
-      int patience = rules.length + rules.margin;
-      int age = asked == null ? 0 : 1 + Math.min(patience, observer.now - asked);
-      age = digits.digit(age, patience + 2);
+      int timeout = rules.length + rules.margin;
+      int age = asked == null ? 0 : 1 + Math.min(timeout, observer.now - asked);
+      age = digits.digit(age, timeout + 2);
       observer.asked = digits.isReading() ? (age == 0 ? null : 1 - age) : asked;
     }
   }

@@ -22,7 +22,7 @@ record PlanWorld(Store store, List<Dc> dcs, @Nullable Write held) {
   private static final int TOKENS_PER_TERM = 100;
 
   /** How often the resource is ordered, which keeps the model finite. */
-  private static final int MOST_WRITES = 3;
+  private static final int MAX_WRITES = 3;
 
   /** A rule that is taken away. */
   enum Flaw {
@@ -179,7 +179,7 @@ record PlanWorld(Store store, List<Dc> dcs, @Nullable Write held) {
                 view.with(view.term, store.elected, view.facts, null),
                 dc.fresh && trusts,
                 null)));
-    if (dc.fresh && view.term == dc.term && view.active <= 1 && view.writes < MOST_WRITES) {
+    if (dc.fresh && view.term == dc.term && view.active <= 1 && view.writes < MAX_WRITES) {
       boolean plans = view.active == 1;
       int token =
           Math.max(view.token, dc.term * TOKENS_PER_TERM)

@@ -47,8 +47,8 @@ record ReturningNameWorld(@Nullable Lease lease, int creations, List<Jvm> jvms) 
   record Jvm(Phase phase, @Nullable Lease seen) {}
 
   private static final int OVER = -1;
-  private static final int MOST_VERSIONS = 3;
-  private static final int MOST_CREATIONS = 3;
+  private static final int MAX_VERSIONS = 3;
+  private static final int MAX_CREATIONS = 3;
   private static final Jvm NEW = new Jvm(Phase.NEW, null);
   private static final Jvm GONE = new Jvm(Phase.GONE, null);
   private static final Lease UNMARKED = new Lease(1, 0, 0, 0, 0);
@@ -79,7 +79,7 @@ record ReturningNameWorld(@Nullable Lease lease, int creations, List<Jvm> jvms) 
       }
       addSteps(i, holds, lease == null || (!unreadable && lease.holder == OVER), flaw, next);
     }
-    if (lease != null && !waitedFor && lease.version < MOST_VERSIONS) {
+    if (lease != null && !waitedFor && lease.version < MAX_VERSIONS) {
       next.add(with(new Lease(lease.created, lease.mark, lease.version + 1, lease.mark, OVER)));
     }
     if (lease != null && !unreadable && (lease.holder == OVER || flaw == Flaw.DELETED_WHILE_HELD)) {
@@ -109,7 +109,7 @@ record ReturningNameWorld(@Nullable Lease lease, int creations, List<Jvm> jvms) 
   }
 
   private ReturningNameWorld create(int i, Flaw flaw) {
-    if (lease != null || creations == MOST_CREATIONS) {
+    if (lease != null || creations == MAX_CREATIONS) {
       return with(i, GONE);
     }
     int mark = flaw == Flaw.MARK_USED_AGAIN ? 1 : creations + 1;
@@ -125,7 +125,7 @@ record ReturningNameWorld(@Nullable Lease lease, int creations, List<Jvm> jvms) 
     if (lease == null
         || seen == null
         || lease.version != seen.version
-        || lease.version == MOST_VERSIONS
+        || lease.version == MAX_VERSIONS
         || (seen.mark != 0 && seen.mark != lease.mark && flaw != Flaw.MARK_NOT_CHECKED)) {
       return this;
     }

@@ -68,7 +68,7 @@ class IndependentResourcesTest {
       lines.addAll(List.of("resource r" + r + " stickiness=1", "state r" + r + " n1 started"));
     }
 
-    Decision decision = Deliberation.of(cib(lines), Scenario.NOW, false).decision();
+    Decision decision = SchedulingResult.of(cib(lines), Scenario.NOW, false).decision();
 
     assertThat(decision.working().resources())
         .extracting(WorkingResource::id)

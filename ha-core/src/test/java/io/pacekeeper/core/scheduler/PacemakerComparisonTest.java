@@ -98,40 +98,42 @@ class PacemakerComparisonTest {
   }
 
   private static SortedMap<String, String> decided(Cib cib) {
-    Roster roster = Roster.of(cib);
-    History history = History.of(roster, Scenario.NOW);
-    NodeStatus nodes = NodeStatus.of(roster, history);
-    Decision decision = Decision.withScores(roster, nodes, history, Scenario.NOW);
+    DecisionIndex decisionIndex = DecisionIndex.of(cib);
+    History history = History.of(decisionIndex, Scenario.NOW);
+    NodeStatus nodes = NodeStatus.of(decisionIndex, history);
+    Decision decision = Decision.withScores(decisionIndex, nodes, history, Scenario.NOW);
     Transition transition = Scheduler.schedule(cib, Scenario.NOW);
     SortedMap<String, String> decided = living(cib, transition.assignment());
     for (Transition.Action action : transition.actions()) {
-      if (action instanceof ResourceAction it && isOnceActive(history, roster, it.resource())) {
+      if (action instanceof ResourceAction it
+          && isOnceActive(history, decisionIndex, it.resource())) {
         String operation = it.operation().name().toLowerCase(Locale.ROOT);
         decided.put(operation + " " + it.resource() + " " + it.node(), "");
       }
     }
     for (String pair : pairs(cib)) {
       String[] names = pair.split(" ");
-      int score = decision.score(roster.resource(names[0]), roster.node(names[1]));
+      int score = decision.score(decisionIndex.resource(names[0]), decisionIndex.node(names[1]));
       decided.put(pair, Score.format(score));
     }
     return decided;
   }
 
   /** Of a resource that is active several times Pacemaker's summary names one stop alone. */
-  private static boolean isOnceActive(History history, Roster roster, String resource) {
-    return history.of(roster.resource(resource)).active().size() < 2;
+  private static boolean isOnceActive(
+      History history, DecisionIndex decisionIndex, String resource) {
+    return history.of(decisionIndex.resource(resource)).active().size() < 2;
   }
 
   private SortedMap<String, String> asked(Cib cib) throws Exception {
     PacemakerDecision decision = CrmSimulate.decide(PacemakerCib.write(cib, Scenario.NOW), folder);
     SortedMap<String, String> asked = living(cib, decision.placed());
-    Roster roster = Roster.of(cib);
-    History history = History.of(roster, Scenario.NOW);
+    DecisionIndex decisionIndex = DecisionIndex.of(cib);
+    History history = History.of(decisionIndex, Scenario.NOW);
     for (String action : decision.actions()) {
       String[] words = action.split(" ");
       boolean alive = cib.nodes().get(words[2]).membership() == Membership.ONLINE;
-      if (alive && isOnceActive(history, roster, words[1])) {
+      if (alive && isOnceActive(history, decisionIndex, words[1])) {
         asked.put(action, "");
       }
     }
@@ -165,10 +167,10 @@ class PacemakerComparisonTest {
     if (cib.options().placement().countsCapacity()) {
       return pairs; // Pacemaker says the scores as they are before it looks at what is left.
     }
-    Roster roster = Roster.of(cib);
-    History history = History.of(roster, Scenario.NOW);
+    DecisionIndex decisionIndex = DecisionIndex.of(cib);
+    History history = History.of(decisionIndex, Scenario.NOW);
     for (ResourceDefinition resource : cib.resources().values()) {
-      if (history.of(roster.resource(resource.id())).hold() == null) {
+      if (history.of(decisionIndex.resource(resource.id())).hold() == null) {
         for (NodeState node : cib.nodes().values()) {
           if (node.membership() == Membership.ONLINE && !node.leaving()) {
             pairs.add(resource.id() + " " + node.name());

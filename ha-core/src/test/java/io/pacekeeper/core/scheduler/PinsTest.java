@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A guard against endless moves may leave something where it runs, but never stopped. */
 class PinsTest {
-  private static final int MOST_DECISIONS = 10;
+  private static final int MAX_DECISIONS = 10;
 
   @ParameterizedTest(name = "{0} shards, at most {1} a node, stickiness {2}, {3}")
   @CsvSource({
@@ -227,7 +227,7 @@ class PinsTest {
   /** Carries out only what waits for nothing before each decision, as a DC does. */
   private static Cib atRest(Cib cib) {
     Cib then = cib;
-    for (int i = 0; i < MOST_DECISIONS; i++) {
+    for (int i = 0; i < MAX_DECISIONS; i++) {
       List<Action> actions = Scheduler.schedule(then, Scenario.NOW).actions();
       if (actions.isEmpty()) {
         return then;

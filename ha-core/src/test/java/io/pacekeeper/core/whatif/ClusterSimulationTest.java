@@ -293,12 +293,12 @@ class ClusterSimulationTest {
           ledger@node9 | unknown node node9; known nodes: node1, node2
           ledger@node2 | ledger is not active on node2; only an active resource can fail
           """)
-  void aFailureThatCannotBeIsRefused(String failure, String complaint) {
+  void aFailureThatCannotBeIsRefused(String failure, String refusal) {
     String[] words = failure.split("@");
     assertThatThrownBy(
             () -> simulate(cib(TWO_NODES), new Change.Failure(words[0].strip(), words[1])))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage(complaint);
+        .hasMessage(refusal);
   }
 
   @Test

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * start in the background ends with the terminal.
  */
 final class Terminal implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final String EXPORT = "export ";
 
   private final Path folder;
@@ -104,10 +104,10 @@ final class Terminal implements AutoCloseable {
     builder.environment().merge("PATH", "", (path, none) -> programs + ":" + path);
     Process process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
     process.getOutputStream().close();
-    if (!process.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+    if (!process.waitFor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly();
-      throw new IOException("'" + typed + "' has not ended within " + PATIENCE);
+      throw new IOException("'" + typed + "' has not ended within " + TIMEOUT);
     }
     lastStatus = process.exitValue();
     // Who does it and where is part of what is printed, and is the same everywhere.

@@ -93,13 +93,13 @@ final class EnsembleFaults {
 
   private Injected fillDisk(String server) {
     String mode = ensemble.mode(server);
-    long before = complaints(server);
+    long before = refusals(server);
     String free = shell.script("disk", "fill", ensemble.disk(server).toString());
     return of(
         FaultKind.DISK_FULL,
         "the disk of %s, %s, is full: %s KB free".formatted(server, mode, free),
         () -> {
-          long more = complaints(server) - before;
+          long more = refusals(server) - before;
           return new Proof(
               free.equals("0") && more > 0,
               "%s times 'No space left on device' in its log | %s"
@@ -113,7 +113,7 @@ final class EnsembleFaults {
         });
   }
 
-  private long complaints(String server) {
+  private long refusals(String server) {
     return Shell.text(ensemble.log(server))
         .lines()
         .filter(line -> line.contains("No space left on device"))

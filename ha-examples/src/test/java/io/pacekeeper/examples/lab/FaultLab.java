@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
  * what the resources wrote meanwhile. {@code lab/run} makes the network for it, and clears up.
  */
 public final class FaultLab {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private static final Duration POLL = Duration.ofMillis(250);
 
@@ -101,12 +101,12 @@ public final class FaultLab {
   }
 
   private void await(String what, BooleanSupplier condition) {
-    long until = System.nanoTime() + PATIENCE.toNanos();
+    long until = System.nanoTime() + TIMEOUT.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() - until > 0) {
         throw new IllegalStateException(
             "not in order after %s: %s; %s, active %s"
-                .formatted(PATIENCE, what, ensemble.modes(), nodes.active()));
+                .formatted(TIMEOUT, what, ensemble.modes(), nodes.active()));
       }
       Shell.pass(POLL);
     }

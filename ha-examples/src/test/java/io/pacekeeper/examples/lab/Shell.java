@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** The lab's scripts, signals, and processes in network namespaces. */
 final class Shell {
-  private static final int PATIENCE_SECONDS = 60;
+  private static final int TIMEOUT_SECONDS = 60;
 
   private final LabOptions options;
   private final Map<List<String>, Integer> muted = new HashMap<>();
@@ -97,7 +97,7 @@ final class Shell {
     Process process = builder.start();
     try {
       String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-      if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();
         throw new IOException("does not end: " + builder.command());
       }

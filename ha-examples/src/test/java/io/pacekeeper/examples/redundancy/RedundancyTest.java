@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Each pattern of redundancy is what it is called, on nodes that share this JVM. */
 class RedundancyTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir private static Path folder;
   private static EmbeddedZooKeeper zooKeeper;
@@ -86,12 +86,12 @@ class RedundancyTest {
   @Test
   void aStackIsWholeOnEachOfItsNodesAndGoesElsewhereAsAWhole() {
     join(ActiveStack.resources(), "node1", "node2", "node3");
-    await().atMost(PATIENCE).until(() -> stack().size() == 2);
+    await().atMost(TIMEOUT).until(() -> stack().size() == 2);
 
     String lost = stack().iterator().next();
     lose(lost);
 
-    await().atMost(PATIENCE).until(() -> stack().size() == 2 && !stack().contains(lost));
+    await().atMost(TIMEOUT).until(() -> stack().size() == 2 && !stack().contains(lost));
   }
 
   /** Returns the nodes on which all of the stack is, or none while it is in motion. */
@@ -121,10 +121,10 @@ class RedundancyTest {
     awaitPlaces(Map.of("orders", "node1", "stock", "node2", "bills", "node3"));
 
     lose("node1");
-    await().atMost(PATIENCE).until(() -> isSpare(places().get("orders")));
+    await().atMost(TIMEOUT).until(() -> isSpare(places().get("orders")));
     lose("node3");
 
-    await().atMost(PATIENCE).until(() -> isSpare(places().get("bills")));
+    await().atMost(TIMEOUT).until(() -> isSpare(places().get("bills")));
     assertThat(places()).containsEntry("stock", "node2");
     assertThat(new TreeSet<>(places().values())).hasSize(3);
   }
@@ -148,14 +148,14 @@ class RedundancyTest {
   @Test
   void whatALostNodeServedIsSharedAmongAllThatAreLeft() {
     join(NToN.resources(), "node1", "node2", "node3");
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(load()).containsExactly(2, 2, 2));
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(load()).containsExactly(2, 2, 2));
 
     lose("node3");
 
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(load()).containsExactly(3, 3));
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(load()).containsExactly(3, 3));
 
     join(NToN.resources(), "node3");
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(load()).containsExactly(2, 2, 2));
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(load()).containsExactly(2, 2, 2));
   }
 
   private void join(List<Resource> resources, String... names) {
@@ -186,14 +186,14 @@ class RedundancyTest {
   }
 
   private void awaitPlaces(Map<String, String> expected) {
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(places()).isEqualTo(expected));
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(places()).isEqualTo(expected));
   }
 
   /** The same at every look, once every node is one of the cluster's and nothing is under way. */
   private void assertStays(Map<String, String> expected) {
     await()
         .during(Duration.ofSeconds(2))
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(places()).isEqualTo(expected));
   }
 

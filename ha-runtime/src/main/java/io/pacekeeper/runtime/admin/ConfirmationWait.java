@@ -46,7 +46,7 @@ public final class ConfirmationWait {
         break;
       }
       String open = String.join(", ", nodes.open());
-      Duration limit = timeout == null ? nodes.longestLease().plus(BEYOND_LEASE) : timeout;
+      Duration limit = timeout == null ? nodes.maxLease().plus(BEYOND_LEASE) : timeout;
       if (waited.compareTo(limit) >= 0) {
         throw new HaException(
             "the change is stored, but %s did not confirm it within %s, so an operation that it forbids may still begin there; check with pk status, and repeat the command"

@@ -23,11 +23,11 @@ final class CompanionDeadline {
   /**
    * Creates a deadline, which {@link #start} puts in force.
    *
-   * @param patienceNanos how long the companion may work after the JVM is gone
+   * @param timeoutNanos how long the companion may work after the JVM is gone
    */
-  CompanionDeadline(CompanionWatch.Target target, long patienceNanos) {
+  CompanionDeadline(CompanionWatch.Target target, long timeoutNanos) {
     this.target = target;
-    this.allowedNanos = new AtomicLong(patienceNanos + GRACE_NANOS);
+    this.allowedNanos = new AtomicLong(timeoutNanos + GRACE_NANOS);
   }
 
   /** Allows more time. */

@@ -22,7 +22,7 @@ final class CompanionLog implements AutoCloseable {
   private static final int CAPACITY = 1_000;
 
   /** How long the last lines may delay the end of the companion. */
-  private static final long PATIENCE_MILLIS = 1_000;
+  private static final long TIMEOUT_MILLIS = 1_000;
 
   private final Path file;
   private final Consumer<String> warnings;
@@ -75,7 +75,7 @@ final class CompanionLog implements AutoCloseable {
   public void close() {
     if (lines.offer(Optional.empty())) {
       try {
-        writer.join(PATIENCE_MILLIS);
+        writer.join(TIMEOUT_MILLIS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }

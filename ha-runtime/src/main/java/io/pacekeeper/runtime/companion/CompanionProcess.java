@@ -28,15 +28,15 @@ public final class CompanionProcess implements OuterGuard {
    * The most unanswered messages. The limit ensures that the pipe is never full: it may have a
    * single page if the user has many pipes.
    */
-  private static final int MOST_UNANSWERED = 10;
+  private static final int MAX_UNANSWERED = 10;
 
-  private static final Duration START_PATIENCE = Duration.ofSeconds(30);
-  private static final Duration SHORTEST_ANSWER_PATIENCE = Duration.ofSeconds(2);
-  private static final Duration QUIT_PATIENCE = Duration.ofSeconds(3);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration MIN_ANSWER_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration QUIT_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration LOOK_OFTEN = Duration.ofMillis(100);
   private static final Duration LOOK_SELDOM = Duration.ofMinutes(1);
   private static final Duration FIRST_BACKOFF = Duration.ofMillis(100);
-  private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(30);
+  private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
   /** After a run of this length, the next start has no long delay. */
   private static final Duration LONG_LIFE = Duration.ofMinutes(1);
@@ -68,7 +68,7 @@ public final class CompanionProcess implements OuterGuard {
     public static Terms ofLease(Duration length) {
       Duration quarter = length.dividedBy(4);
       return new Terms(
-          quarter.compareTo(SHORTEST_ANSWER_PATIENCE) < 0 ? SHORTEST_ANSWER_PATIENCE : quarter,
+          quarter.compareTo(MIN_ANSWER_TIMEOUT) < 0 ? MIN_ANSWER_TIMEOUT : quarter,
           length,
           length.multipliedBy(2));
     }
@@ -114,7 +114,7 @@ public final class CompanionProcess implements OuterGuard {
 
     /** Returns whether it has to answer before it is told more. */
     boolean isBehind() {
-      return unanswered >= MOST_UNANSWERED && answered < sent;
+      return unanswered >= MAX_UNANSWERED && answered < sent;
     }
   }
 
@@ -190,8 +190,8 @@ public final class CompanionProcess implements OuterGuard {
   }
 
   @Override
-  public boolean awaitArmed(Duration patience) throws InterruptedException {
-    long until = System.nanoTime() + patience.toNanos();
+  public boolean awaitArmed(Duration timeout) throws InterruptedException {
+    long until = System.nanoTime() + timeout.toNanos();
     while (!isArmed()) {
       if (closing || System.nanoTime() - until >= 0) {
         return false;
@@ -207,7 +207,7 @@ public final class CompanionProcess implements OuterGuard {
     LockSupport.unpark(thread);
     if (Thread.currentThread() != thread) {
       try {
-        thread.join(2 * QUIT_PATIENCE.toMillis());
+        thread.join(2 * QUIT_TIMEOUT.toMillis());
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
@@ -262,7 +262,7 @@ public final class CompanionProcess implements OuterGuard {
       missing.since(reason);
       sleep(backoff);
       Duration doubled = backoff.multipliedBy(2);
-      backoff = doubled.compareTo(LONGEST_BACKOFF) < 0 ? doubled : LONGEST_BACKOFF;
+      backoff = doubled.compareTo(MAX_BACKOFF) < 0 ? doubled : MAX_BACKOFF;
     }
   }
 
@@ -349,9 +349,9 @@ public final class CompanionProcess implements OuterGuard {
   private void requireAnswer(Life current) throws IOException {
     long now = System.nanoTime();
     long silent = now - (current.ready ? current.sentNanos : current.bornNanos);
-    Duration patience = current.ready ? terms.answer() : START_PATIENCE;
+    Duration timeout = current.ready ? terms.answer() : START_TIMEOUT;
     boolean owes = !current.ready || current.answered < current.sent;
-    if (owes && silent > patience.toNanos()) {
+    if (owes && silent > timeout.toNanos()) {
       // If this JVM was paused itself, the answer may have arrived already.
       LockSupport.parkNanos(this, Duration.ofMillis(200).toNanos());
       if (!current.ready || current.answered < current.sent) {
@@ -373,7 +373,7 @@ public final class CompanionProcess implements OuterGuard {
     }
     send(current, PipeProtocol.QUIT + "\n");
     try {
-      if (!current.process.waitFor(QUIT_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!current.process.waitFor(QUIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         current.process.destroyForcibly();
       }
     } catch (InterruptedException e) {

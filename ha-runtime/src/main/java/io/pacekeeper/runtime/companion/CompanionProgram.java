@@ -41,10 +41,10 @@ public final class CompanionProgram {
   /**
    * Runs the program, and then ends this JVM.
    *
-   * @param records creates the {@link DeathRecord} from the settings
+   * @param records creates the {@link DeathReporter} from the settings
    */
   public static void run(
-      Function<? super SortedMap<String, String>, ? extends DeathRecord> records) {
+      Function<? super SortedMap<String, String>, ? extends DeathReporter> records) {
     int status = 1;
     try {
       // The real standard error is that of the JVM. Stack traces belong in its log.
@@ -76,12 +76,12 @@ public final class CompanionProgram {
   }
 
   private static void serve(
-      PipeFeed feed, Function<? super SortedMap<String, String>, ? extends DeathRecord> records)
+      PipeFeed feed, Function<? super SortedMap<String, String>, ? extends DeathReporter> records)
       throws IOException {
     SortedMap<String, String> settings = new TreeMap<>();
     WatchedProcess target = null;
-    long patience = -1;
-    while (patience < 0) {
+    long timeout = -1;
+    while (timeout < 0) {
       String line = feed.next(Long.MAX_VALUE);
       if (line == null) {
         return;
@@ -91,7 +91,7 @@ public final class CompanionProgram {
         case PipeProtocol.HELLO -> target = target(words);
         case PipeProtocol.SET ->
             settings.put(PipeProtocol.text(words[1]), PipeProtocol.text(words[2]));
-        case PipeProtocol.BEGIN -> patience = Long.parseLong(words[1]);
+        case PipeProtocol.BEGIN -> timeout = Long.parseLong(words[1]);
         default -> {
           // A tick, or a message of a later version.
         }
@@ -100,16 +100,15 @@ public final class CompanionProgram {
     if (target == null) {
       throw new IOException("it was not told which process to watch");
     }
-    CompanionDeadline deadline = new CompanionDeadline(target, patience);
+    CompanionDeadline deadline = new CompanionDeadline(target, timeout);
     try (Words words = new Words(target.pid(), settings.get(CompanionLaunch.LOG))) {
       deadline.start(words::last);
-      try (DeathRecord record =
-          HostCleanup.around(
-              records.apply(settings), settings, words, patience, deadline::extend)) {
+      try (DeathReporter record =
+          HostCleanup.around(records.apply(settings), settings, words, timeout, deadline::extend)) {
         record.open(words);
         System.out.println(PipeProtocol.READY);
         rehearse(target);
-        new CompanionWatch(target, record, TIME, System.out::println, words, patience).watch(feed);
+        new CompanionWatch(target, record, TIME, System.out::println, words, timeout).watch(feed);
       }
     }
   }
@@ -159,7 +158,7 @@ public final class CompanionProgram {
   }
 
   /** Logs to the JVM, and to the companion's own file if there is one. */
-  private static final class Words implements DeathRecord.Voice, AutoCloseable {
+  private static final class Words implements DeathReporter.Log, AutoCloseable {
     private final @Nullable CompanionLog file;
     private final KillNotice notice;
 

@@ -26,7 +26,7 @@ public final class CompanionWatch {
    * A reason may quote any exception. Its line must fit the companion's heap, and be written
    * atomically, or a tick could land inside it. A character takes up to nine bytes.
    */
-  private static final int LONGEST_REASON = 300;
+  private static final int MAX_REASON = 300;
 
   private static final String PAUSED =
       "it was paused or hung, for example at a breakpoint, until its lease was about to expire";
@@ -34,11 +34,11 @@ public final class CompanionWatch {
   private static final String NOT_HALTED = "it failed to halt itself after this: ";
 
   private final Target target;
-  private final DeathRecord record;
+  private final DeathReporter record;
   private final Time time;
   private final Consumer<String> answers;
-  private final DeathRecord.Voice voice;
-  private final long patienceNanos;
+  private final DeathReporter.Log log;
+  private final long timeoutNanos;
   private long number = -1;
   private OuterGuard.Watched watched = new OuterGuard.Watched(null, 0, false);
   private String reason = "";
@@ -76,21 +76,21 @@ public final class CompanionWatch {
    * Creates a watch.
    *
    * @param answers receives the answers to the JVM
-   * @param patienceNanos how long to try to report a death
+   * @param timeoutNanos how long to try to report a death
    */
   public CompanionWatch(
       Target target,
-      DeathRecord record,
+      DeathReporter record,
       Time time,
       Consumer<String> answers,
-      DeathRecord.Voice voice,
-      long patienceNanos) {
+      DeathReporter.Log log,
+      long timeoutNanos) {
     this.target = target;
     this.record = record;
     this.time = time;
     this.answers = answers;
-    this.voice = voice;
-    this.patienceNanos = patienceNanos;
+    this.log = log;
+    this.timeoutNanos = timeoutNanos;
   }
 
   /** The line that ends the companion. */
@@ -111,7 +111,7 @@ public final class CompanionWatch {
         Long.toString(watched.killAtNanos()),
         watched.armed() ? PipeProtocol.ARMED : PipeProtocol.IDLE,
         PipeProtocol.word(incarnation == null ? "" : incarnation),
-        PipeProtocol.word(reason.substring(0, Math.min(reason.length(), LONGEST_REASON))));
+        PipeProtocol.word(reason.substring(0, Math.min(reason.length(), MAX_REASON))));
   }
 
   /** Returns the line for a tick. */
@@ -177,37 +177,36 @@ public final class CompanionWatch {
       }
       time.pause(now - ended < SOON_NANOS ? LOOK_EVERY_NANOS : LOOK_SELDOM_NANOS);
     }
-    voice.ended();
+    log.ended();
     // Report first, because resources wait for it. Logging can wait.
-    String confirmed = confirmed(time.nanos() + patienceNanos);
-    voice.say("the " + target + " is gone");
-    voice.say(confirmed);
+    String confirmed = confirmed(time.nanos() + timeoutNanos);
+    log.say("the " + target + " is gone");
+    log.say(confirmed);
   }
 
   private void endIt() {
-    long giveUpAt = time.nanos() + patienceNanos;
+    long giveUpAt = time.nanos() + timeoutNanos;
     // A companion that was paused itself may find that the JVM has halted long ago.
     boolean lived = !target.isGone();
     target.kill();
     if (lived) {
       String explanation = reason.isEmpty() ? PAUSED : NOT_HALTED.concat(reason.replace('\n', ' '));
-      voice.announceKill(explanation);
+      log.announceKill(explanation);
       record.killed(explanation);
     } else {
-      voice.ended();
+      log.ended();
     }
-    voice.warn("the " + target + " is killed: " + why());
+    log.warn("the " + target + " is killed: " + why());
     while (!target.isGone()) {
       if (time.nanos() - giveUpAt >= 0) {
-        voice.warn(
-            "the " + target + " was killed but is still there, so its death is not confirmed");
+        log.warn("the " + target + " was killed but is still there, so its death is not confirmed");
         return;
       }
       time.pause(LOOK_EVERY_NANOS);
     }
     String confirmed = confirmed(giveUpAt);
-    voice.say("the " + target + " is gone");
-    voice.say(confirmed);
+    log.say("the " + target + " is gone");
+    log.say(confirmed);
   }
 
   private String why() {

@@ -22,18 +22,18 @@ import java.util.function.LongConsumer;
  * @param moreTime is told by how many nanoseconds the stops may delay the end of the companion
  */
 record HostCleanup(
-    DeathRecord store,
+    DeathReporter store,
     AgentHost host,
-    DeathRecord.Voice voice,
-    long patienceNanos,
+    DeathReporter.Log log,
+    long timeoutNanos,
     LongConsumer moreTime)
-    implements DeathRecord {
+    implements DeathReporter {
   /** Returns the record with a cleanup, or as it is if the node cannot run external agents. */
-  static DeathRecord around(
-      DeathRecord store,
+  static DeathReporter around(
+      DeathReporter store,
       Map<String, String> settings,
-      Voice voice,
-      long patienceNanos,
+      Log log,
+      long timeoutNanos,
       LongConsumer moreTime) {
     String node = settings.get(CompanionLaunch.AGENT_NODE);
     String folder = settings.get(CompanionLaunch.AGENT_FOLDER);
@@ -43,13 +43,13 @@ record HostCleanup(
         : new HostCleanup(
             store,
             provider.open(node, Path.of(folder), (name, value) -> {}),
-            voice,
-            patienceNanos,
+            log,
+            timeoutNanos,
             moreTime);
   }
 
   @Override
-  public void open(Voice said) {
+  public void open(Log said) {
     store.open(said);
     readFilesOfJdk();
   }
@@ -78,26 +78,26 @@ record HostCleanup(
     // The stops must not wait for a store that cannot be reached.
     CompletableFuture<Boolean> stopped = new CompletableFuture<>();
     new Thread(() -> stopAll(stopped), "companion-stops").start();
-    voice.say(store.confirm(incarnation, Host.STOPPING, giveUpAtNanos));
+    log.say(store.confirm(incarnation, Host.STOPPING, giveUpAtNanos));
     Host result = stopped.join() ? Host.STOPPED : Host.UNKNOWN;
     return (result == Host.STOPPED ? "the host is clean: " : "the host needs fencing: ")
-        + store.confirm(incarnation, result, System.nanoTime() + patienceNanos);
+        + store.confirm(incarnation, result, System.nanoTime() + timeoutNanos);
   }
 
   private void stopAll(CompletableFuture<Boolean> stopped) {
     boolean clean = false;
     try {
       // Each program has a timeout, but reading a file of the host has none.
-      Duration longest = Durations.atMostTenYears(host.longestStopAll());
-      moreTime.accept(longest.toNanos() + patienceNanos);
+      Duration longest = Durations.atMostTenYears(host.maxStopAll());
+      moreTime.accept(longest.toNanos() + timeoutNanos);
       CompletableFuture.delayedExecutor(longest.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
           .execute(() -> giveUp(stopped, longest));
-      host.stopAll(voice::say);
+      host.stopAll(log::say);
       clean = true;
     } catch (AgentFailure | IOException | InterruptedException | RuntimeException e) {
-      voice.warn("not everything could be stopped: " + e.getMessage());
+      log.warn("not everything could be stopped: " + e.getMessage());
     } catch (Error e) {
-      voice.warn("not everything could be stopped: " + e);
+      log.warn("not everything could be stopped: " + e);
     } finally {
       try {
         host.close();
@@ -109,7 +109,7 @@ record HostCleanup(
 
   private void giveUp(CompletableFuture<Boolean> stopped, Duration waited) {
     if (stopped.complete(false)) {
-      voice.warn("the stops have not ended within " + Durations.format(waited));
+      log.warn("the stops have not ended within " + Durations.format(waited));
     }
   }
 

@@ -42,7 +42,7 @@ final class JarCopies implements AutoCloseable {
   private static final String END = "!/";
 
   /** The largest jar that is copied if temporary files are kept in memory. */
-  private static final long LARGEST_IN_MEMORY = 32L << 20;
+  private static final long MAX_IN_MEMORY = 32L << 20;
 
   /** Classes are read from the open file, but a service loader opens a jar again by its name. */
   private static final Duration NAMED = Duration.ofSeconds(30);
@@ -104,8 +104,7 @@ final class JarCopies implements AutoCloseable {
     if (!Files.isRegularFile(file)) {
       return false;
     }
-    if (Files.size(file) > LARGEST_IN_MEMORY
-        && Files.getFileStore(temporary).type().equals("tmpfs")) {
+    if (Files.size(file) > MAX_IN_MEMORY && Files.getFileStore(temporary).type().equals("tmpfs")) {
       warnOfOriginal(entry + " is too large for a copy in " + temporary + ", which is in memory");
       return false;
     }

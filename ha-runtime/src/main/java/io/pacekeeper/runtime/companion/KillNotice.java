@@ -13,7 +13,7 @@ import java.util.concurrent.BlockingQueue;
  */
 final class KillNotice implements AutoCloseable {
   /** How long a blocked stream may delay the end of the companion. */
-  private static final long PATIENCE_MILLIS = 1_000;
+  private static final long TIMEOUT_MILLIS = 1_000;
 
   private final String start;
   private final OutputStream stream;
@@ -59,7 +59,7 @@ final class KillNotice implements AutoCloseable {
   public void close() {
     release();
     try {
-      writer.join(PATIENCE_MILLIS);
+      writer.join(TIMEOUT_MILLIS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -30,7 +30,7 @@ public interface OuterGuard extends AutoCloseable {
   void kill(long atNanos, String reason);
 
   /** Waits until the companion has confirmed the newest state, and that is armed. */
-  boolean awaitArmed(Duration patience) throws InterruptedException;
+  boolean awaitArmed(Duration timeout) throws InterruptedException;
 
   /** Ends the companion after the last resource has stopped, unless it has to kill the JVM. */
   @Override

@@ -15,9 +15,7 @@ final class PipeProtocol {
   /** {@code set NAME VALUE}: a setting. */
   static final String SET = "set";
 
-  /**
-   * {@code begin PATIENCE_NANOS}: the end of the settings. The companion answers {@link #READY}.
-   */
+  /** {@code begin TIMEOUT_NANOS}: the end of the settings. The companion answers {@link #READY}. */
   static final String BEGIN = "begin";
 
   /**

@@ -38,7 +38,7 @@ public final class AlertRunner implements ClusterListener, AutoCloseable {
   private static final long KEEP_IDLE_SECONDS = 5;
 
   /** How long {@link #close} waits for running programs. */
-  private static final long PATIENCE_MILLIS = 2_000;
+  private static final long TIMEOUT_MILLIS = 2_000;
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("HH:mm:ss.SSSSSS", Locale.ROOT).withZone(ZoneId.systemDefault());
@@ -179,7 +179,7 @@ public final class AlertRunner implements ClusterListener, AutoCloseable {
   public void close() {
     runs.shutdown();
     try {
-      if (!runs.awaitTermination(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)) {
+      if (!runs.awaitTermination(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
         LOG.warn(
             "cluster={} {} has left the cluster while alert programs are still running",
             cluster,

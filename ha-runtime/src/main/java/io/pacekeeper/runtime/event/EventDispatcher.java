@@ -30,7 +30,7 @@ public final class EventDispatcher implements Consumer<ClusterEvent>, AutoClosea
   /** The length of the queue. */
   static final int CAPACITY = 1_000;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /** How long the thread pauses after it has emptied the queue. */
   private static final Duration BREATH = Duration.ofMillis(2);
@@ -114,7 +114,7 @@ public final class EventDispatcher implements Consumer<ClusterEvent>, AutoClosea
     put(Item.END);
     if (!isCurrent()) {
       try {
-        thread.join(PATIENCE.toMillis());
+        thread.join(TIMEOUT.toMillis());
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }

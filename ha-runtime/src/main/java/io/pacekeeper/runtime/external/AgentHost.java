@@ -51,7 +51,7 @@ public interface AgentHost extends AutoCloseable {
   void stopAll(Consumer<String> log) throws AgentFailure, IOException, InterruptedException;
 
   /** Returns how long {@link #stopAll} takes if each action uses all of its timeout. */
-  Duration longestStopAll() throws IOException;
+  Duration maxStopAll() throws IOException;
 
   @Override
   void close();

@@ -12,9 +12,9 @@ public final class NodeFiles {
    * The most characters. Most file systems allow 255 bytes, and the rest is for what comes before
    * and after the name.
    */
-  private static final int LONGEST = 220;
+  private static final int MAX_LENGTH = 220;
 
-  private static final int LONGEST_PART = 90;
+  private static final int MAX_PART = 90;
 
   private NodeFiles() {}
 
@@ -24,7 +24,7 @@ public final class NodeFiles {
    */
   public static String name(String cluster, String node) {
     String whole = cluster + "-" + node;
-    if (whole.length() <= LONGEST) {
+    if (whole.length() <= MAX_LENGTH) {
       return whole;
     }
     UUID hash = UUID.nameUUIDFromBytes(whole.getBytes(StandardCharsets.UTF_8));
@@ -32,7 +32,7 @@ public final class NodeFiles {
   }
 
   private static String beginning(String name) {
-    return name.substring(0, Math.min(name.length(), LONGEST_PART));
+    return name.substring(0, Math.min(name.length(), MAX_PART));
   }
 
   /** Creates a folder if there is none. It may be a symbolic link to one. */

@@ -34,10 +34,10 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
    * How long the companion waits for a halt that has nothing to do with the end of the lease. Most
    * take half a second; a JVM whose compiler is busy takes longer.
    */
-  private static final long HALT_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final long HALT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /** How long a start waits for the companion. After that it fails, and the DC may retry it. */
-  private static final Duration OUTER_PATIENCE = Duration.ofSeconds(1);
+  private static final Duration OUTER_TIMEOUT = Duration.ofSeconds(1);
 
   private final String cluster;
   private final LongSupplier nanoTime;
@@ -112,7 +112,7 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
     LockSupport.unpark(thread);
     try {
       if (outer != null) {
-        outer.kill(System.nanoTime() + haltPatienceNanos(), reason);
+        outer.kill(System.nanoTime() + haltTimeoutNanos(), reason);
       }
     } finally {
       if (!thread.isAlive()) {
@@ -126,16 +126,16 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
   }
 
   /** Returns how long the companion may wait for a halt, which must not outlast the lease. */
-  private long haltPatienceNanos() {
+  private long haltTimeoutNanos() {
     Effect.Guard current = deadlines;
     return current == null || !current.armed()
-        ? HALT_PATIENCE_NANOS
-        : Math.min(HALT_PATIENCE_NANOS, outerKillAtNanos(current) - nanoTime.getAsLong());
+        ? HALT_TIMEOUT_NANOS
+        : Math.min(HALT_TIMEOUT_NANOS, outerKillAtNanos(current) - nanoTime.getAsLong());
   }
 
   @Override
   public boolean awaitOuterGuard() throws InterruptedException {
-    return !outerRequired || (outer != null && outer.awaitArmed(OUTER_PATIENCE));
+    return !outerRequired || (outer != null && outer.awaitArmed(OUTER_TIMEOUT));
   }
 
   @Override

@@ -12,15 +12,15 @@ import java.util.function.LongSupplier;
 @ToolApi
 public final class RepeatedFailures {
   private static final long FIRST_INTERVAL = Duration.ofMinutes(5).toNanos();
-  private static final long LONGEST_INTERVAL = Duration.ofHours(1).toNanos();
+  private static final long MAX_INTERVAL = Duration.ofHours(1).toNanos();
 
   /** A failure that comes so long after the last one is news again. */
   private static final long REMEMBERED = Duration.ofHours(1).toNanos();
 
   /** How many causes of one outage are news. */
-  private static final int MOST_CAUSES = 5;
+  private static final int MAX_CAUSES = 5;
 
-  private static final int MOST_SUBJECTS = 10_000;
+  private static final int MAX_SUBJECTS = 10_000;
 
   private final LongSupplier nanoTime;
 
@@ -56,12 +56,12 @@ public final class RepeatedFailures {
       outage = new Outage();
       outage.toldNanos = now;
     }
-    if (outages.size() >= MOST_SUBJECTS) {
+    if (outages.size() >= MAX_SUBJECTS) {
       outages.remove(outages.keySet().iterator().next());
     }
     outages.put(subject, outage);
     outage.failedNanos = now;
-    outage.repeats = outage.causes.size() >= MOST_CAUSES || !outage.causes.add(cause);
+    outage.repeats = outage.causes.size() >= MAX_CAUSES || !outage.causes.add(cause);
     if (!outage.repeats) {
       return new Verdict(true, 0);
     }
@@ -72,7 +72,7 @@ public final class RepeatedFailures {
     Verdict due = new Verdict(false, outage.untold);
     outage.untold = 0;
     outage.toldNanos = now;
-    outage.interval = Math.min(2 * outage.interval, LONGEST_INTERVAL);
+    outage.interval = Math.min(2 * outage.interval, MAX_INTERVAL);
     return due;
   }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Puts what an operation has returned into a form that fits into the node's report. */
 final class OperationAnswers {
-  private static final int LONGEST_REASON = 300;
+  private static final int MAX_REASON = 300;
 
   private OperationAnswers() {}
 
@@ -35,6 +35,6 @@ final class OperationAnswers {
 
   static String shortened(String reason) {
     String text = reason.replaceAll("\\s+", " ");
-    return text.length() <= LONGEST_REASON ? text : text.substring(0, LONGEST_REASON) + "...";
+    return text.length() <= MAX_REASON ? text : text.substring(0, MAX_REASON) + "...";
   }
 }

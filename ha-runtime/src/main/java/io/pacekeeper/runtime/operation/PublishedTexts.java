@@ -12,13 +12,13 @@ import java.util.function.Consumer;
  */
 final class PublishedTexts {
   /** How many values a service can publish. */
-  static final int MOST_KEYS = 20;
+  static final int MAX_KEYS = 20;
 
   /** The length of the longest value. */
-  static final int LONGEST_VALUE = 1_000;
+  static final int MAX_VALUE = 1_000;
 
   /** How many characters all services of a node can publish, keys included. */
-  static final int MOST_ON_NODE = 64_000;
+  static final int MAX_ON_NODE = 64_000;
 
   private final String resource;
   private final AtomicInteger onNode;
@@ -44,26 +44,26 @@ final class PublishedTexts {
   synchronized void put(
       String key, String value, Consumer<? super SortedMap<String, String>> changed) {
     Names.requireValid("published value", key);
-    if (value.length() > LONGEST_VALUE) {
+    if (value.length() > MAX_VALUE) {
       throw new IllegalArgumentException(
           "%s can publish up to %s characters as '%s', but these are %s: publish where to find them"
-              .formatted(resource, LONGEST_VALUE, key, value.length()));
+              .formatted(resource, MAX_VALUE, key, value.length()));
     }
     String before = values.get(key);
     if (ended || value.equals(before == null ? "" : before)) {
       return;
     }
-    if (before == null && values.size() >= MOST_KEYS) {
+    if (before == null && values.size() >= MAX_KEYS) {
       throw new IllegalArgumentException(
           "%s can publish up to %s values: publish an empty one under another key before '%s'"
-              .formatted(resource, MOST_KEYS, key));
+              .formatted(resource, MAX_KEYS, key));
     }
     int grows = size(key, value) - size(key, before == null ? "" : before);
-    if (onNode.addAndGet(grows) > MOST_ON_NODE && grows > 0) {
+    if (onNode.addAndGet(grows) > MAX_ON_NODE && grows > 0) {
       onNode.addAndGet(-grows);
       throw new IllegalStateException(
           "%s cannot publish '%s': the services of a node can publish %s characters together"
-              .formatted(resource, key, MOST_ON_NODE));
+              .formatted(resource, key, MAX_ON_NODE));
     }
     size += grows;
     if (value.isEmpty()) {

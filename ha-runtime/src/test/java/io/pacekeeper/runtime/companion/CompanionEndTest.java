@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a real companion does after its JVM was killed. */
 @EnabledOnOs(OS.LINUX)
 class CompanionEndTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration CONFIRMING = Duration.ofMillis(200);
 
   @TempDir Path folder;
@@ -59,7 +59,7 @@ class CompanionEndTest {
     }
     jvm.destroyForcibly();
 
-    await().atMost(PATIENCE).until(() -> isGone(companion));
+    await().atMost(TIMEOUT).until(() -> isGone(companion));
     assertThat(log()).contains("the death of i1 is reported");
   }
 
@@ -76,7 +76,7 @@ class CompanionEndTest {
     ProcessHandle second = companion(jvm, 2);
     jvm.destroyForcibly();
 
-    await().atMost(PATIENCE).until(() -> isGone(second));
+    await().atMost(TIMEOUT).until(() -> isGone(second));
     assertThat(log()).contains("the death of i1 is reported");
     assertThat(folder.resolve("tmp")).isEmptyDirectory();
   }
@@ -103,7 +103,7 @@ class CompanionEndTest {
   /** Waits until the JVM has had so many companions, and returns the last one. */
   private ProcessHandle companion(Process jvm, int count) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () ->
                 Files.readAllLines(folder.resolve("out")).stream().filter("guarded"::equals).count()
@@ -137,7 +137,7 @@ class CompanionEndTest {
                   List.of(args[1].split(File.pathSeparator)),
                   Reporter.class.getName(),
                   new TreeMap<>(Map.of("report", args[0], CompanionLaunch.LOG, args[2]))),
-              new CompanionProcess.Terms(PATIENCE, PATIENCE, CONFIRMING),
+              new CompanionProcess.Terms(TIMEOUT, TIMEOUT, CONFIRMING),
               new Jvm());
       companion.watch(new OuterGuard.Watched("i1", 0, false));
       companion.start();
@@ -154,16 +154,16 @@ class CompanionEndTest {
   }
 
   /** Its companion. */
-  record Reporter(@Nullable String report) implements DeathRecord {
+  record Reporter(@Nullable String report) implements DeathReporter {
     public static void main(String[] args) {
       CompanionProgram.run(settings -> new Reporter(settings.get("report")));
     }
 
     @Override
-    public void open(Voice voice) {
+    public void open(Log log) {
       // A service loader, such as that of the agents, reads a file of a jar in this way.
       try {
-        Objects.requireNonNull(Reporter.class.getResource("DeathRecord.class"))
+        Objects.requireNonNull(Reporter.class.getResource("DeathReporter.class"))
             .openStream()
             .close();
       } catch (IOException e) {

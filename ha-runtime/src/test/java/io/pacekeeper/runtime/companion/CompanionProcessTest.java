@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Real companions of this JVM, never armed for a time that could come. */
 @EnabledOnOs(OS.LINUX)
 class CompanionProcessTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** After which a companion that does not answer is replaced, or missed. */
   private static final Duration SOON = Duration.ofSeconds(2);
@@ -58,7 +58,7 @@ class CompanionProcessTest {
   @BeforeEach
   void makeCompanion() {
     log = folder.resolve("log");
-    companion = companion(SmallCompanion.class.getName(), PATIENCE);
+    companion = companion(SmallCompanion.class.getName(), TIMEOUT);
   }
 
   @AfterEach
@@ -109,14 +109,14 @@ class CompanionProcessTest {
   void itGuardsWhenItHasAnsweredAndIsToldEverythingThroughThePipe() throws Exception {
     assertThat(companion.awaitArmed(Duration.ZERO)).isFalse();
     companion.start();
-    await().atMost(PATIENCE).until(() -> guards.get() == 1);
+    await().atMost(TIMEOUT).until(() -> guards.get() == 1);
     assertThat(companion.awaitArmed(Duration.ofMillis(50))).as("it is not armed").isFalse();
     companion.watch(watched(true));
-    assertThat(companion.awaitArmed(PATIENCE)).isTrue();
+    assertThat(companion.awaitArmed(TIMEOUT)).isTrue();
     companion.watch(watched(false));
     assertThat(companion.awaitArmed(Duration.ofMillis(50))).isFalse();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> Files.exists(log) && Files.readString(log).contains("a secret: \u00e9 + %"));
     String arguments =
         Files.readString(Path.of("/proc/" + process().orElseThrow().pid() + "/cmdline"));
@@ -138,7 +138,7 @@ class CompanionProcessTest {
 
     companion.start();
 
-    await().atMost(PATIENCE).until(() -> guards.get() == 2);
+    await().atMost(TIMEOUT).until(() -> guards.get() == 2);
   }
 
   @Test
@@ -146,14 +146,14 @@ class CompanionProcessTest {
   void aCompanionWhoseAnswersHaveNoThreadIsFollowedByAnother() {
     try (var shortage = new ThreadShortage(CompanionProcess.class)) {
       shortage.lasts(false);
-      companion = companion(SmallCompanion.class.getName(), PATIENCE);
+      companion = companion(SmallCompanion.class.getName(), TIMEOUT);
       shortage.lasts(true);
 
       companion.start();
       shortage.awaitRefusal();
     }
 
-    await().atMost(PATIENCE).until(() -> guards.get() == 1);
+    await().atMost(TIMEOUT).until(() -> guards.get() == 1);
   }
 
   /** It would write into the application's log files, or fill the pipe. */
@@ -161,7 +161,7 @@ class CompanionProcessTest {
   void itDoesNotUseTheLoggingBackendOnItsClassPath() {
     companion.start();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> Files.exists(log) && Files.readString(log).contains("it logs to "));
     assertThat(log).content().contains("it logs to org.slf4j.helpers.NOPLoggerFactory");
   }
@@ -176,12 +176,12 @@ class CompanionProcessTest {
     Files.createDirectory(folder.resolve("folder"));
     log = folder.resolve(path);
     companion.close();
-    companion = companion(SmallCompanion.class.getName(), PATIENCE);
+    companion = companion(SmallCompanion.class.getName(), TIMEOUT);
     companion.start();
     companion.watch(watched(true));
-    assertThat(companion.awaitArmed(PATIENCE)).isTrue();
+    assertThat(companion.awaitArmed(TIMEOUT)).isTrue();
     if (path.startsWith("no")) {
-      await().atMost(PATIENCE).until(() -> Files.exists(log));
+      await().atMost(TIMEOUT).until(() -> Files.exists(log));
     }
   }
 
@@ -190,13 +190,13 @@ class CompanionProcessTest {
   void jarsInsideAnApplicationsJarAreUnpackedForEachAndNothingIsLeftOver() throws Exception {
     companion.close();
     companion =
-        companion(SmallCompanion.class.getName(), PATIENCE, JarOfJars.make(folder.resolve("a b")));
+        companion(SmallCompanion.class.getName(), TIMEOUT, JarOfJars.make(folder.resolve("a b")));
     companion.watch(watched(true));
     companion.start();
-    assertThat(companion.awaitArmed(PATIENCE)).isTrue();
+    assertThat(companion.awaitArmed(TIMEOUT)).isTrue();
     Path first = unpacked(process().orElseThrow());
     process().orElseThrow().destroyForcibly();
-    await().atMost(PATIENCE).until(() -> guards.get() == 2);
+    await().atMost(TIMEOUT).until(() -> guards.get() == 2);
     assertThat(first).doesNotExist();
     Path second = unpacked(process().orElseThrow());
     companion.close();
@@ -207,9 +207,9 @@ class CompanionProcessTest {
   @Tag("thorough")
   void itDeletesTheCopiesOfItsJarsOnceItHasStarted() throws Exception {
     companion.start();
-    await().atMost(PATIENCE).until(() -> guards.get() == 1);
+    await().atMost(TIMEOUT).until(() -> guards.get() == 1);
     Path copies = unpacked(process().orElseThrow());
-    await().atMost(PATIENCE).until(() -> !Files.exists(copies));
+    await().atMost(TIMEOUT).until(() -> !Files.exists(copies));
     assertThat(guards).hasValue(1);
   }
 
@@ -228,20 +228,20 @@ class CompanionProcessTest {
   void settingsThatFillThePipeReachIt() throws Exception {
     more.put("long", "x".repeat(200_000));
     companion.close();
-    companion = companion(SmallCompanion.class.getName(), PATIENCE);
+    companion = companion(SmallCompanion.class.getName(), TIMEOUT);
     companion.start();
     companion.watch(watched(true));
-    assertThat(companion.awaitArmed(PATIENCE)).isTrue();
+    assertThat(companion.awaitArmed(TIMEOUT)).isTrue();
   }
 
   @Test
   void anotherOneTakesThePlaceOfOneThatWasKilledAndKnowsWhatToGuard() throws Exception {
     companion.watch(watched(true));
     companion.start();
-    assertThat(companion.awaitArmed(PATIENCE)).isTrue();
+    assertThat(companion.awaitArmed(TIMEOUT)).isTrue();
     process().orElseThrow().destroyForcibly();
-    await().atMost(PATIENCE).until(() -> guards.get() == 2);
-    assertThat(companion.awaitArmed(PATIENCE)).isTrue();
+    await().atMost(TIMEOUT).until(() -> guards.get() == 2);
+    assertThat(companion.awaitArmed(TIMEOUT)).isTrue();
     assertThat(missing).hasValue(0);
   }
 
@@ -251,18 +251,18 @@ class CompanionProcessTest {
     companion = companion(SmallCompanion.class.getName(), SOON);
     companion.start();
     companion.watch(watched(true));
-    assertThat(companion.awaitArmed(PATIENCE)).isTrue();
+    assertThat(companion.awaitArmed(TIMEOUT)).isTrue();
     ProcessHandle first = process().orElseThrow();
     signal(first, "-STOP");
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> {
               // Its threads stop a while after the signal: it may answer once more.
               companion.watch(watched(true));
               return !first.isAlive();
             });
-    assertThat(companion.awaitArmed(PATIENCE)).isTrue();
+    assertThat(companion.awaitArmed(TIMEOUT)).isTrue();
   }
 
   @Test
@@ -273,7 +273,7 @@ class CompanionProcessTest {
           LockSupport.parkNanos(this, Duration.ofSeconds(1).toNanos());
         };
     companion.start();
-    await().atMost(PATIENCE).until(() -> guards.get() == 1);
+    await().atMost(TIMEOUT).until(() -> guards.get() == 1);
     assertThat(companion.awaitArmed(Duration.ofSeconds(20))).isTrue();
   }
 
@@ -281,7 +281,7 @@ class CompanionProcessTest {
   void sayingSomethingNeverBlocksThoughNobodyReads() throws Exception {
     companion.start();
     companion.watch(watched(true));
-    assertThat(companion.awaitArmed(PATIENCE)).isTrue();
+    assertThat(companion.awaitArmed(TIMEOUT)).isTrue();
     signal(process().orElseThrow(), "-STOP");
     long begun = System.nanoTime();
     for (int i = 0; i < 100_000; i++) {
@@ -295,7 +295,7 @@ class CompanionProcessTest {
     companion.close();
     companion = companion("no.such.Main", SOON);
     companion.start();
-    await().atMost(PATIENCE).until(() -> missing.get() == 1);
+    await().atMost(TIMEOUT).until(() -> missing.get() == 1);
     assertThat(guards).hasValue(0);
   }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** The reactions of a companion to messages and ticks of the clock. */
 class CompanionWatchTest {
-  private static final long PATIENCE = 1_000_000_000L;
+  private static final long TIMEOUT = 1_000_000_000L;
 
   private final List<String> deeds = new ArrayList<>();
   private final List<String> answers = new ArrayList<>();
@@ -41,10 +41,10 @@ class CompanionWatchTest {
         }
       };
 
-  private final DeathRecord record =
-      new DeathRecord() {
+  private final DeathReporter record =
+      new DeathReporter() {
         @Override
-        public void open(Voice voice) {}
+        public void open(Log log) {}
 
         @Override
         public void killed(String reason) {
@@ -77,8 +77,8 @@ class CompanionWatchTest {
             nanos += pause;
           }
         };
-    DeathRecord.Voice voice =
-        new DeathRecord.Voice() {
+    DeathReporter.Log log =
+        new DeathReporter.Log() {
           @Override
           public void say(String sentence) {}
 
@@ -93,7 +93,7 @@ class CompanionWatchTest {
             return feed.poll();
           }
         };
-    new CompanionWatch(target, record, time, answers::add, voice, PATIENCE).watch(polling);
+    new CompanionWatch(target, record, time, answers::add, log, TIMEOUT).watch(polling);
   }
 
   private static String armed(int number, long killAt) {

@@ -20,15 +20,15 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class HostCleanupTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
   private final Store store = new Store();
   private final AtomicLong moreTime = new AtomicLong();
 
   private void cleanUp(Duration longest, Runnable stops) {
     new HostCleanup(
-            store, new Agents(longest, stops), store, PATIENCE.toNanos(), moreTime::addAndGet)
-        .confirm("i1", System.nanoTime() + PATIENCE.toNanos());
+            store, new Agents(longest, stops), store, TIMEOUT.toNanos(), moreTime::addAndGet)
+        .confirm("i1", System.nanoTime() + TIMEOUT.toNanos());
   }
 
   @Test
@@ -36,7 +36,7 @@ class HostCleanupTest {
     cleanUp(Duration.ofMinutes(10), () -> {});
 
     assertThat(store.reported).containsExactly(Host.STOPPING, Host.STOPPED);
-    assertThat(moreTime).hasValue(PATIENCE.plusMinutes(10).toNanos());
+    assertThat(moreTime).hasValue(TIMEOUT.plusMinutes(10).toNanos());
   }
 
   @Test
@@ -62,7 +62,7 @@ class HostCleanupTest {
     assertThat(store.reported).containsExactly(Host.STOPPING, Host.UNKNOWN);
   }
 
-  private static final class Store implements DeathRecord, DeathRecord.Voice {
+  private static final class Store implements DeathReporter, DeathReporter.Log {
     final List<Host> reported = new ArrayList<>();
 
     @Override
@@ -77,7 +77,7 @@ class HostCleanupTest {
     }
 
     @Override
-    public void open(Voice voice) {}
+    public void open(Log voice) {}
 
     @Override
     public void close() {}
@@ -89,7 +89,7 @@ class HostCleanupTest {
     public void warn(String sentence) {}
   }
 
-  private record Agents(Duration longestStopAll, Runnable stops) implements AgentHost {
+  private record Agents(Duration maxStopAll, Runnable stops) implements AgentHost {
     @Override
     public boolean hasList() {
       return true;

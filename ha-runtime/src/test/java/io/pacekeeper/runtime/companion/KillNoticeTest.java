@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 @EnabledOnOs(OS.LINUX)
 class KillNoticeTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir Path folder;
   private final List<Process> started = new ArrayList<>();
@@ -78,10 +78,10 @@ class KillNoticeTest {
   }
 
   private void awaitKilledAndReported(Process jvm) throws InterruptedException {
-    assertThat(jvm.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(jvm.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(jvm.exitValue()).isEqualTo(137);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(folder.resolve("log")).content().contains(" is gone"));
   }
 
@@ -115,7 +115,7 @@ class KillNoticeTest {
                   classPath,
                   SmallCompanion.class.getName(),
                   new TreeMap<>(Map.of(CompanionLaunch.LOG, args[1]))),
-              new CompanionProcess.Terms(PATIENCE, PATIENCE, PATIENCE),
+              new CompanionProcess.Terms(TIMEOUT, TIMEOUT, TIMEOUT),
               new Jvm());
       System.err.println("its own last line");
       if (args[0].equals("rambles")) {

@@ -9,11 +9,11 @@ final class SmallCompanion {
   public static void main(String[] args) {
     CompanionProgram.run(
         settings ->
-            new DeathRecord() {
+            new DeathReporter() {
               @Override
-              public void open(Voice voice) {
-                voice.say("it was told " + settings.get("told"));
-                voice.say("it logs to " + LoggerFactory.getILoggerFactory().getClass().getName());
+              public void open(Log log) {
+                log.say("it was told " + settings.get("told"));
+                log.say("it logs to " + LoggerFactory.getILoggerFactory().getClass().getName());
               }
 
               @Override

@@ -24,7 +24,7 @@ public final class RecordingOuterGuard implements OuterGuard {
   }
 
   @Override
-  public boolean awaitArmed(Duration patience) {
+  public boolean awaitArmed(Duration timeout) {
     return answers;
   }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class PublishedTextsTest extends OperationRunnerFixture {
-  private static final String LONG = "x".repeat(PublishedTexts.LONGEST_VALUE);
+  private static final String LONG = "x".repeat(PublishedTexts.MAX_VALUE);
   private Activation ledger;
 
   @BeforeEach
@@ -51,7 +51,7 @@ class PublishedTextsTest extends OperationRunnerFixture {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> ledger.publish("my key", "1"))
         .withMessageContaining("it is 'my key'");
-    for (int i = 0; i < PublishedTexts.MOST_KEYS; i++) {
+    for (int i = 0; i < PublishedTexts.MAX_KEYS; i++) {
       ledger.publish("key" + i, "1");
     }
     assertThatIllegalArgumentException()
@@ -65,7 +65,7 @@ class PublishedTextsTest extends OperationRunnerFixture {
 
   @Test
   void theServicesOfANodeShareALimitAndWhatEndsMakesRoom() throws Exception {
-    for (int i = 0; i < PublishedTexts.MOST_KEYS; i++) {
+    for (int i = 0; i < PublishedTexts.MAX_KEYS; i++) {
       ledger.publish("key" + i, LONG);
     }
     mailbox.clear();

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RandomOperator {
   /** What is left behind ends so much after it was wanted, so that a healed cluster serves. */
-  private static final int LONGEST_SECONDS = 20;
+  private static final int MAX_SECONDS = 20;
 
   private static final long CLEANUP_AGAIN = Duration.ofSeconds(5).toNanos();
 
@@ -59,7 +59,7 @@ final class RandomOperator {
    * @param clocksAreRight whether the cluster knows when that is
    */
   void repair(boolean clocksAreRight) {
-    Instant soon = clocksAreRight ? cluster.wall().plusSeconds(LONGEST_SECONDS) : Instant.MIN;
+    Instant soon = clocksAreRight ? cluster.wall().plusSeconds(MAX_SECONDS) : Instant.MIN;
     DirectivesDocument wanted = read(DocumentKey.DIRECTIVES, DirectivesDocument.class);
     if (store.log().get(DocumentKey.DIRECTIVES) != null) {
       store.write(
@@ -108,7 +108,7 @@ final class RandomOperator {
 
   private @Nullable Instant end() {
     return random.chance(0.7)
-        ? cluster.wall().plus(Duration.ofMillis(random.between(1, LONGEST_SECONDS * 1000L)))
+        ? cluster.wall().plus(Duration.ofMillis(random.between(1, MAX_SECONDS * 1000L)))
         : null;
   }
 

@@ -39,7 +39,7 @@ final class MemoryWorld implements World {
   private static final long CONNECT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** How long, in real time, a test waits for what threads of its own may still do. */
-  private static final Duration PATIENCE_WITH_OTHERS = Duration.ofSeconds(2);
+  private static final Duration OTHER_THREADS_TIMEOUT = Duration.ofSeconds(2);
 
   private static final long LOOK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -47,7 +47,7 @@ final class MemoryWorld implements World {
   private final Timeline timeline = new ReadableTimeline();
   private final SimulatedStore store =
       new SimulatedStore(timeline, new QuietNetwork(), SESSION_TIMEOUT);
-  private final Duration patience;
+  private final Duration waitTimeout;
   private final Set<String> cutOff = new HashSet<>();
   private final ReentrantLock turn = new ReentrantLock();
   private final Queue<Runnable> fromOthers = new ConcurrentLinkedQueue<>();
@@ -93,8 +93,8 @@ final class MemoryWorld implements World {
     }
   }
 
-  MemoryWorld(Duration patience) {
-    this.patience = patience;
+  MemoryWorld(Duration waitTimeout) {
+    this.waitTimeout = waitTimeout;
   }
 
   @Override
@@ -111,7 +111,7 @@ final class MemoryWorld implements World {
   }
 
   @Override
-  public Duration longestWait() {
+  public Duration maxWait() {
     return Duration.ofMinutes(5);
   }
 
@@ -123,9 +123,9 @@ final class MemoryWorld implements World {
     }
     turn.lock();
     try {
-      long patientUntil = System.nanoTime() + PATIENCE_WITH_OTHERS.toNanos();
+      long deadline = System.nanoTime() + OTHER_THREADS_TIMEOUT.toNanos();
       while (!runAll(atMost, until)) {
-        if (atMost.isZero() || !awaitOthers(patientUntil, until)) {
+        if (atMost.isZero() || !awaitOthers(deadline, until)) {
           return false;
         }
       }
@@ -160,9 +160,9 @@ final class MemoryWorld implements World {
   }
 
   /** Waits for news from threads that the test does not know, while time stands still. */
-  private boolean awaitOthers(long patientUntil, BooleanSupplier until) {
+  private boolean awaitOthers(long deadline, BooleanSupplier until) {
     while (fromOthers.isEmpty() && !until.getAsBoolean()) {
-      if (System.nanoTime() - patientUntil >= 0 || Thread.currentThread().isInterrupted()) {
+      if (System.nanoTime() - deadline >= 0 || Thread.currentThread().isInterrupted()) {
         return false;
       }
       LockSupport.parkNanos(this, LOOK_EVERY_NANOS);
@@ -206,7 +206,7 @@ final class MemoryWorld implements World {
 
   @Override
   public ServiceThreads newThreads(String node) {
-    return new TurnThreads(node, patience);
+    return new TurnThreads(node, waitTimeout);
   }
 
   @Override

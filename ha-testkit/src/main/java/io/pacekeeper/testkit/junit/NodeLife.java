@@ -126,7 +126,7 @@ final class NodeLife {
             new Controller(options, Scheduler::schedule, 0),
             new NodeLoop.Handlers(
                 link.layer(),
-                new PatientRunner(),
+                new WaitingRunner(),
                 new DeviceCaller(setup.fencing().devices(), threads, world),
                 guard,
                 () -> new Input.Measured(0, 0),
@@ -153,7 +153,7 @@ final class NodeLife {
   }
 
   /** Gives interrupted operations the time to return. */
-  private final class PatientRunner implements OperationRunner {
+  private final class WaitingRunner implements OperationRunner {
     @Override
     public void run(Effect.RunOperation operation, Consumer<? super Input> mailbox) {
       operations.run(operation, mailbox);

@@ -75,7 +75,7 @@ final class StoreWorld implements World {
   }
 
   @Override
-  public Duration longestWait() {
+  public Duration maxWait() {
     return Duration.ofMinutes(1);
   }
 

@@ -39,7 +39,7 @@ public final class TestCluster implements AutoCloseable {
   private static final String ADMIN = "test-admin";
 
   /** In real time, how long a callback may take. */
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** How long the cluster gets to finish what it has begun. */
   private static final Duration REACTION = Duration.ofSeconds(1);
@@ -79,7 +79,7 @@ public final class TestCluster implements AutoCloseable {
 
   /** Creates a cluster in memory, in a time that passes only while the test waits. */
   public static TestCluster inMemory(int nodes) {
-    return new TestCluster(nodes, new MemoryWorld(PATIENCE));
+    return new TestCluster(nodes, new MemoryWorld(TIMEOUT));
   }
 
   /** Creates a cluster on a ZooKeeper server in this JVM, in real time. */
@@ -275,7 +275,7 @@ public final class TestCluster implements AutoCloseable {
       throw new IllegalStateException(service + " is not active: call awaitActive first");
     }
     failingMonitors.add(service);
-    if (!run(world.longestWait(), () -> !failingMonitors.contains(service))) {
+    if (!run(world.maxWait(), () -> !failingMonitors.contains(service))) {
       failingMonitors.remove(service);
       throw new IllegalStateException(
           service
@@ -314,11 +314,11 @@ public final class TestCluster implements AutoCloseable {
 
   private String awaitActive(
       String service, String where, java.util.function.Predicate<String> right) {
-    if (!run(world.longestWait(), () -> activeOn(service).stream().anyMatch(right))) {
+    if (!run(world.maxWait(), () -> activeOn(service).stream().anyMatch(right))) {
       throw new AssertionError(
           record.withHistory(
               "%s is not active on %s within %s minutes. %s"
-                  .formatted(service, where, world.longestWait().toMinutes(), explain(service))));
+                  .formatted(service, where, world.maxWait().toMinutes(), explain(service))));
     }
     return activeOn(service).stream().filter(right).findFirst().orElseThrow();
   }
@@ -338,11 +338,11 @@ public final class TestCluster implements AutoCloseable {
    * ZooKeeper.
    */
   public void await(BooleanSupplier condition) {
-    if (!run(world.longestWait(), condition)) {
+    if (!run(world.maxWait(), condition)) {
       throw new AssertionError(
           record.withHistory(
               "what the test waits for did not happen within %s minutes"
-                  .formatted(world.longestWait().toMinutes())));
+                  .formatted(world.maxWait().toMinutes())));
     }
   }
 
@@ -427,7 +427,7 @@ public final class TestCluster implements AutoCloseable {
             }
             return true;
           });
-      world.run(world.longestWait(), () -> leaving.stream().allMatch(NodeLife::isOver));
+      world.run(world.maxWait(), () -> leaving.stream().allMatch(NodeLife::isOver));
       former.forEach(TestNode::cleanUp);
     } finally {
       world.close();

@@ -153,7 +153,7 @@ final class TestNode implements HaNode {
   public void join() {
     start();
     NodeLife joining = life;
-    if (joining != null && !world.run(world.longestWait(), joining::isJoined)) {
+    if (joining != null && !world.run(world.maxWait(), joining::isJoined)) {
       throw new JoinException(name(), joining.lastWord());
     }
   }
@@ -311,7 +311,7 @@ final class TestNode implements HaNode {
     if (leaving != null) {
       leaving.leave("leave was called");
       if (world.isTest()) {
-        world.run(world.longestWait(), leaving::isOver);
+        world.run(world.maxWait(), leaving::isOver);
       }
     }
     return CompletableFuture.completedFuture(null);

@@ -17,7 +17,7 @@ final class TurnThreads implements ServiceThreads {
   private static final InheritableThreadLocal<@Nullable NodeThreads> NODE =
       new InheritableThreadLocal<>();
 
-  private final Duration patience;
+  private final Duration timeout;
   private final NodeThreads group;
   private final ExecutorService threads;
   private final ReentrantLock lock = new ReentrantLock();
@@ -56,10 +56,10 @@ final class TurnThreads implements ServiceThreads {
   /**
    * Creates the threads.
    *
-   * @param patience how long a task may take, in real time, before it hangs
+   * @param timeout how long a task may take, in real time, before it hangs
    */
-  TurnThreads(String node, Duration patience) {
-    this.patience = patience;
+  TurnThreads(String node, Duration timeout) {
+    this.timeout = timeout;
     this.group = new NodeThreads(node);
     this.threads =
         Executors.newCachedThreadPool(
@@ -153,7 +153,7 @@ final class TurnThreads implements ServiceThreads {
   }
 
   private void await() {
-    long left = patience.toNanos();
+    long left = timeout.toNanos();
     boolean interrupted = false;
     lock.lock();
     try {

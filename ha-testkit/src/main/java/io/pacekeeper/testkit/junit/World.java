@@ -22,7 +22,7 @@ interface World extends AutoCloseable {
   Clock clock();
 
   /** Returns how long the cluster may take until it is as the test wants it. */
-  Duration longestWait();
+  Duration maxWait();
 
   /**
    * Lets time pass until a condition holds.

@@ -41,7 +41,7 @@ final class RandomLife {
     NEW_NAMES
   }
 
-  private static final int MOST_NODES = 5;
+  private static final int MAX_NODES = 5;
 
   /** A node that joins less than this before the end of another may count as its replacement. */
   private static final Duration SURGE = Duration.ofSeconds(310);
@@ -126,14 +126,14 @@ final class RandomLife {
   }
 
   private boolean grow() {
-    if (living().size() >= MOST_NODES) {
+    if (living().size() >= MAX_NODES) {
       return false;
     }
     life.tell("scale up");
     do {
       life.start(newName(), release);
       pause();
-    } while (living().size() < MOST_NODES && random.chance(0.4));
+    } while (living().size() < MAX_NODES && random.chance(0.4));
     return true;
   }
 
@@ -179,7 +179,7 @@ final class RandomLife {
   }
 
   private boolean worker() {
-    if (!model.hasOneRelease() || living().size() >= MOST_NODES) {
+    if (!model.hasOneRelease() || living().size() >= MAX_NODES) {
       return false;
     }
     life.tell("a worker");

@@ -1,7 +1,7 @@
 package io.pacekeeper.testkit.simulation;
 
 import io.pacekeeper.runtime.companion.CompanionWatch;
-import io.pacekeeper.runtime.companion.DeathRecord;
+import io.pacekeeper.runtime.companion.DeathReporter;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.store.StoreClient;
 import io.pacekeeper.testkit.time.ProcessTimeline;
@@ -36,7 +36,7 @@ public final class SimulatedCompanion {
   private final SkewedClock clock;
   private final ProcessTimeline timeline;
   private final StoreClient layer;
-  private final SimulatedDeathRecord record;
+  private final SimulatedDeathReporter record;
   private final CompanionWatch watch;
   private final Consumer<? super SimulatedCompanion> ended;
   private final Deque<String> pipe = new ArrayDeque<>();
@@ -67,8 +67,8 @@ public final class SimulatedCompanion {
     this.timeline = new ProcessTimeline(cluster.queue());
     this.runsSince = timeline.nanos();
     this.layer = new StoreClient(cluster.store(), timeline, name);
-    DeathRecord.Voice voice =
-        new DeathRecord.Voice() {
+    DeathReporter.Log log =
+        new DeathReporter.Log() {
           @Override
           public void say(String sentence) {
             cluster.happen(new Happening.Said(name, sentence));
@@ -80,17 +80,17 @@ public final class SimulatedCompanion {
           }
         };
     this.record =
-        new SimulatedDeathRecord(
+        new SimulatedDeathReporter(
             cluster,
             cluster.nodeOf(name),
             layer,
             timeline,
             clock,
-            voice,
+            log,
             () -> end("it has finished"));
-    long patience = cluster.options().lease().length().multipliedBy(2).toNanos();
-    this.watch = new CompanionWatch(new Jvm(), record, new Time(), answers, voice, patience);
-    record.open(voice);
+    long timeout = cluster.options().lease().length().multipliedBy(2).toNanos();
+    this.watch = new CompanionWatch(new Jvm(), record, new Time(), answers, log, timeout);
+    record.open(log);
   }
 
   private final class Jvm implements CompanionWatch.Target {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimulatedOperations implements OperationRunner {
   /** How long what is to begin waits for a companion, as in the production runtime. */
-  private static final long OUTER_PATIENCE_NANOS = 1_000_000_000;
+  private static final long OUTER_TIMEOUT_NANOS = 1_000_000_000;
 
   private static final long OUTER_LOOK_NANOS = 50_000_000;
 
@@ -80,7 +80,7 @@ public final class SimulatedOperations implements OperationRunner {
     if (calls.put(operation.id(), call) != null) {
       throw new IllegalStateException("the id of " + operation + " was used before");
     }
-    timeline.after(behaviour.threadNanos(), () -> await(call, OUTER_PATIENCE_NANOS));
+    timeline.after(behaviour.threadNanos(), () -> await(call, OUTER_TIMEOUT_NANOS));
   }
 
   @Override
@@ -145,15 +145,15 @@ public final class SimulatedOperations implements OperationRunner {
   }
 
   /** Waits for the companion before it begins a start, if one is required; not for long. */
-  private void await(Call call, long patienceNanos) {
+  private void await(Call call, long timeoutNanos) {
     Operation operation = call.effect.operation();
     boolean grants = operation == Operation.START || operation == Operation.PROMOTE;
     if (!grants || !call.effect.right().exclusive() || permitted.getAsBoolean()) {
       begin(call);
-    } else if (patienceNanos <= 0) {
+    } else if (timeoutNanos <= 0) {
       answer(call, new Input.OperationRefused(call.effect.id()));
     } else {
-      timeline.after(OUTER_LOOK_NANOS, () -> await(call, patienceNanos - OUTER_LOOK_NANOS));
+      timeline.after(OUTER_LOOK_NANOS, () -> await(call, timeoutNanos - OUTER_LOOK_NANOS));
     }
   }
 

@@ -24,7 +24,7 @@ public record SimulatedPlacement(PlacementOptions options, SortedMap<String, Int
   public static final String MEMORY = "memory";
 
   /** More than one resource takes. */
-  static final int MOST = 12;
+  static final int MAX_PER_RESOURCE = 12;
 
   /** More than all resources can take together. */
   static final int ENOUGH = 1_000;

@@ -122,7 +122,10 @@ public record SimulatedResources(
     return new SimulatedResources(
         once,
         definitions.stream()
-            .map(one -> SimulatedPlacement.taking(one, random.below(SimulatedPlacement.MOST)))
+            .map(
+                one ->
+                    SimulatedPlacement.taking(
+                        one, random.below(SimulatedPlacement.MAX_PER_RESOURCE)))
             .toList(),
         contradictory);
   }

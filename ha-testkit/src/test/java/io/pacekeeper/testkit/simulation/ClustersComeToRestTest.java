@@ -38,7 +38,7 @@ class ClustersComeToRestTest {
   };
 
   /** After so many decisions a cluster is taken not to come to rest. */
-  private static final int MOST_DECISIONS = 6;
+  private static final int MAX_DECISIONS = 6;
 
   /** How often something happens to a cluster. */
   private static final int CHANGES = 3;
@@ -112,7 +112,7 @@ class ClustersComeToRestTest {
 
   private static boolean comesToRest(long seed, RandomCluster cluster) {
     Set<String> restartedUnpromoted = Set.of();
-    for (int i = 0; i < MOST_DECISIONS; i++) {
+    for (int i = 0; i < MAX_DECISIONS; i++) {
       Transition transition = cluster.decide();
       assertThat(transition)
           .as("seed %s, with every resource placed by the engine", seed)

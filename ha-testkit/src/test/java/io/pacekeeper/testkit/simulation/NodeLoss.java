@@ -49,7 +49,7 @@ final class NodeLoss {
   /** Longer than a report waits for open operations. */
   private static final Duration ROUND = Duration.ofMillis(1_200);
 
-  private static final int MOST_ROUNDS = 200;
+  private static final int MAX_ROUNDS = 200;
   private static final List<Integer> SCORES = List.of(50, -50, 500, -500, -Score.INFINITY);
 
   private record Call(String node, Effect.RunOperation run) {
@@ -96,7 +96,7 @@ final class NodeLoss {
     recording = true;
     lose(victim, way);
     for (int round = 0; !open.isEmpty(); round++) {
-      if (round == MOST_ROUNDS) {
+      if (round == MAX_ROUNDS) {
         throw new AssertionError("the cluster does not come to rest: " + rounds);
       }
       rounds.add(open.stream().map(Call::toString).sorted().toList());

@@ -49,7 +49,7 @@ class RandomStatusTest {
   private static final int CLUSTERS =
       Integer.getInteger("status.clusters", Boolean.getBoolean("pacekeeper.thorough") ? 1_000 : 0);
 
-  private static final int MOST_DECISIONS = 10;
+  private static final int MAX_DECISIONS = 10;
 
   /** Clusters in which what followed a promotion or a member of a group was once missed. */
   private static final long[] FOUND_BEFORE = {223, 539};
@@ -104,7 +104,7 @@ class RandomStatusTest {
 
   private static Cib atRest(Cib cib) {
     Cib then = cib;
-    for (int i = 0; i < MOST_DECISIONS; i++) {
+    for (int i = 0; i < MAX_DECISIONS; i++) {
       Transition transition = Scheduler.schedule(then, NOW);
       if (transition.actions().isEmpty()) {
         return then;

@@ -258,7 +258,7 @@ class TimelineTest {
   void theHistoryKeepsABoundedNumberOfRunsOfNodesThatHaveGone() {
     start(
         5,
-        IntStream.range(0, RunLog.MOST_RUNS)
+        IntStream.range(0, RunLog.MAX_RUNS)
             .mapToObj(i -> resource("c" + i).cloned(clone -> {}).build().definition())
             .toList());
 
@@ -293,7 +293,7 @@ class TimelineTest {
   @Test
   @Tag("thorough")
   void fullLogsAndAFullHistoryLeaveOutOnlyWhatIsOld() {
-    int many = RunLog.MOST_RUNS + 10;
+    int many = RunLog.MAX_RUNS + 10;
     start(
         2,
         IntStream.range(0, many)
@@ -302,7 +302,7 @@ class TimelineTest {
     standby("node1", true);
     cluster.runFor(ofSeconds(5));
 
-    assertThat(Objects.requireNonNull(report("node1").log()).runs()).hasSize(RunLog.MOST_RUNS);
+    assertThat(Objects.requireNonNull(report("node1").log()).runs()).hasSize(RunLog.MAX_RUNS);
     assertThat(recording.compare().mistakes()).isEmpty();
 
     configure(usual -> withHistoryLimit(usual, 2));

@@ -36,10 +36,10 @@ import org.jspecify.annotations.Nullable;
 /** Reads the documents of a {@link PreparedDeath} from ZooKeeper whenever they change. */
 final class PlanFollower {
   /** A larger document might not fit into the companion's heap, which would end it. */
-  private static final int MOST_BYTES = 400_000;
+  private static final int MAX_BYTES = 400_000;
 
-  private static final int MOST_TOKENS = 30_000;
-  private static final int DEEPEST = 16;
+  private static final int MAX_TOKENS = 30_000;
+  private static final int MAX_DEPTH = 16;
   private static final int REHEARSALS = 200;
   private static final Duration LOOK_AGAIN = Duration.ofMinutes(1);
 
@@ -122,12 +122,12 @@ final class PlanFollower {
     boolean isLease = key.kind() == DocumentKey.Kind.LEASE;
     Stat stat = zooKeeper.exists(paths.of(key), watcher);
     if (stat == null
-        || stat.getDataLength() > MOST_BYTES
+        || stat.getDataLength() > MAX_BYTES
         || stat.getNumChildren() > (isLease ? 1 : 0)) {
       return null;
     }
     byte[] bytes = zooKeeper.getData(paths.of(key), false, stat);
-    DocumentFormat.requireWithin(bytes, DEEPEST, MOST_TOKENS);
+    DocumentFormat.requireWithin(bytes, MAX_DEPTH, MAX_TOKENS);
     ObjectNode json = DocumentFormat.parse(bytes);
     if (key.kind() == DocumentKey.Kind.MEMBER) {
       CodeList.takeName(json);

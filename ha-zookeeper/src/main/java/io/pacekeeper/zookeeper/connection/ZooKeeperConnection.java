@@ -40,10 +40,10 @@ public final class ZooKeeperConnection implements AutoCloseable {
   private static final int LOGIN_AGAIN_LOOKS = 5;
 
   /** The fewest looks that a handle has for its first connection, and for an answer. */
-  private static final int PATIENT_LOOKS = 20;
+  private static final int MAX_LOOKS = 20;
 
   /** After so many clients in a row that broke or could not be created, a restart may help more. */
-  static final int MOST_FAULTS = 60;
+  static final int MAX_FAULTS = 60;
 
   /** Hears of the connection, on ZooKeeper's event thread or the supervisor. Must not block. */
   public interface Listener {
@@ -204,10 +204,10 @@ public final class ZooKeeperConnection implements AutoCloseable {
       log.warn("the ZooKeeper client of {} is replaced: {}", options.describe(), fault);
     } else if (handle.isSpent()) {
       replace(handle);
-    } else if (handle.connected || handle.unconnectedLooks > PATIENT_LOOKS / 2) {
+    } else if (handle.connected || handle.unconnectedLooks > MAX_LOOKS / 2) {
       faults = 0;
     }
-    if (faults >= MOST_FAULTS) {
+    if (faults >= MAX_FAULTS) {
       String why = fault == null ? obstacle() : fault;
       HaException broken =
           new HaException(
@@ -357,7 +357,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
         return "it has failed to handle an event";
       }
       // The client swallows what a callback throws. A silent server is noticed long before.
-      return connected && unansweredLooks > patientLooks() ? "it has lost an answer" : null;
+      return connected && unansweredLooks > maxLooks() ? "it has lost an answer" : null;
     }
 
     /** Returns whether this client is unlikely to connect again. */
@@ -376,11 +376,11 @@ public final class ZooKeeperConnection implements AutoCloseable {
       // Servers that have lost their data would refuse the session forever.
       return wasConnected
           ? System.nanoTime() - lostNanos > TimeUnit.MILLISECONDS.toNanos(mine.getSessionTimeout())
-          : unconnectedLooks > 2 * patientLooks();
+          : unconnectedLooks > 2 * maxLooks();
     }
 
-    private long patientLooks() {
-      return Math.max(PATIENT_LOOKS, options.sessionTimeout().toNanos() / lookNanos);
+    private long maxLooks() {
+      return Math.max(MAX_LOOKS, options.sessionTimeout().toNanos() / lookNanos);
     }
 
     /**

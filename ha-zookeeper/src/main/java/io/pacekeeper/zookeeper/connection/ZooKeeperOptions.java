@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param chroot the path below which the clusters are
  * @param cluster the cluster's name
  * @param sessionTimeout the session timeout that is asked for; the servers may grant another one
- * @param patience how long a server may leave everything unanswered until the next one is tried, if
- *     there are several; at least two seconds
+ * @param serverTimeout how long a server may leave everything unanswered until the next one is
+ *     tried, if there are several; at least two seconds
  * @param credentials who this is, by a password, or null if it is nobody or proves it otherwise
  * @param identities whom a cluster that is created is for, where the nodes prove by a certificate
  *     or a login who they are; each as {@link Identity} writes it
@@ -35,7 +35,7 @@ public record ZooKeeperOptions(
     String chroot,
     String cluster,
     Duration sessionTimeout,
-    Duration patience,
+    Duration serverTimeout,
     @Nullable Credentials credentials,
     SortedSet<String> identities,
     Map<String, String> properties,
@@ -46,14 +46,14 @@ public record ZooKeeperOptions(
   /** The session timeout that is asked for unless told otherwise: 30 seconds. */
   static final Duration DEFAULT_SESSION_TIMEOUT = Duration.ofSeconds(30);
 
-  /** The patience with a server unless told otherwise: a quarter of the default lease. */
-  private static final Duration DEFAULT_PATIENCE = Duration.ofSeconds(5);
+  /** The default timeout of a server: a quarter of the default lease. */
+  private static final Duration DEFAULT_SERVER_TIMEOUT = Duration.ofSeconds(5);
 
   /**
    * A healthy server on a busy machine may take nearly this long; whoever left it would be worse
    * off.
    */
-  private static final Duration LEAST_PATIENCE = Duration.ofSeconds(2);
+  private static final Duration MIN_SERVER_TIMEOUT = Duration.ofSeconds(2);
 
   /** The system property that says where Java's login configuration is. */
   private static final String LOGIN_CONFIGURATION = "java.security.auth.login.config";
@@ -61,7 +61,7 @@ public record ZooKeeperOptions(
   /**
    * How large a reply may be; larger than any request, so that whatever was written can be read.
    */
-  private static final int LARGEST_REPLY = 4 * 1024 * 1024;
+  private static final int MAX_REPLY = 4 * 1024 * 1024;
 
   public ZooKeeperOptions {
     requireConnectString(connectString);
@@ -72,7 +72,7 @@ public record ZooKeeperOptions(
           "the session timeout must be one millisecond or longer, but it is "
               + Durations.format(sessionTimeout));
     }
-    patience = atLeast(patience);
+    serverTimeout = atLeast(serverTimeout);
     identities = Collections.unmodifiableSortedSet(new TreeSet<>(identities));
     identities.forEach(Identity::parse);
     properties = Map.copyOf(properties);
@@ -85,7 +85,7 @@ public record ZooKeeperOptions(
         DEFAULT_CHROOT,
         cluster,
         DEFAULT_SESSION_TIMEOUT,
-        DEFAULT_PATIENCE,
+        DEFAULT_SERVER_TIMEOUT,
         null,
         new TreeSet<>(),
         Map.of(),
@@ -98,7 +98,7 @@ public record ZooKeeperOptions(
         path,
         cluster,
         sessionTimeout,
-        patience,
+        serverTimeout,
         credentials,
         identities,
         properties,
@@ -111,7 +111,7 @@ public record ZooKeeperOptions(
         chroot,
         name,
         sessionTimeout,
-        patience,
+        serverTimeout,
         credentials,
         identities,
         properties,
@@ -124,14 +124,14 @@ public record ZooKeeperOptions(
         chroot,
         cluster,
         timeout,
-        patience,
+        serverTimeout,
         credentials,
         identities,
         properties,
         creating);
   }
 
-  public ZooKeeperOptions withPatience(Duration time) {
+  public ZooKeeperOptions withServerTimeout(Duration time) {
     return new ZooKeeperOptions(
         connectString,
         chroot,
@@ -150,7 +150,7 @@ public record ZooKeeperOptions(
         chroot,
         cluster,
         sessionTimeout,
-        patience,
+        serverTimeout,
         who,
         identities,
         properties,
@@ -163,7 +163,7 @@ public record ZooKeeperOptions(
         chroot,
         cluster,
         sessionTimeout,
-        patience,
+        serverTimeout,
         credentials,
         new TreeSet<>(nodes),
         properties,
@@ -178,7 +178,7 @@ public record ZooKeeperOptions(
         chroot,
         cluster,
         sessionTimeout,
-        patience,
+        serverTimeout,
         credentials,
         identities,
         more,
@@ -192,7 +192,7 @@ public record ZooKeeperOptions(
         chroot,
         cluster,
         sessionTimeout,
-        patience,
+        serverTimeout,
         credentials,
         identities,
         properties,
@@ -206,7 +206,7 @@ public record ZooKeeperOptions(
         chroot,
         cluster,
         sessionTimeout,
-        patience,
+        serverTimeout,
         credentials,
         identities,
         properties,
@@ -221,11 +221,11 @@ public record ZooKeeperOptions(
    * Returns the ensemble's servers, none of which has long for a connection if there are others.
    */
   EnsembleServers servers() {
-    return new EnsembleServers(connectString, sessionTimeout, atLeast(patience.dividedBy(2)));
+    return new EnsembleServers(connectString, sessionTimeout, atLeast(serverTimeout.dividedBy(2)));
   }
 
   private static Duration atLeast(Duration time) {
-    return time.compareTo(LEAST_PATIENCE) < 0 ? LEAST_PATIENCE : time;
+    return time.compareTo(MIN_SERVER_TIMEOUT) < 0 ? MIN_SERVER_TIMEOUT : time;
   }
 
   /** Returns whether a client that leaves its server can go to another one. */
@@ -259,7 +259,7 @@ public record ZooKeeperOptions(
     // Watches are set once a handle, and must be there again when it reconnects.
     config.setProperty(ZKClientConfig.DISABLE_AUTO_WATCH_RESET, "false");
     if (config.getProperty(ZKConfig.JUTE_MAXBUFFER) == null) {
-      config.setProperty(ZKConfig.JUTE_MAXBUFFER, Integer.toString(LARGEST_REPLY));
+      config.setProperty(ZKConfig.JUTE_MAXBUFFER, Integer.toString(MAX_REPLY));
     }
     return config;
   }

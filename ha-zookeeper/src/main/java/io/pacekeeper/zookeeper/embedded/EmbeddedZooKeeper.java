@@ -27,8 +27,8 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
   /** The unit in which the server counts time; sessions end on a multiple of it. */
   private static final Duration TICK = Duration.ofMillis(500);
 
-  private static final Duration SHORTEST_SESSION = Duration.ofSeconds(1);
-  private static final Duration LONGEST_SESSION = Duration.ofSeconds(60);
+  private static final Duration MIN_SESSION = Duration.ofSeconds(1);
+  private static final Duration MAX_SESSION = Duration.ofSeconds(60);
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
   private static final int PREALLOCATED_KILOBYTES = 1024;
 
@@ -141,8 +141,8 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     properties.setProperty("clientPortAddress", "127.0.0.1");
     properties.setProperty("clientPort", Integer.toString(port));
     properties.setProperty("tickTime", Long.toString(TICK.toMillis()));
-    properties.setProperty("minSessionTimeout", Long.toString(SHORTEST_SESSION.toMillis()));
-    properties.setProperty("maxSessionTimeout", Long.toString(LONGEST_SESSION.toMillis()));
+    properties.setProperty("minSessionTimeout", Long.toString(MIN_SESSION.toMillis()));
+    properties.setProperty("maxSessionTimeout", Long.toString(MAX_SESSION.toMillis()));
     properties.setProperty("maxClientCnxns", "0");
     properties.setProperty("admin.enableServer", "false");
     properties.setProperty("preAllocSize", Integer.toString(PREALLOCATED_KILOBYTES));

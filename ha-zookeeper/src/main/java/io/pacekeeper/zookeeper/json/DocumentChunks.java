@@ -31,13 +31,13 @@ public final class DocumentChunks {
   public static final int THRESHOLD = 256 * 1024;
 
   /** The most JSON that one document may have. */
-  public static final int MOST_BYTES = 64 * 1024 * 1024;
+  public static final int MAX_BYTES = 64 * 1024 * 1024;
 
   /** The format of documents that point to other znodes. Older versions refuse it. */
   public static final int FORMAT = 2;
 
-  private static final int SMALLEST = 16 * 1024;
-  private static final int LARGEST = 256 * 1024;
+  private static final int MIN_CHUNK_BYTES = 16 * 1024;
+  private static final int MAX_CHUNK_BYTES = 256 * 1024;
 
   /** A chunk ends where so many bits of a rolling hash are zero. */
   private static final int ZERO_BITS = 15;
@@ -53,7 +53,7 @@ public final class DocumentChunks {
 
   /** Cuts JSON into chunks, which are not compressed yet. */
   public static List<byte[]> cut(byte[] whole) {
-    if (whole.length > MOST_BYTES) {
+    if (whole.length > MAX_BYTES) {
       throw new IllegalArgumentException("the document has more than 64 MB: use several clusters");
     }
     List<byte[]> chunks = new ArrayList<>();
@@ -62,8 +62,8 @@ public final class DocumentChunks {
       hash = (hash << 1) + BYTE_HASHES[whole[end - 1] & 0xFF];
       int size = end - from;
       if (end == whole.length
-          || size == LARGEST
-          || (size >= SMALLEST && Long.numberOfLeadingZeros(hash) >= ZERO_BITS)) {
+          || size == MAX_CHUNK_BYTES
+          || (size >= MIN_CHUNK_BYTES && Long.numberOfLeadingZeros(hash) >= ZERO_BITS)) {
         chunks.add(Arrays.copyOfRange(whole, from, end));
         from = end;
       }
@@ -93,7 +93,8 @@ public final class DocumentChunks {
   public static List<String> names(ObjectNode own) {
     List<String> names =
         own.path("format").asInt() == FORMAT ? JsonReader.of(own).textArray("chunks") : List.of();
-    if (names.size() > MOST_BYTES / SMALLEST || !names.stream().allMatch(DocumentChunks::isName)) {
+    if (names.size() > MAX_BYTES / MIN_CHUNK_BYTES
+        || !names.stream().allMatch(DocumentChunks::isName)) {
       throw new IllegalArgumentException("its list of chunks is damaged");
     }
     return names;
@@ -115,7 +116,7 @@ public final class DocumentChunks {
     for (String name : names) {
       try (InputStream in =
           new GZIPInputStream(new ByteArrayInputStream(stored.getOrDefault(name, new byte[0])))) {
-        byte[] chunk = in.readNBytes(MOST_BYTES - whole.size());
+        byte[] chunk = in.readNBytes(MAX_BYTES - whole.size());
         if (!name(chunk).equals(name)) {
           throw new IOException("it has another digest");
         }

@@ -37,7 +37,7 @@ public final class DocumentFormat {
   /** The format that is written, and the newest that is understood. */
   static final int FORMAT = 1;
 
-  private static final int LONGEST_PROBLEM = 300;
+  private static final int MAX_PROBLEM = 300;
 
   private static final Map<Class<? extends Document>, Kind> KINDS =
       Map.ofEntries(
@@ -141,7 +141,7 @@ public final class DocumentFormat {
     };
   }
 
-  /** Complains unless a document is of a type, in a format that this version understands. */
+  /** Throws unless a document is of a type, in a format that this version understands. */
   public static void requireType(JsonReader fields, String expected, int newest) {
     String type = fields.text("type");
     if (!type.equals(expected)) {
@@ -212,6 +212,6 @@ public final class DocumentFormat {
   public static String problem(RuntimeException e) {
     String message = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
     String line = message.replaceAll("[\\p{Cntrl}\\s]+", " ").trim();
-    return line.length() <= LONGEST_PROBLEM ? line : line.substring(0, LONGEST_PROBLEM) + " ...";
+    return line.length() <= MAX_PROBLEM ? line : line.substring(0, MAX_PROBLEM) + " ...";
   }
 }

@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DocumentParts {
   /** The size above which a document is split, and that no part exceeds unless one entry does. */
-  static final int LARGEST = 64 * 1024;
+  static final int MAX_PART_BYTES = 64 * 1024;
 
-  private static final int LARGEST_CONTENT = LARGEST - 1024;
-  private static final int LARGEST_SMALL_FIELD = 4096;
-  private static final int MOST = 1_000;
+  private static final int MAX_CONTENT = MAX_PART_BYTES - 1024;
+  private static final int MAX_SMALL_FIELD = 4096;
+  private static final int MAX_PARTS = 1_000;
   private static final String PREFIX = "part-";
 
   private final List<ObjectNode> bins = new ArrayList<>();
@@ -72,7 +72,7 @@ public final class DocumentParts {
 
   /** Does the same for JSON that has been made into bytes already. */
   public static List<byte[]> split(ObjectNode json, byte[] whole) {
-    if (whole.length <= LARGEST) {
+    if (whole.length <= MAX_PART_BYTES) {
       return List.of(whole);
     }
     DocumentParts parts = new DocumentParts();
@@ -104,9 +104,9 @@ public final class DocumentParts {
     }
     JsonReader fields = JsonReader.of(object);
     int count = fields.integer("count");
-    if (count < 0 || count > MOST) {
+    if (count < 0 || count > MAX_PARTS) {
       throw new IllegalArgumentException(
-          "its number of parts should be 0 to " + MOST + ", but is " + count);
+          "its number of parts should be 0 to " + MAX_PARTS + ", but is " + count);
     }
     return new Header(count, fields.text("stamp"));
   }
@@ -152,14 +152,14 @@ public final class DocumentParts {
   private void addFields(List<String> path, ObjectNode json, boolean large) {
     for (Map.Entry<String, JsonNode> field : json.properties()) {
       int size = size(field.getKey(), field.getValue());
-      if (size > LARGEST_SMALL_FIELD == large) {
+      if (size > MAX_SMALL_FIELD == large) {
         add(path, field.getKey(), field.getValue(), size);
       }
     }
   }
 
   private void add(List<String> path, String name, JsonNode value, int size) {
-    if (size > free && size > LARGEST_CONTENT / 8 && value.isContainerNode()) {
+    if (size > free && size > MAX_CONTENT / 8 && value.isContainerNode()) {
       addInside(path, name, value);
       return;
     }
@@ -184,7 +184,7 @@ public final class DocumentParts {
 
   /** Makes sure that there is room for an entry, in a new bin if need be. */
   private void takeRoom(int size) {
-    if (size > free && free < LARGEST_CONTENT) {
+    if (size > free && free < MAX_CONTENT) {
       nextBin();
     }
     free -= size;
@@ -192,7 +192,7 @@ public final class DocumentParts {
 
   private void nextBin() {
     bins.add(JsonNodeFactory.instance.objectNode());
-    free = LARGEST_CONTENT;
+    free = MAX_CONTENT;
   }
 
   private ObjectNode objectAt(List<String> path) {

@@ -10,7 +10,7 @@ public final class JacksonCheck {
   private JacksonCheck() {}
 
   /**
-   * Complains if it has none.
+   * Throws if it has none.
    *
    * @throws HaException with the version that is there, and where it is
    */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** A ZooKeeper server in this JVM, which each node reaches by a network of its own. */
 public final class LocalZooKeeper implements LocalStore {
   private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(4);
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** What ZooKeeper's servers draw the password of a session from, beside its id. */
   private static final long SECRET_OF_SESSIONS = 0xB3415C00L;
@@ -110,8 +110,8 @@ public final class LocalZooKeeper implements LocalStore {
             },
             session,
             password)) {
-      if (!connected.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new HaException("ZooKeeper does not answer within " + PATIENCE.toSeconds() + " s");
+      if (!connected.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+        throw new HaException("ZooKeeper does not answer within " + TIMEOUT.toSeconds() + " s");
       }
     } catch (IOException e) {
       throw new UncheckedIOException("the session cannot be ended", e);

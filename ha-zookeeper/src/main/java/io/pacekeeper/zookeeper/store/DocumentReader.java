@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DocumentReader {
   /** How often a document whose parts do not agree is read before it counts as unreadable. */
-  private static final int MOST_ATTEMPTS = 5;
+  private static final int MAX_ATTEMPTS = 5;
 
   private final ZnodePaths paths;
   private final LastReadings lastReadings;
@@ -321,7 +321,7 @@ public final class DocumentReader {
     }
 
     private void unreadable(String problem, boolean mayHaveChanged) {
-      if (mayHaveChanged && ++failures < MOST_ATTEMPTS) {
+      if (mayHaveChanged && ++failures < MAX_ATTEMPTS) {
         begin();
       } else {
         found(null, UnknownFields.NONE, problem);

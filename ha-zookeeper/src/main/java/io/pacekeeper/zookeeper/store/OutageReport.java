@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OutageReport {
   private static final long TRY_EVERY_NANOS = Duration.ofSeconds(10).toNanos();
-  private static final long LONGEST_INTERVAL_NANOS = Duration.ofMinutes(10).toNanos();
+  private static final long MAX_INTERVAL_NANOS = Duration.ofMinutes(10).toNanos();
 
   private final Supplier<CompletableFuture<Finding>> trials;
   private final Consumer<String> warnings;
@@ -76,7 +76,7 @@ final class OutageReport {
     tried.cause = finding.text();
     if (nanos - tried.warnAtNanos >= 0) {
       tried.warnAtNanos = nanos + tried.intervalNanos;
-      tried.intervalNanos = Math.min(2 * tried.intervalNanos, LONGEST_INTERVAL_NANOS);
+      tried.intervalNanos = Math.min(2 * tried.intervalNanos, MAX_INTERVAL_NANOS);
       long seconds = Duration.ofNanos(lasted).toSeconds();
       warnings.accept(finding.text() + (seconds == 0 ? "" : " (for " + seconds + " s now)"));
     }

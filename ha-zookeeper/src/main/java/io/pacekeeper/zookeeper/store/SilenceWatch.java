@@ -22,20 +22,20 @@ final class SilenceWatch {
   /**
    * Makes a watch.
    *
-   * @param patience how long nothing may be answered
+   * @param timeout how long nothing may be answered
    * @param onSilence called after that, and each time it has passed once more; must not block
    */
-  SilenceWatch(Duration patience, Runnable onSilence) {
+  SilenceWatch(Duration timeout, Runnable onSilence) {
     this(
         CompletableFuture.delayedExecutor(
-            patience.toNanos() / LOOKS, TimeUnit.NANOSECONDS, Runnable::run),
+            timeout.toNanos() / LOOKS, TimeUnit.NANOSECONDS, Runnable::run),
         onSilence);
   }
 
   /**
    * Makes a watch.
    *
-   * @param later runs each look, after a fifth of the patience
+   * @param later runs each look, after a fifth of the timeout
    */
   SilenceWatch(Executor later, Runnable onSilence) {
     this.later = later;

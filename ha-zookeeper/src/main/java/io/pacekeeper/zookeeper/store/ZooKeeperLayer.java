@@ -105,7 +105,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
     this.reader = new DocumentReader(paths, lastReadings, new CodeLists(paths, node));
     this.largestRequest = options.largestRequest();
     this.connection = new ZooKeeperConnection(options, new Connected());
-    this.silence = new SilenceWatch(options.patience(), connection::leaveServer);
+    this.silence = new SilenceWatch(options.serverTimeout(), connection::leaveServer);
   }
 
   @Override

@@ -83,7 +83,7 @@ class DocumentPartsTest {
   }
 
   private static void isSmallAndAnObject(byte[] stored) {
-    assertThat(stored).hasSizeLessThanOrEqualTo(DocumentParts.LARGEST);
+    assertThat(stored).hasSizeLessThanOrEqualTo(DocumentParts.MAX_PART_BYTES);
     assertThat(DocumentFormat.parse(stored)).isNotEmpty();
   }
 

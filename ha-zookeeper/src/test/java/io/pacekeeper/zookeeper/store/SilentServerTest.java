@@ -99,7 +99,7 @@ class SilentServerTest {
 
   private static ZooKeeperOptions options(TcpProxy one, TcpProxy two) {
     return ZooKeeperOptions.of(one.connectString() + "," + two.connectString(), "shop")
-        .withPatience(Duration.ofSeconds(2));
+        .withServerTimeout(Duration.ofSeconds(2));
   }
 
   private void look(int times) {

@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
  * @param queryTimeout the most for one statement
  */
 record ClaimWait(Duration limit, Duration queryTimeout) {
-  private static final Duration SHORTEST_QUERY = Duration.ofSeconds(1);
+  private static final Duration MIN_QUERY = Duration.ofSeconds(1);
   private static final long PAUSE = Duration.ofMillis(50).toNanos();
 
   /**
@@ -37,7 +37,7 @@ record ClaimWait(Duration limit, Duration queryTimeout) {
       Duration left = Duration.ofNanos(until - System.nanoTime());
       Duration most = left.compareTo(queryTimeout) < 0 ? left : queryTimeout;
       try {
-        attempt.run(new TimedSql(most.compareTo(SHORTEST_QUERY) < 0 ? SHORTEST_QUERY : most, true));
+        attempt.run(new TimedSql(most.compareTo(MIN_QUERY) < 0 ? MIN_QUERY : most, true));
         return;
       } catch (SQLException e) {
         if (!isHeldUp(e) || !connection.getAutoCommit()) {

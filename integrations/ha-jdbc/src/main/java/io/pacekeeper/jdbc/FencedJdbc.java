@@ -173,9 +173,7 @@ public final class FencedJdbc {
    */
   public void claim(Connection connection) throws SQLException {
     claims.run(
-        connection,
-        writer,
-        patient -> this.<@Nullable Void>call(connection, nothing -> null, patient));
+        connection, writer, limit -> this.<@Nullable Void>call(connection, nothing -> null, limit));
   }
 
   /**

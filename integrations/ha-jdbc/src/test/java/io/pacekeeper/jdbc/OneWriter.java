@@ -13,7 +13,7 @@ import org.awaitility.Awaitility;
 
 /** One of two writers, in a thread and with a session of its own, which moves when it is told. */
 final class OneWriter {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** How its transaction ended. */
   enum Outcome {
@@ -73,7 +73,7 @@ final class OneWriter {
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(1))
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> done.get() >= allowed || outcome.isDone() || isWaiting());
   }
 
@@ -89,7 +89,7 @@ final class OneWriter {
 
   /** Returns how it ended, when it has. */
   Outcome outcome() throws Exception {
-    return outcome.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    return outcome.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** Does everything at once. */
@@ -117,7 +117,7 @@ final class OneWriter {
 
   private void pass() {
     try {
-      assertThat(permits.tryAcquire(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+      assertThat(permits.tryAcquire(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
  */
 final class PostgresServer implements Database, AutoCloseable {
   private static final Path INSTALLATIONS = Path.of("/usr/lib/postgresql");
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** Starts the server and stops it when there is no more input, or when it ends by itself. */
   private static final String UNTIL_THE_END_OF_INPUT =
@@ -79,7 +79,7 @@ final class PostgresServer implements Database, AutoCloseable {
   @Override
   public void close() throws Exception {
     process.getOutputStream().close();
-    if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+    if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly();
     }
@@ -203,7 +203,7 @@ final class PostgresServer implements Database, AutoCloseable {
 
   private void awaitReady() {
     Awaitility.await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(SQLException.class)
         .failFast("the server has ended, see " + folder, () -> !process.isAlive())
         .until(

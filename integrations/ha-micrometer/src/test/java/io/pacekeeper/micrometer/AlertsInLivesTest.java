@@ -43,7 +43,7 @@ class AlertsInLivesTest {
         String life = "seed " + seed;
         Rest.forEach(seed, rest -> tests.addAll(tests(life, rest)));
       }
-      assertThat(complaints(tests)).isEmpty();
+      assertThat(refusals(tests)).isEmpty();
     }
   }
 
@@ -123,11 +123,11 @@ class AlertsInLivesTest {
     }
   }
 
-  private String complaints(List<String> tests) throws Exception {
+  private String refusals(List<String> tests) throws Exception {
     Path file =
         Files.writeString(
             folder.resolve("lives.yml"),
             "rule_files: ['%s']\ntests:\n%s".formatted(ScrapeTest.ALERTS, String.join("", tests)));
-    return Promtool.complaints(folder, file, "test", "rules", file.toString());
+    return Promtool.refusals(folder, file, "test", "rules", file.toString());
   }
 }

@@ -15,7 +15,7 @@ final class Promtool {
   private Promtool() {}
 
   /** Runs it, and returns what it says. Nothing means that all is well. */
-  static String complaints(Path folder, Path input, String... arguments) throws Exception {
+  static String refusals(Path folder, Path input, String... arguments) throws Exception {
     assumeTrue(isInstalled(), "promtool is not installed: apt-get install prometheus");
     Path output = Files.createTempFile(folder, "promtool", ".txt");
     Process process =

@@ -102,7 +102,7 @@ class ScrapeTest {
     Path file = Files.writeString(folder.resolve("dashboard.yml"), rules);
 
     assertThat(rules).contains("shop");
-    assertThat(Promtool.complaints(folder, file, "check", "rules", file.toString())).isEmpty();
+    assertThat(Promtool.refusals(folder, file, "check", "rules", file.toString())).isEmpty();
   }
 
   @Test
@@ -131,15 +131,15 @@ class ScrapeTest {
   void prometheusLikesTheNames() throws Exception {
     Path scrape = Files.writeString(folder.resolve("scrape"), cluster.registry.scrape());
 
-    assertThat(Promtool.complaints(folder, scrape, "check", "metrics")).isEmpty();
+    assertThat(Promtool.refusals(folder, scrape, "check", "metrics")).isEmpty();
   }
 
   @Test
   void theAlertsPassTheirOwnTests() throws Exception {
     String tests = MODULE.resolve("prometheus/alerts-test.yml").toString();
 
-    assertThat(Promtool.complaints(folder, ALERTS, "check", "rules", ALERTS.toString())).isEmpty();
-    assertThat(Promtool.complaints(folder, ALERTS, "test", "rules", tests)).isEmpty();
+    assertThat(Promtool.refusals(folder, ALERTS, "check", "rules", ALERTS.toString())).isEmpty();
+    assertThat(Promtool.refusals(folder, ALERTS, "test", "rules", tests)).isEmpty();
   }
 
   @Test
@@ -233,6 +233,6 @@ class ScrapeTest {
                     .append(alert)
                     .append(", exp_alerts: []}\n"));
     Path file = Files.writeString(Files.createTempFile(folder, "rules", ".yml"), test);
-    return Promtool.complaints(folder, file, "test", "rules", file.toString());
+    return Promtool.refusals(folder, file, "test", "rules", file.toString());
   }
 }

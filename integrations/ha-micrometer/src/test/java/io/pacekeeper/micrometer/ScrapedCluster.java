@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * third has no meters, and the fourth joins too late to follow all documents.
  */
 final class ScrapedCluster implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final EmbeddedZooKeeper server;
   private final List<HaNode> nodes = new ArrayList<>();
@@ -65,9 +65,9 @@ final class ScrapedCluster implements AutoCloseable {
     nodes.add(builder("node3").join());
     HaNode last = builder("node4").join();
     nodes.add(last);
-    await().atMost(PATIENCE).until(() -> last.status().health() == Health.HEALTHY);
+    await().atMost(TIMEOUT).until(() -> last.status().health() == Health.HEALTHY);
     new PacekeeperMetrics(last).bindTo(registry);
-    await().atMost(PATIENCE).until(this::isSettled);
+    await().atMost(TIMEOUT).until(this::isSettled);
   }
 
   private ZooKeeperNode.Builder builder(String name) {
@@ -88,7 +88,7 @@ final class ScrapedCluster implements AutoCloseable {
     nodes.get(0).add(tenants);
     nodes.get(1).add(tenants);
     return await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             this::lines,
             lines ->

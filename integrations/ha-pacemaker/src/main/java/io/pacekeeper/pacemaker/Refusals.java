@@ -2,7 +2,7 @@ package io.pacekeeper.pacemaker;
 
 /** The Refusals are sentences about what a CIB has and cannot be read. */
 final class Refusals {
-  private static final int LONGEST = 80;
+  private static final int MAX_LENGTH = 80;
 
   private Refusals() {}
 
@@ -35,6 +35,6 @@ final class Refusals {
 
   /** Returns a text that is short enough for a sentence. */
   static String shortened(String text) {
-    return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "...";
+    return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "...";
   }
 }

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * come again and again are kept once.
  */
 final class XmlCursor {
-  private static final int MOST_KEPT = 100_000;
-  private static final int LONGEST_KEPT = 128;
+  private static final int MAX_KEPT = 100_000;
+  private static final int MAX_KEPT_LENGTH = 128;
 
   private final XMLStreamReader reader;
   private final CibLimits limits;
@@ -113,14 +113,14 @@ final class XmlCursor {
   }
 
   private String keep(String text) {
-    if (text.length() > LONGEST_KEPT) {
+    if (text.length() > MAX_KEPT_LENGTH) {
       return text;
     }
     String known = kept.get(text);
     if (known != null) {
       return known;
     }
-    if (kept.size() < MOST_KEPT) {
+    if (kept.size() < MAX_KEPT) {
       kept.put(text, text);
     }
     return text;

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 @EnabledOnOs(OS.LINUX)
 class FatJarTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /**
    * Half of the lease, which would be waited out without a companion. Usually it takes a second.
@@ -81,7 +81,7 @@ class FatJarTest {
   }
 
   private void awaitLog(String node, String words) {
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(output(node)).contains(words));
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(output(node)).contains(words));
   }
 
   private int bookings(String node) throws SQLException {
@@ -105,7 +105,7 @@ class FatJarTest {
       server.start();
       Process first = start(jar, server.connectString(), "node1");
       awaitLog("node1", "guards this JVM");
-      await().atMost(PATIENCE).until(() -> bookings("node1") > 0);
+      await().atMost(TIMEOUT).until(() -> bookings("node1") > 0);
       Process second = start(jar, server.connectString(), "node2");
       awaitLog("node2", "guards this JVM");
       awaitLog("node2", "node2 joined");

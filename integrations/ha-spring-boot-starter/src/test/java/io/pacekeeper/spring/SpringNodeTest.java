@@ -47,7 +47,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** A real web application in this JVM. The starters of both versions of Spring Boot run this. */
 class SpringNodeTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** What has happened, in order. */
   private static final List<String> LOG = new CopyOnWriteArrayList<>();
@@ -136,7 +136,7 @@ class SpringNodeTest {
     return HttpClient.newHttpClient()
         .send(
             HttpRequest.newBuilder(uri)
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .header(
                     "Accept",
                     path.equals("pacekeeper/ledger") && method.equals("DELETE")
@@ -167,7 +167,7 @@ class SpringNodeTest {
         assertThat(early.body()).contains("\"state\":\"JOINING\"", "\"clusterHealth\":\"UNKNOWN\"");
         assertThat(get(context, "pacekeeper").body()).contains("\"problem\":\"");
         await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .untilAsserted(
                 () ->
                     assertThat(get(context, "health").body())
@@ -181,7 +181,7 @@ class SpringNodeTest {
 
         server.start();
         assertThat(AopUtils.isCglibProxy(context.getBean(Ledger.class))).isTrue();
-        await().atMost(PATIENCE).until(() -> LOG.contains("ledger " + Role.STARTED));
+        await().atMost(TIMEOUT).until(() -> LOG.contains("ledger " + Role.STARTED));
         assertThat(LOG).contains("node1 joined", "started on node1");
         apache.detachAppender(client);
         assertThat(client.list).as("what ZooKeeper's client logs in an outage").isEmpty();
@@ -190,7 +190,7 @@ class SpringNodeTest {
             .contains("\"pacekeeper\":{", "\"ledger\":\"STARTED\"", "\"state\":\"ONLINE\"")
             .doesNotContain("\"joining\"");
         await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .untilAsserted(
                 () ->
                     assertThat(get(context, "health").body())
@@ -223,21 +223,21 @@ class SpringNodeTest {
                   "--management.endpoint.pacekeeper.access=unrestricted",
                   "--management.pacekeeper.page.enabled=true");
           HaNode other = other(server.connectString())) {
-        await().atMost(PATIENCE).until(() -> LOG.contains("started on node1"));
+        await().atMost(TIMEOUT).until(() -> LOG.contains("started on node1"));
         other.join();
         assertThat(get(context, "pacekeeper-page/explain?resource=ledger").body())
             .contains("\"assignedTo\":\"node1\"");
         assertThat(send("DELETE", context, "pacekeeper/ledger").statusCode()).isEqualTo(204);
-        await().atMost(PATIENCE).until(() -> other.isActive("ledger"));
+        await().atMost(TIMEOUT).until(() -> other.isActive("ledger"));
 
         HaNode node = context.getBean(HaNode.class);
         assertThat(send("DELETE", context, "pacekeeper").statusCode()).isEqualTo(204);
-        await().atMost(PATIENCE).until(() -> node.localStatus().state() == State.OFFLINE);
+        await().atMost(TIMEOUT).until(() -> node.localStatus().state() == State.OFFLINE);
         HttpResponse<String> outside = get(context, "pacekeeper/ledger");
         assertThat(outside.statusCode()).isEqualTo(503);
         assertThat(outside.body()).contains("node1 has left the cluster");
         assertThat(send("POST", context, "pacekeeper").statusCode()).isEqualTo(204);
-        await().atMost(PATIENCE).until(() -> node.localStatus().state() == State.ONLINE);
+        await().atMost(TIMEOUT).until(() -> node.localStatus().state() == State.ONLINE);
 
         HttpResponse<String> unknown = send("DELETE", context, "pacekeeper/other");
         assertThat(unknown.statusCode()).isEqualTo(404);
@@ -268,7 +268,7 @@ class SpringNodeTest {
               context -> {
                 NodeHealth health = new NodeHealth(context.getBean(HaNode.class));
                 await()
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .untilAsserted(
                         () ->
                             assertThat(String.valueOf(health.details().get("joining")))

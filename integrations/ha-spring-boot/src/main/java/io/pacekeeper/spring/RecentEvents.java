@@ -9,7 +9,7 @@ import java.util.List;
 
 /** The last events of the cluster that this node has seen. */
 final class RecentEvents implements ClusterListener {
-  private static final int MOST = 100;
+  private static final int MAX_EVENTS = 100;
 
   private final Deque<Entry> entries = new ArrayDeque<>();
 
@@ -23,7 +23,7 @@ final class RecentEvents implements ClusterListener {
 
   @Override
   public synchronized void on(ClusterEvent event) {
-    if (entries.size() == MOST) {
+    if (entries.size() == MAX_EVENTS) {
       entries.removeLast();
     }
     entries.addFirst(new Entry(Instant.now(), event.describe()));

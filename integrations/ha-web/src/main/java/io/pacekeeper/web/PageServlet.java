@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("serial") // It holds connections, and is never serialized.
 final class PageServlet extends HttpServlet {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterPage.class);
-  private static final int MOST_BODY_BYTES = 4096;
-  private static final int LONGEST_LOG_LINE = 500;
+  private static final int MAX_BODY_BYTES = 4096;
+  private static final int MAX_LOG_LINE = 500;
 
   /** Longer than the default lease with its margin. */
   private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(25);
@@ -208,7 +208,7 @@ final class PageServlet extends HttpServlet {
 
   private static JsonNode body(HttpServletRequest request) throws IOException {
     try {
-      return PageFiles.JSON.readTree(request.getInputStream().readNBytes(MOST_BODY_BYTES));
+      return PageFiles.JSON.readTree(request.getInputStream().readNBytes(MAX_BODY_BYTES));
     } catch (JsonProcessingException | CharConversionException e) {
       // Its message could quote a password.
       throw new Refusal(HttpServletResponse.SC_BAD_REQUEST, "badRequest");
@@ -278,7 +278,7 @@ final class PageServlet extends HttpServlet {
 
   /** Nothing that a visitor sends can add a line to the log. */
   private static String line(String text) {
-    return Ascii.truncate(text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " "), LONGEST_LOG_LINE, "...");
+    return Ascii.truncate(text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " "), MAX_LOG_LINE, "...");
   }
 
   @Override

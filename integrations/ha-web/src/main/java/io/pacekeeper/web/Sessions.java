@@ -20,7 +20,7 @@ final class Sessions {
   private static final int TOKEN_BYTES = 32;
 
   /** How many logins may fail from one address until it has to wait for a minute. */
-  private static final int MOST_FAILURES = 5;
+  private static final int MAX_FAILURES = 5;
 
   private final PageSettings settings;
   private final SecureRandom random = new SecureRandom();
@@ -57,7 +57,7 @@ final class Sessions {
     AtomicInteger first = new AtomicInteger();
     AtomicInteger failures =
         Objects.requireNonNullElse(attempts.putIfAbsent(address, first), first);
-    if (failures.incrementAndGet() > MOST_FAILURES) {
+    if (failures.incrementAndGet() > MAX_FAILURES) {
       throw new Refusal(TOO_MANY_REQUESTS, "tooManyLogins");
     }
     if (sessions.size() >= 2L * settings.maxViewers()) {

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Dashboards and alerts go on working: each meter keeps its name, type, unit and tags. */
 class MetersTest {
   private static final String FILE = "meters.txt";
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final MeterRegistry registry = new SimpleMeterRegistry();
   private EmbeddedZooKeeper server;
@@ -67,7 +67,7 @@ class MetersTest {
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V0_1_0")
   void everyMeterIsStillThere(Release release) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(release.missing(FILE, meters())).isEmpty());
   }
 
@@ -76,7 +76,7 @@ class MetersTest {
   void recordsThisVersion() throws IOException {
     // The timer of an operation appears when that has first returned.
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(meters())

@@ -45,7 +45,7 @@ class SpringApplicationTest {
   private static final String ENDPOINT = "/actuator/pacekeeper";
   private static final String PAGE = "/actuator/pacekeeper-page";
   private static final String PASSWORD = "a-password-for-tests-only";
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private static final SortedSet<String> properties = new TreeSet<>();
   private static final SortedSet<String> routes = new TreeSet<>();
@@ -69,7 +69,7 @@ class SpringApplicationTest {
         HttpAnswers answers =
             new HttpAnswers(
                 context.getEnvironment().getRequiredProperty("local.server.port", Integer.class));
-        await().atMost(PATIENCE).ignoreExceptions().until(() -> isStarted(node.status()));
+        await().atMost(TIMEOUT).ignoreExceptions().until(() -> isStarted(node.status()));
         readTheActuator(answers);
         useThePage(answers);
         changeByTheActuator(answers, node);
@@ -171,7 +171,7 @@ class SpringApplicationTest {
 
   private static void awaitState(HaNode node, LocalStatus.State state, String request) {
     await("the effect of " + request)
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> node.localStatus().state() == state);
   }
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @EnabledIfSystemProperty(named = Release.RECORD, matches = ".+")
 class ClusterRecordingTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Release NEWEST = Collections.max(List.of(Release.values()));
 
   @TempDir private Path folder;
@@ -58,17 +58,17 @@ class ClusterRecordingTest {
           HaNode node2 = start(servers, "node2")) {
         Pk pk = new Pk(servers, Shop.CHROOT);
         setUp(pk);
-        await().atMost(PATIENCE).until(() -> node1.status().toText().contains("fragile monitor"));
+        await().atMost(TIMEOUT).until(() -> node1.status().toText().contains("fragile monitor"));
         administer(pk);
         addTicketsAndAgents(pk);
         await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .until(
                 () ->
                     StoredClusterTest.started(node1.status())
                         .containsAll(List.of("till", "printer", "scanner")));
         third.destroyForcibly();
-        await().atMost(PATIENCE).until(() -> pk.run("fence", "history").contains("node3"));
+        await().atMost(TIMEOUT).until(() -> pk.run("fence", "history").contains("node3"));
         save(servers);
       } finally {
         third.destroyForcibly();
@@ -86,7 +86,7 @@ class ClusterRecordingTest {
           HaNode node2 =
               Shop.largeNode(servers, Shop.CHROOT, "node2").companion(Companion.PREFERRED).join()) {
         await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .until(() -> StoredClusterTest.started(node1.status()).size() == Shop.MANY_STARTED);
         disableMany(new Pk(servers, Shop.CHROOT));
         List<String> documents = documentsAtRest(servers);
@@ -137,7 +137,7 @@ class ClusterRecordingTest {
   }
 
   private static void setUp(Pk pk) throws ReflectiveOperationException {
-    await().atMost(PATIENCE).untilAsserted(() -> pk.run("host", "auth", "node1", "node2", "node3"));
+    await().atMost(TIMEOUT).untilAsserted(() -> pk.run("host", "auth", "node1", "node2", "node3"));
     pk.run("cluster", "setup", "shop", "node1", "node2", "node3", "--enable", "--start");
   }
 
@@ -188,7 +188,7 @@ class ClusterRecordingTest {
       // A cluster at rest writes nothing but its leases, each with the data that it had.
       await()
           .pollInterval(Duration.ofSeconds(3))
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(
               () -> {
                 List<String> now = ZooKeeperTree.save(client, Shop.CHROOT + "/" + Shop.CLUSTER);

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @EnumSource
 class StoredClusterTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   /** What {@code pk status} ends with while a resource is to run and does not. */
   private static final int STATUS_FAILED = 4;
@@ -129,7 +129,7 @@ class StoredClusterTest {
     try (HaNode node1 = cluster.node(release, "node1").join();
         HaNode node2 = joinNode2()) {
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(started(node1.status()))
@@ -147,7 +147,7 @@ class StoredClusterTest {
       assertThat(token >> 32).as("term of the ledger's token").isGreaterThan(101);
       if (release.isAtLeast(Release.V0_2_0)) {
         await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .untilAsserted(
                 () ->
                     assertThat(started(node1.status()))
@@ -158,7 +158,7 @@ class StoredClusterTest {
       pk.run("resource", "unmaintenance", "cache", "--owner", "alice");
       pk.run("resource", "enable", "search", "--owner", "ann");
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .untilAsserted(() -> assertThat(started(node2.status())).contains("cache", "search"));
     }
   }

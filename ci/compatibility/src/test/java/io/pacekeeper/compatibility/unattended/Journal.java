@@ -77,7 +77,7 @@ record Journal(Path file) {
   }
 
   /** Returns the longest time for which a service was stopped and then started again. */
-  Duration longestGap(String service) throws IOException {
+  Duration maxGap(String service) throws IOException {
     long longest = 0;
     Entry stop = null;
     for (Entry entry : entries()) {

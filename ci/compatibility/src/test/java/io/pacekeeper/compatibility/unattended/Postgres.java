@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** A server of Debian's package {@code postgresql} that can be stopped and started again. */
 final class Postgres implements AutoCloseable {
   private static final Path INSTALLATIONS = Path.of("/usr/lib/postgresql");
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final boolean ROOT = System.getProperty("user.name").equals("root");
 
   private final Path binaries;
@@ -49,7 +49,7 @@ final class Postgres implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(log().toFile())
             .start();
-    assertThat(initdb.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(initdb.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(initdb.exitValue()).as(Files.readString(log())).isZero();
   }
 
@@ -69,7 +69,7 @@ final class Postgres implements AutoCloseable {
             "--shared_buffers=16MB");
     server = new Child(command, "INT", log());
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(SQLException.class)
         .until(() -> !query("select 1").isEmpty());
   }

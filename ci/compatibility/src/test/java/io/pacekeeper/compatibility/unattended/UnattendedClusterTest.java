@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("deployments")
 @EnabledOnOs(OS.LINUX)
 class UnattendedClusterTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Duration OUTAGE = Duration.ofMinutes(1);
 
   /** Failures count for five minutes after the last start. */
@@ -94,7 +94,7 @@ class UnattendedClusterTest {
     for (int nodes : List.of(1, 2, 3, 5, 2)) {
       deployment.scale(nodes);
       awaitRunning("fax");
-      awaitHealthy(PATIENCE);
+      awaitHealthy(TIMEOUT);
       tell("healthy with " + deployment.nodes());
     }
   }
@@ -106,7 +106,7 @@ class UnattendedClusterTest {
     patiently()
         .untilAsserted(
             () -> assertThat(journal.monitorInterval("report")).isGreaterThanOrEqualTo(rarely));
-    awaitHealthy(PATIENCE);
+    awaitHealthy(TIMEOUT);
     assertThat(resources()).contains("search").doesNotContain("fax");
     tell("released to " + deployment.nodes());
 
@@ -114,14 +114,14 @@ class UnattendedClusterTest {
     awaitRunning("fax");
     patiently()
         .untilAsserted(() -> assertThat(journal.monitorInterval("report")).isLessThan(rarely));
-    awaitHealthy(PATIENCE);
+    awaitHealthy(TIMEOUT);
     assertThat(resources()).contains("fax").doesNotContain("search");
     tell("rolled back to " + deployment.nodes());
   }
 
   private void assertNoOutageAndNoAlert() throws Exception {
     for (String service : BOOKING) {
-      assertThat(journal.longestGap(service)).as(service).isLessThan(OUTAGE);
+      assertThat(journal.maxGap(service)).as(service).isLessThan(OUTAGE);
     }
     assertThat(prometheus.fired()).isEmpty();
   }
@@ -140,7 +140,7 @@ class UnattendedClusterTest {
     database.start();
     awaitRunning("fax");
     tell("all services are back");
-    assertThat(journal.longestGap("ledger")).isGreaterThan(OUTAGE);
+    assertThat(journal.maxGap("ledger")).isGreaterThan(OUTAGE);
     assertThat(journal.active())
         .as("the services that need no database")
         .containsEntry("report", before.get("report"))
@@ -216,13 +216,13 @@ class UnattendedClusterTest {
 
   /** The test only reads with it. */
   private ZooKeeperClusterClient client() {
-    return ZooKeeperClusterClient.builder(servers).cluster("bookshop").timeout(PATIENCE).connect();
+    return ZooKeeperClusterClient.builder(servers).cluster("bookshop").timeout(TIMEOUT).connect();
   }
 
   /** Gives up at once if a service was active twice. */
   private ConditionFactory patiently() {
     return await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofSeconds(1))
         .failFast(() -> assertThat(journal.active()).isNotNull());
   }

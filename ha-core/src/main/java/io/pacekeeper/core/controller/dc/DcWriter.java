@@ -39,7 +39,7 @@ final class DcWriter {
     this.term = term;
     this.history = history;
     this.changed = changed;
-    Stored trace = Election.ownTrace(self, term);
+    Stored trace = Election.ownElectionRecord(self, term);
     accounted = trace == null ? 0 : trace.modified();
   }
 
@@ -52,7 +52,7 @@ final class DcWriter {
    * write that got no answer. Everything is then read again before the next decision.
    */
   boolean noticeOtherWriter() {
-    Stored trace = Election.ownTrace(self, term);
+    Stored trace = Election.ownElectionRecord(self, term);
     if (underWay || trace == null || trace.modified() == accounted) {
       return false;
     }
@@ -88,7 +88,7 @@ final class DcWriter {
   private void commit(
       List<Transaction.Step> steps, boolean decides, Runnable committed, Runnable unanswered) {
     Stored stored = self.documents.get(DocumentKey.TERM);
-    Stored trace = Election.ownTrace(self, term);
+    Stored trace = Election.ownElectionRecord(self, term);
     HistoryWriter.Addition addition = history.addition(steps.isEmpty() && !decides);
     if (stored == null || trace == null) {
       return;

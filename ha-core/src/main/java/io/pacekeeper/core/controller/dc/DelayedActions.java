@@ -118,8 +118,8 @@ final class DelayedActions {
       return hasty;
     }
     // A stop can wait for such a start, through a limit. Then a lost restart is the lesser harm.
-    OrderPlanner patient = planner();
-    return patient.leadsToAnotherDecision() || !behindHalt.isEmpty() ? patient : hasty;
+    OrderPlanner waiting = planner();
+    return waiting.leadsToAnotherDecision() || !behindHalt.isEmpty() ? waiting : hasty;
   }
 
   private OrderPlanner planner() {

@@ -11,7 +11,7 @@ import io.pacekeeper.core.cib.IneffectiveSettings;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.roster.NodeForgetting;
+import io.pacekeeper.core.controller.decisionIndex.NodeForgetting;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ChangeNote;
@@ -313,7 +313,7 @@ public final class DesignatedController {
             return entry;
           }
           LeaseDocument lease = self.documents.get(DocumentKey.lease(node), LeaseDocument.class);
-          if (!self.isEndEnough(lease)) {
+          if (!self.expiryProvesDeath(lease)) {
             announcer.lapsed(node, entry);
             return entry.unclean();
           }

@@ -77,7 +77,7 @@ public final class Election {
     return term != null
             && self.takesPart()
             && term.incarnation().equals(self.incarnation())
-            && ownTrace(self, term) != null
+            && ownElectionRecord(self, term) != null
         ? term
         : null;
   }
@@ -86,7 +86,7 @@ public final class Election {
    * Returns the document in which this node recorded its election in a term, or null if it names
    * another term.
    */
-  static @Nullable Stored ownTrace(NodeContext self, TermDocument term) {
+  static @Nullable Stored ownElectionRecord(NodeContext self, TermDocument term) {
     Stored stored = self.documents.get(DocumentKey.elected(self.node()));
     ElectedDocument trace = stored == null ? null : stored.as(ElectedDocument.class);
     return trace != null
@@ -289,7 +289,7 @@ public final class Election {
    */
   private List<Transaction.Step> succession(Stored stored, String dc, Moment now) {
     LeaseDocument lease = stored.as(LeaseDocument.class);
-    if (lease == null || self.isEndEnough(lease)) {
+    if (lease == null || self.expiryProvesDeath(lease)) {
       CurrentPlan plan =
           lease == null || planTried ? null : CurrentPlan.of(self, dc, lease.incarnation());
       planTried = true;

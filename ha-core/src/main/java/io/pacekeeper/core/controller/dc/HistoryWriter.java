@@ -38,16 +38,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class HistoryWriter {
   /** How long entries wait for a transaction that they can be added to. */
-  private static final long PATIENCE = Duration.ofSeconds(1).toNanos();
+  private static final long TIMEOUT = Duration.ofSeconds(1).toNanos();
 
   /**
    * The longest wait, used after failures and while a node is unclean: a transaction follows then
    * anyway.
    */
-  private static final long LONG_PATIENCE = Duration.ofMinutes(1).toNanos();
+  private static final long LONG_TIMEOUT = Duration.ofMinutes(1).toNanos();
 
   /** How many entries may wait to be written. */
-  private static final int MOST_WAITING = 100;
+  private static final int MAX_WAITING = 100;
 
   private final NodeContext self;
   private final RepeatedStarts repeats;
@@ -190,7 +190,7 @@ final class HistoryWriter {
 
   private void add(List<Note> notes) {
     waiting.addAll(notes);
-    int tooMany = waiting.size() - MOST_WAITING;
+    int tooMany = waiting.size() - MAX_WAITING;
     if (tooMany > 0) {
       waiting.subList(0, tooMany).clear();
     }
@@ -332,7 +332,7 @@ final class HistoryWriter {
     }
     Long since = waitingSince == null ? Long.valueOf(now.nanos()) : waitingSince;
     waitingSince = since;
-    long patience = unclean ? LONG_PATIENCE : PATIENCE << Math.min(failures, 6);
-    return since + Math.min(patience, LONG_PATIENCE);
+    long timeout = unclean ? LONG_TIMEOUT : TIMEOUT << Math.min(failures, 6);
+    return since + Math.min(timeout, LONG_TIMEOUT);
   }
 }

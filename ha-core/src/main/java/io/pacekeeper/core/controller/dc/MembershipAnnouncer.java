@@ -27,7 +27,7 @@ final class MembershipAnnouncer {
    * How long to wait for the document that says how a death was confirmed; the lease may be read
    * before it.
    */
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final NodeContext self;
   private final Consumer<? super ClusterEvent> audience;
@@ -188,7 +188,7 @@ final class MembershipAnnouncer {
   }
 
   private boolean waits(String node, Moment now) {
-    long until = unexplained.computeIfAbsent(node, name -> now.nanos() + PATIENCE.toNanos());
+    long until = unexplained.computeIfAbsent(node, name -> now.nanos() + TIMEOUT.toNanos());
     return now.nanos() - until < 0;
   }
 }

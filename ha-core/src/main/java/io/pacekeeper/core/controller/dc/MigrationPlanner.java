@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MigrationPlanner {
   /** How much Base64 all open starts may carry, because one transaction may have to write them. */
-  private static final int MOST_CARRIED = 350_000;
+  private static final int MAX_CARRIED = 350_000;
 
   private record Held(String node, OrderedAction stop, String state) {}
 
@@ -87,7 +87,7 @@ final class MigrationPlanner {
       return action.after().isEmpty() || !stopping.contains(action.resource());
     }
     return open.count(node) < limit
-        && (carried == 0 || carried + one.state().length() <= MOST_CARRIED);
+        && (carried == 0 || carried + one.state().length() <= MAX_CARRIED);
   }
 
   /** Returns the state of a resource, if there is one, and has its node forget it. */

@@ -34,7 +34,7 @@ final class NotificationPlanner {
   /**
    * The limit of instances times receiving nodes, of all clones: one transaction writes all views.
    */
-  private static final int MOST_ENTRIES = 2_500;
+  private static final int MAX_ENTRIES = 2_500;
 
   /** An instance that is or may be active. */
   private record Place(String name, String node, ResourceState state, NodeTracker.Entry entry) {}
@@ -74,7 +74,7 @@ final class NotificationPlanner {
     }
     CloneView view = new CloneView(active(places, lastView(clone)), planned(clone, transition));
     int size = receivers.size() * Math.max(view.active().size(), view.planned().size());
-    if (entries + size > MOST_ENTRIES) {
+    if (entries + size > MAX_ENTRIES) {
       tooLarge.add(clone);
       return;
     }
@@ -185,6 +185,6 @@ final class NotificationPlanner {
     return tooLarge.isEmpty()
         ? null
         : "no notifications are sent for %s, because instances times nodes exceed %s: lower clone-max"
-            .formatted(String.join(", ", tooLarge), MOST_ENTRIES);
+            .formatted(String.join(", ", tooLarge), MAX_ENTRIES);
   }
 }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RepeatedStarts {
   private static final Duration FIRST_INTERVAL = Duration.ofMinutes(5);
-  private static final Duration LONGEST_INTERVAL = Duration.ofDays(1);
+  private static final Duration MAX_INTERVAL = Duration.ofDays(1);
 
   /** A failure that comes so long after the last one is news again. */
   private static final Duration REMEMBERED = Duration.ofHours(1);
@@ -88,7 +88,7 @@ final class RepeatedStarts {
     if (hasPassed(interval, toldAt, at)) {
       sumUp(at, notes);
       interval = interval.multipliedBy(2);
-      interval = interval.compareTo(LONGEST_INTERVAL) > 0 ? LONGEST_INTERVAL : interval;
+      interval = interval.compareTo(MAX_INTERVAL) > 0 ? MAX_INTERVAL : interval;
     }
     return true;
   }

@@ -50,7 +50,7 @@ record RestingCluster(
     List<Stored> basis) {
 
   /** A companion has to hold a plan in its small heap. */
-  private static final int MOST_ACTIONS = 1_000;
+  private static final int MAX_ACTIONS = 1_000;
 
   /** Returns the cluster, or null if it cannot have plans now. */
   static @Nullable RestingCluster of(NodeContext self, SortedMap<String, NodeTracker.Entry> nodes) {
@@ -178,11 +178,11 @@ record RestingCluster(
     List<Transition.Action> actions = decided.actions();
     // The next decision repeats a start that is left out here. It does not repeat the stop of a
     // restart, because what caused it is running again by then.
-    if (actions.stream().skip(MOST_ACTIONS).anyMatch(action -> !activates(action))) {
+    if (actions.stream().skip(MAX_ACTIONS).anyMatch(action -> !activates(action))) {
       return null;
     }
     Transition first =
-        new Transition(actions.stream().limit(MOST_ACTIONS).toList(), decided.assignment(), until);
+        new Transition(actions.stream().limit(MAX_ACTIONS).toList(), decided.assignment(), until);
     SortedMap<String, OrdersDocument> orders =
         DelayedActions.plan(first, after(node), number, effective, OrderNumber.NONE).orders();
     NodeTracker.Entry lost = Objects.requireNonNull(nodes.get(node));
@@ -210,7 +210,7 @@ record RestingCluster(
     TransitionOptions options = effective.options().transition();
     Set<String> ids = Objects.requireNonNull(nodes.get(node)).facts().resources().keySet();
     return !options.shutdownLock()
-        && ids.size() <= MOST_ACTIONS
+        && ids.size() <= MAX_ACTIONS
         && options.batchLimit() == 0
         && options.nodeActionLimit() == 0
         && ids.stream().allMatch(id -> stopsAlone(effective.definitions().get(id)))

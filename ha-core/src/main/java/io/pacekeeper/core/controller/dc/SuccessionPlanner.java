@@ -34,7 +34,7 @@ final class SuccessionPlanner {
   private static final long QUIET = Duration.ofSeconds(1).toNanos();
 
   /** The wait doubles up to this while documents keep changing and nothing has to be ordered. */
-  private static final long LONGEST_QUIET = Duration.ofMinutes(1).toNanos();
+  private static final long MAX_QUIET = Duration.ofMinutes(1).toNanos();
 
   private static final long POLL = Duration.ofMillis(50).toNanos();
 
@@ -92,10 +92,10 @@ final class SuccessionPlanner {
     if (isPlanned(read, now)) {
       return;
     }
-    if (!next.equals(number) || now.nanos() - plannedNanos > LONGEST_QUIET) {
+    if (!next.equals(number) || now.nanos() - plannedNanos > MAX_QUIET) {
       quiet = QUIET;
     } else if (!decisions.isEmpty()) {
-      quiet = Math.min(2 * quiet, LONGEST_QUIET);
+      quiet = Math.min(2 * quiet, MAX_QUIET);
     }
     cluster = read;
     number = next;

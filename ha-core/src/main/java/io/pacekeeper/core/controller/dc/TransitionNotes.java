@@ -26,7 +26,7 @@ final class TransitionNotes {
   private static final int NAMED = 5;
 
   /** How many moves of a transition get an entry of their own. */
-  private static final int MOST_MOVES = 10;
+  private static final int MAX_MOVES = 10;
 
   private final OrderNumber number;
   private final Instant at;
@@ -143,7 +143,7 @@ final class TransitionNotes {
 
   private void addMove(String resource, Move move) {
     moved.computeIfAbsent(move, same -> new ArrayList<>()).add(resource);
-    if (moves.size() < MOST_MOVES) {
+    if (moves.size() < MAX_MOVES) {
       String text =
           "%s moves from %s to %s in transition %s: %s"
               .formatted(resource, move.from(), move.to(), number, move.reason().text());

@@ -22,8 +22,8 @@ import io.pacekeeper.core.controller.membership.ServiceDirectory;
 import io.pacekeeper.core.controller.resources.AdministratorRequests;
 import io.pacekeeper.core.controller.resources.FailureRules;
 import io.pacekeeper.core.controller.resources.ForbiddenOperations;
+import io.pacekeeper.core.controller.resources.LocalResources;
 import io.pacekeeper.core.controller.resources.RemovedResources;
-import io.pacekeeper.core.controller.resources.Services;
 import io.pacekeeper.core.controller.state.DocumentCache;
 import io.pacekeeper.core.controller.state.DocumentCache.News;
 import io.pacekeeper.core.controller.state.NodeContext;
@@ -63,7 +63,7 @@ public final class Controller {
   private final Outbox out;
   private final DocumentCache documents = new DocumentCache();
   private final NodeContext self;
-  private final Services services;
+  private final LocalResources services;
   private final ForbiddenOperations forbidden;
   private final RemovedResources removed;
   private final LeaseKeeper keeper;
@@ -117,7 +117,7 @@ public final class Controller {
     out = new Outbox(options.node(), documents);
     self = new NodeContext(options, out, documents);
     services =
-        new Services(
+        new LocalResources(
             options.node(),
             options.settings().operationThreads(),
             options.settings().timing(),
@@ -462,13 +462,13 @@ public final class Controller {
     }
   }
 
-  private Services.Conditions conditions(Moment now) {
+  private LocalResources.Conditions conditions(Moment now) {
     FailureRules rules = FailureRules.of(self.config());
     NodeDocument said = documents.get(DocumentKey.node(self.node()), NodeDocument.class);
     boolean alone =
         self.effective().options().maintenanceMode()
             || (said != null && said.isMaintenance(now.wall()));
-    return new Services.Conditions(
+    return new LocalResources.Conditions(
         self.mayAct(now), rules, self::definition, definition -> alone || definition.maintenance());
   }
 

@@ -11,7 +11,7 @@ final class DecisionDelay {
   /** If no operation begins for so long, they are slow, and a decision does not hold them up. */
   private static final long PAUSE = Duration.ofMillis(50).toNanos();
 
-  private static final long LONGEST = Duration.ofMillis(500).toNanos();
+  private static final long MAX_DELAY = Duration.ofMillis(500).toNanos();
 
   private long begunNanos;
   private long sinceNanos;
@@ -33,7 +33,7 @@ final class DecisionDelay {
     }
     boolean flows =
         queued && (begins || untilNanos != Long.MAX_VALUE) && now.nanos() - begunNanos < PAUSE;
-    if (!due || !(begins || flows) || now.nanos() - sinceNanos >= LONGEST) {
+    if (!due || !(begins || flows) || now.nanos() - sinceNanos >= MAX_DELAY) {
       untilNanos = Long.MAX_VALUE;
       return false;
     }

@@ -32,7 +32,7 @@ public final class FailoverWarmup {
   private static final Duration AFTER_DEATH = Duration.ofMillis(500);
 
   /** More resources would not warm up any more code. */
-  private static final int MOST_RESOURCES = 100;
+  private static final int MAX_RESOURCES = 100;
 
   private final ControllerOptions options;
   private final Consumer<? super Transaction> written;
@@ -75,7 +75,7 @@ public final class FailoverWarmup {
     List<ResourceDefinition> own =
         options.resources().stream()
             .filter(one -> one.agent() == null)
-            .limit(MOST_RESOURCES)
+            .limit(MAX_RESOURCES)
             .toList();
     return new ControllerOptions(
         name,
@@ -92,7 +92,7 @@ public final class FailoverWarmup {
 
   /** A node without resources is likely to get many later. */
   private List<ResourceDefinition> samples() {
-    return IntStream.range(0, MOST_RESOURCES)
+    return IntStream.range(0, MAX_RESOURCES)
         .mapToObj(
             i ->
                 Resource.whileOpen("sample" + i, activation -> () -> {})

@@ -36,7 +36,7 @@ public final class MemoryCluster {
   private static final Duration STEP = Duration.ofMillis(50);
 
   /** Time goes on if one moment needs more rounds than this. */
-  private static final int MOST_ROUNDS = 5_000;
+  private static final int MAX_ROUNDS = 5_000;
 
   private static final Instant WALL = Instant.parse("2026-01-01T00:00:00Z");
 
@@ -159,7 +159,7 @@ public final class MemoryCluster {
     long end = nanos + time.toNanos();
     while (nanos - end < 0 && goesOn.getAsBoolean()) {
       boolean busy = true;
-      for (int round = 0; busy && round < MOST_ROUNDS; round++) {
+      for (int round = 0; busy && round < MAX_ROUNDS; round++) {
         busy = false;
         for (Actor actor : actors) {
           busy |= step(actor);

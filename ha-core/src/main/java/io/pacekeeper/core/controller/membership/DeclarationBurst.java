@@ -10,7 +10,7 @@ import java.time.Duration;
 final class DeclarationBurst {
   private static final int MANY = 10;
   private static final long PAUSE = Duration.ofMillis(30).toNanos();
-  private static final long LONGEST = Duration.ofSeconds(1).toNanos();
+  private static final long MAX_DELAY = Duration.ofSeconds(1).toNanos();
 
   private long seen;
   private long count;
@@ -31,7 +31,7 @@ final class DeclarationBurst {
   }
 
   boolean goesOn() {
-    return count >= MANY && lastNanos - firstNanos < LONGEST;
+    return count >= MANY && lastNanos - firstNanos < MAX_DELAY;
   }
 
   long wakeAtNanos() {

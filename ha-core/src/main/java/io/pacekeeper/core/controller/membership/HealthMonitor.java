@@ -14,8 +14,8 @@ import java.util.Locale;
  * result as attributes of the node.
  */
 public final class HealthMonitor {
-  private static final long SHORTEST = Duration.ofMillis(200).toNanos();
-  private static final long LONGEST = Duration.ofSeconds(5).toNanos();
+  private static final long MIN_INTERVAL = Duration.ofMillis(200).toNanos();
+  private static final long MAX_INTERVAL = Duration.ofSeconds(5).toNanos();
 
   /** How many measurements are made during the dampening time. */
   private static final int MEASURES = 6;
@@ -42,7 +42,7 @@ public final class HealthMonitor {
     if (!measuring || now.nanos() - askAtNanos >= 0) {
       measuring = true;
       long interval = options.dampening().toNanos() / MEASURES;
-      askAtNanos = now.nanos() + Math.max(SHORTEST, Math.min(interval, LONGEST));
+      askAtNanos = now.nanos() + Math.max(MIN_INTERVAL, Math.min(interval, MAX_INTERVAL));
       self.out.add(new Effect.Measure());
     }
   }

@@ -10,7 +10,7 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.resources.Services;
+import io.pacekeeper.core.controller.resources.LocalResources;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.document.ClusterOptions;
@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Joining {
   private final NodeContext self;
-  private final Services services;
+  private final LocalResources services;
   private final LeaseKeeper keeper;
   private final AdmissionWait admissionWait;
   private final HostTakeover takeover;
@@ -66,7 +66,7 @@ public final class Joining {
   private long refusedAtNanos;
   private boolean warned;
 
-  public Joining(NodeContext self, Services services, LeaseKeeper keeper) {
+  public Joining(NodeContext self, LocalResources services, LeaseKeeper keeper) {
     this.self = self;
     this.services = services;
     this.keeper = keeper;
@@ -206,7 +206,7 @@ public final class Joining {
     LeaseObservation seen = LeaseObservation.of(before, stored, maxLease, now.nanos());
     boolean held = lease != null && lease.state() == LeaseDocument.State.HELD;
     observation = seen;
-    waitsForConfirmation = seen.hasLapsed(now.nanos()) && !self.isEndEnough(lease);
+    waitsForConfirmation = seen.hasLapsed(now.nanos()) && !self.expiryProvesDeath(lease);
     if (waitsForConfirmation) {
       delayed(
           "its former incarnation must be confirmed dead, and fencing is set to companion: wait for"

@@ -4,8 +4,8 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.resources.Service;
-import io.pacekeeper.core.controller.resources.Services;
+import io.pacekeeper.core.controller.resources.LocalResource;
+import io.pacekeeper.core.controller.resources.LocalResources;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.WakeTimes;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaseKeeper {
   private final NodeContext self;
-  private final Services services;
+  private final LocalResources services;
   private final ThreadLiveness threads;
   private boolean wasRead;
 
@@ -42,7 +42,7 @@ public final class LeaseKeeper {
   private long renewAtNanos;
   private Effect.@Nullable Guard guard;
 
-  public LeaseKeeper(NodeContext self, Services services) {
+  public LeaseKeeper(NodeContext self, LocalResources services) {
     this.self = self;
     this.services = services;
     this.threads = new ThreadLiveness(self);
@@ -160,17 +160,17 @@ public final class LeaseKeeper {
   }
 
   /** Returns what happens to a resource when the lease ends. */
-  private Services.End end(Service service, NoQuorumPolicy policy) {
+  private LocalResources.End end(LocalResource service, NoQuorumPolicy policy) {
     ResourceDefinition definition = self.definition(service.resource);
     if (policy == NoQuorumPolicy.STOP || policy == NoQuorumPolicy.SUICIDE) {
-      return Services.End.STOPPED;
+      return LocalResources.End.STOPPED;
     }
     if (definition.isAnonymousClone() && definition.isPromotable()) {
-      return Services.End.DEMOTED;
+      return LocalResources.End.DEMOTED;
     }
-    return policy.spares() && !Services.isExclusive(definition, service.promoted)
-        ? Services.End.NONE
-        : Services.End.STOPPED;
+    return policy.spares() && !LocalResources.isExclusive(definition, service.promoted)
+        ? LocalResources.End.NONE
+        : LocalResources.End.STOPPED;
   }
 
   private NoQuorumPolicy policy() {
@@ -185,7 +185,7 @@ public final class LeaseKeeper {
 
   private void stopAll(String reason, Moment now) {
     self.out.publish(new ClusterEvent.LeaseEnding(self.node(), reason));
-    services.runs().leaseEnds(reason, service -> Services.End.STOPPED, now.wall());
+    services.runs().leaseEnds(reason, service -> LocalResources.End.STOPPED, now.wall());
     services.stopAll(reason);
   }
 

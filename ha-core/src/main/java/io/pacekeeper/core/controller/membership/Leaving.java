@@ -6,7 +6,7 @@ import io.pacekeeper.core.cib.Tickets;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.Drain;
-import io.pacekeeper.core.controller.resources.Services;
+import io.pacekeeper.core.controller.resources.LocalResources;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.DocumentKey;
@@ -44,7 +44,7 @@ public final class Leaving {
   private static final long LOOK_EVERY = Duration.ofMillis(200).toNanos();
 
   private final NodeContext self;
-  private final Services services;
+  private final LocalResources services;
   private final Reporter reporter;
   private final Joining joining;
   private final PlannedLeave planned;
@@ -61,7 +61,7 @@ public final class Leaving {
   /** Why an administrator does not want this node to take part; null if one does. */
   private @Nullable String unwantedReason;
 
-  public Leaving(NodeContext self, Services services, Reporter reporter, Joining joining) {
+  public Leaving(NodeContext self, LocalResources services, Reporter reporter, Joining joining) {
     this.self = self;
     this.services = services;
     this.reporter = reporter;
@@ -69,7 +69,7 @@ public final class Leaving {
     this.planned = new PlannedLeave(self, services, reporter);
   }
 
-  public void advance(Moment now, Services.Conditions given) {
+  public void advance(Moment now, LocalResources.Conditions given) {
     planned.advance(now);
     if (self.phase() == NodeContext.Phase.JOINED) {
       Admission admission = Admission.of(self);
@@ -118,7 +118,7 @@ public final class Leaving {
     releaseUntilNanos = drainUntilNanos + self.options.lease().length().toNanos();
   }
 
-  private void leave(String reason, Moment now, Services.Conditions given) {
+  private void leave(String reason, Moment now, LocalResources.Conditions given) {
     HeldLease lease = self.lease();
     boolean drained = !services.isArmed() && services.isQuiet();
     if (lookAtNanos == Long.MAX_VALUE || now.nanos() - lookAtNanos >= 0) {
@@ -151,7 +151,7 @@ public final class Leaving {
 
   /** Returns whether the DC has yet to take the state of a resource from this node's report. */
   private boolean holdsState() {
-    return !services.handovers().isEmpty() && !self.isNothingMoved();
+    return !services.handovers().isEmpty() && !self.isDcUnableToDecide();
   }
 
   private boolean isFrozen(ResourceDefinition one) {
@@ -160,11 +160,11 @@ public final class Leaving {
   }
 
   /** Waits for what the cluster moves away, and stops the rest. */
-  private void drain(Moment now, Services.Conditions given) {
+  private void drain(Moment now, LocalResources.Conditions given) {
     Drain drain =
         services.drain(
             self.effective().definitions().values(),
-            given.withLeftAlone(one -> self.isNothingMoved() || isFrozen(one)));
+            given.withLeftAlone(one -> self.isDcUnableToDecide() || isFrozen(one)));
     if (drain.moves().size() > MANY) {
       lookAtNanos = now.nanos() + LOOK_EVERY;
     }
@@ -187,11 +187,11 @@ public final class Leaving {
    * Lets the JVM end, which ends the last resources. That may take as long as their stops: if it
    * takes longer, the JVM is halted.
    */
-  private void awaitExit(List<String> resources, Moment now, Services.Conditions given) {
+  private void awaitExit(List<String> resources, Moment now, LocalResources.Conditions given) {
     String names = String.join(", ", resources);
     Long until = exitUntilNanos;
     if (until == null) {
-      exitUntilNanos = now.nanos() + services.longestStop(resources, given).toNanos();
+      exitUntilNanos = now.nanos() + services.maxStop(resources, given).toNanos();
       self.out.publish(new ClusterEvent.Exiting(self.node(), names));
     } else if (now.nanos() - until >= 0) {
       halt("a callback of " + names + " has called System.exit, but the JVM did not end in time");
@@ -266,7 +266,7 @@ public final class Leaving {
     if (matters) {
       // The report is written first, so that locks and probes are known when the lease is released.
       steps.add(Transaction.write(self.reportKey, report, last.withLog(log)));
-    } else if (read != null && read.resources().size() <= RunLog.MOST_RUNS) {
+    } else if (read != null && read.resources().size() <= RunLog.MAX_RUNS) {
       // The states stay, because they tell the DC what a plan has moved. Many would delay the plan.
       steps.add(Transaction.write(self.reportKey, report, read.withLog(log)));
     }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param notice what the node is to be told, or null
  */
 record MergedDeclarations(@Nullable ConfigDocument config, @Nullable String notice) {
-  private static final int MOST_NAMES = 10;
+  private static final int MAX_NAMES = 10;
 
   /**
    * Merges declarations into the configuration. A higher version of an application replaces its
@@ -137,8 +137,8 @@ record MergedDeclarations(@Nullable ConfigDocument config, @Nullable String noti
 
   /** The notice is in the member document, which has to stay small. */
   private static String list(Set<String> names) {
-    return String.join(", ", Iterables.limit(names, MOST_NAMES))
-        + (names.size() > MOST_NAMES ? " and " + (names.size() - MOST_NAMES) + " more" : "");
+    return String.join(", ", Iterables.limit(names, MAX_NAMES))
+        + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
   }
 
   /** Adds new declarations, and notes those that differ from existing ones. */

@@ -1,7 +1,7 @@
 package io.pacekeeper.core.controller.membership;
 
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.resources.Services;
+import io.pacekeeper.core.controller.resources.LocalResources;
 import io.pacekeeper.core.controller.state.CurrentPlan;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.document.OrderNumber;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlannedLeave {
   private final NodeContext self;
-  private final Services services;
+  private final LocalResources services;
   private final Reporter reporter;
   private @Nullable CurrentPlan plan;
   private long untilNanos;
@@ -24,7 +24,7 @@ final class PlannedLeave {
   /** The last orders that were dropped; null if the node does not stop its resources by itself. */
   private @Nullable OrderNumber dropped;
 
-  PlannedLeave(NodeContext self, Services services, Reporter reporter) {
+  PlannedLeave(NodeContext self, LocalResources services, Reporter reporter) {
     this.self = self;
     this.services = services;
     this.reporter = reporter;

@@ -5,7 +5,7 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.ForbiddenOperations;
-import io.pacekeeper.core.controller.resources.Services;
+import io.pacekeeper.core.controller.resources.LocalResources;
 import io.pacekeeper.core.controller.state.CurrentPlan;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.controller.state.Outbox;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class Reporter {
   private static final long FIRST_WAIT = Duration.ofMillis(50).toNanos();
   private static final long WAIT_FOR_EACH = Duration.ofMillis(2).toNanos();
-  private static final long LONGEST_WAIT = Duration.ofSeconds(1).toNanos();
+  private static final long MAX_WAIT = Duration.ofSeconds(1).toNanos();
 
   /** How long changed attributes and values wait, so that they cannot flood the store. */
   private static final long ATTRIBUTES_WAIT = Duration.ofSeconds(1).toNanos();
@@ -47,7 +47,7 @@ public final class Reporter {
   private static final long PUBLISHED_WAIT = Duration.ofMillis(100).toNanos();
 
   private final NodeContext self;
-  private final Services services;
+  private final LocalResources services;
   private final ForbiddenOperations forbidden;
   private final Joining joining;
   private final Declarer declarer;
@@ -81,7 +81,7 @@ public final class Reporter {
   private @Nullable String lastRefusal;
 
   public Reporter(
-      NodeContext self, Services services, ForbiddenOperations forbidden, Joining joining) {
+      NodeContext self, LocalResources services, ForbiddenOperations forbidden, Joining joining) {
     this.self = self;
     this.services = services;
     this.forbidden = forbidden;
@@ -158,7 +158,7 @@ public final class Reporter {
       return;
     }
     ReportDocument report = states.withLog(log(now));
-    wait = Math.min(wait * 2, LONGEST_WAIT);
+    wait = Math.min(wait * 2, MAX_WAIT);
     reporting = true;
     self.out.commit(
         List.of(Transaction.write(self.reportKey, stored, report)),
@@ -312,7 +312,7 @@ public final class Reporter {
 
   /** Returns how long a report waits for the operations that are open now. */
   long firstWait() {
-    return Math.min(FIRST_WAIT + services.outstanding() * WAIT_FOR_EACH, LONGEST_WAIT);
+    return Math.min(FIRST_WAIT + services.outstanding() * WAIT_FOR_EACH, MAX_WAIT);
   }
 
   /** Sets whether the report must stay as it is. */

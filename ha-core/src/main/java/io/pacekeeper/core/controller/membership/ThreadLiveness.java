@@ -46,7 +46,7 @@ final class ThreadLiveness {
 
   /** Returns whether the threads count as alive. */
   boolean areAlive(Moment now) {
-    return !waiting || now.nanos() - sinceNanos < patience().toNanos();
+    return !waiting || now.nanos() - sinceNanos < timeout().toNanos();
   }
 
   /** Repeats the question if its answer is missing: perhaps a thread can be created by now. */
@@ -72,11 +72,11 @@ final class ThreadLiveness {
   }
 
   private void send(Moment now) {
-    againNanos = now.nanos() + patience().toNanos();
+    againNanos = now.nanos() + timeout().toNanos();
     self.out.add(new Effect.AskThreads(asked));
   }
 
-  private Duration patience() {
+  private Duration timeout() {
     return self.options.lease().renewEvery();
   }
 }

@@ -38,15 +38,15 @@ public final class AdministratorRequests {
   /**
    * How old a request may be, and how far the clocks of the administrator and this node may differ.
    */
-  public static final Duration OLDEST = Duration.ofMinutes(5);
+  public static final Duration MAX_AGE = Duration.ofMinutes(5);
 
   /** How long an operation or a proof may take before the request fails. */
-  static final Duration LONGEST = Duration.ofMinutes(5);
+  static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private static final long RETRY = Duration.ofMillis(100).toNanos();
 
   private final NodeContext self;
-  private final Services services;
+  private final LocalResources services;
   private final DocumentKey requestsKey;
   private final DocumentKey answersKey;
 
@@ -63,7 +63,7 @@ public final class AdministratorRequests {
   private long writeAtNanos;
   private @Nullable String lastRefusal;
 
-  public AdministratorRequests(NodeContext self, Services services) {
+  public AdministratorRequests(NodeContext self, LocalResources services) {
     this.self = self;
     this.services = services;
     this.requestsKey = DocumentKey.requests(self.node());
@@ -71,7 +71,7 @@ public final class AdministratorRequests {
   }
 
   /** Takes new requests. */
-  public void take(Moment now, Services.Conditions given) {
+  public void take(Moment now, LocalResources.Conditions given) {
     RequestsDocument asked = self.documents.get(requestsKey, RequestsDocument.class);
     if (asked == null || !self.isConnected() || !self.hasRead() || !speaksForNode()) {
       return;
@@ -107,9 +107,9 @@ public final class AdministratorRequests {
         && (self.phase() == NodeContext.Phase.JOINING || self.phase() == NodeContext.Phase.WAITING);
   }
 
-  private void take(NodeRequest request, Moment now, Services.Conditions given) {
+  private void take(NodeRequest request, Moment now, LocalResources.Conditions given) {
     Duration age = Duration.between(request.at(), now.wall()).abs();
-    if (age.compareTo(OLDEST) > 0) {
+    if (age.compareTo(MAX_AGE) > 0) {
       answer(
           request.id(),
           false,
@@ -135,7 +135,7 @@ public final class AdministratorRequests {
           }
         };
     if (result == null) {
-      open.put(request.id(), now.nanos() + LONGEST.toNanos());
+      open.put(request.id(), now.nanos() + TIMEOUT.toNanos());
     } else {
       answer(request.id(), result.done(), result.text(), now);
     }
@@ -167,7 +167,7 @@ public final class AdministratorRequests {
                 answer(
                     entry.getKey(),
                     false,
-                    "it did not finish within " + LONGEST.toMinutes() + " minutes",
+                    "it did not finish within " + TIMEOUT.toMinutes() + " minutes",
                     now));
     open.entrySet().removeIf(late);
     boolean may = self.isConnected() && self.hasRead() && speaksForNode();

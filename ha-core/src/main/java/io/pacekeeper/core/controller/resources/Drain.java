@@ -3,7 +3,7 @@ package io.pacekeeper.core.controller.resources;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Callback;
-import io.pacekeeper.core.controller.resources.Services.Conditions;
+import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,11 +26,13 @@ public record Drain(
   private static final Drain NOTHING = new Drain(List.of(), List.of(), List.of(), List.of());
 
   static Drain of(
-      Collection<Service> services, Collection<ResourceDefinition> definitions, Conditions given) {
-    List<Service> moves = new ArrayList<>();
-    List<Service> stops = new ArrayList<>();
-    List<Service> stuck = new ArrayList<>();
-    for (Service service : services) {
+      Collection<LocalResource> services,
+      Collection<ResourceDefinition> definitions,
+      Conditions given) {
+    List<LocalResource> moves = new ArrayList<>();
+    List<LocalResource> stops = new ArrayList<>();
+    List<LocalResource> stuck = new ArrayList<>();
+    for (LocalResource service : services) {
       if (service.isPossiblyActive()) {
         boolean never = service.exits || service.phase == Phase.BLOCKED;
         (never ? stuck : isLeftAlone(service, given) ? stops : moves).add(service);
@@ -41,7 +43,7 @@ public record Drain(
     }
     if (!stuck.isEmpty()) {
       StopOrder never = new StopOrder(definitions, resources(stuck));
-      List<Service> behind =
+      List<LocalResource> behind =
           moves.stream().filter(service -> never.waits(given.definition(service))).toList();
       moves.removeAll(behind);
       stops.addAll(behind);
@@ -53,7 +55,7 @@ public record Drain(
         ids(stuck.stream().filter(service -> service.exits).toList()));
   }
 
-  private static boolean isLeftAlone(Service service, Conditions given) {
+  private static boolean isLeftAlone(LocalResource service, Conditions given) {
     if (service.run != null && service.run.callback() instanceof Callback.Probe) {
       return false; // A stop would interrupt the probe, and the node would leave without a proof.
     }
@@ -66,9 +68,9 @@ public record Drain(
   }
 
   /** Returns those that wait for no other; all of them if they wait for each other. */
-  private static List<Service> ready(
-      List<Service> moves,
-      List<Service> stops,
+  private static List<LocalResource> ready(
+      List<LocalResource> moves,
+      List<LocalResource> stops,
       Collection<ResourceDefinition> definitions,
       Conditions given) {
     if (stops.isEmpty()) {
@@ -77,7 +79,7 @@ public record Drain(
     Set<String> first = resources(moves);
     first.addAll(resources(stops));
     StopOrder order = new StopOrder(definitions, first);
-    List<Service> ready =
+    List<LocalResource> ready =
         stops.stream().filter(service -> !order.waits(given.definition(service))).toList();
     return ready.isEmpty() && moves.isEmpty() ? stops : ready;
   }
@@ -99,13 +101,13 @@ public record Drain(
     return String.join("; ", parts);
   }
 
-  private static Set<String> resources(List<Service> services) {
+  private static Set<String> resources(List<LocalResource> services) {
     Set<String> resources = new HashSet<>();
     services.forEach(service -> resources.add(service.resource));
     return resources;
   }
 
-  private static List<String> ids(List<Service> services) {
+  private static List<String> ids(List<LocalResource> services) {
     return services.stream().map(service -> service.id).toList();
   }
 }

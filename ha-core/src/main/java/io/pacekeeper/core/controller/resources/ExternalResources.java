@@ -15,7 +15,7 @@ import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.FailedProbe.Stop;
-import io.pacekeeper.core.controller.resources.Services.Conditions;
+import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.DocumentKey;
@@ -56,7 +56,7 @@ public final class ExternalResources {
   private static final Duration PROBE_AGAIN = Duration.ofSeconds(10);
   private static final String IN_PROBE = " (in its probe)";
 
-  private final ServiceTable table;
+  private final LocalResourceTable table;
   private final FailureCounter failures;
   private ExternalDuties duties = ExternalDuties.NONE;
   private SortedMap<String, Probe> results = new TreeMap<>();
@@ -69,7 +69,7 @@ public final class ExternalResources {
   private boolean probing;
   private long wakeAtNanos = Long.MAX_VALUE;
 
-  ExternalResources(ServiceTable table, FailureCounter failures) {
+  ExternalResources(LocalResourceTable table, FailureCounter failures) {
     this.table = table;
     this.failures = failures;
   }
@@ -148,7 +148,7 @@ public final class ExternalResources {
 
   void advance(Moment now, Conditions given) {
     for (ResourceDefinition definition : watched()) {
-      for (Service service : instances(definition)) {
+      for (LocalResource service : instances(definition)) {
         if (service.run == null) {
           update(service, definition, now, given);
         }
@@ -158,7 +158,7 @@ public final class ExternalResources {
   }
 
   private void update(
-      Service service, ResourceDefinition definition, Moment now, Conditions given) {
+      LocalResource service, ResourceDefinition definition, Moment now, Conditions given) {
     ResourceDefinition before = service.external;
     if (before == null && service.isPossiblyActive()) {
       return; // Java code with the same id has to stop first.
@@ -203,7 +203,7 @@ public final class ExternalResources {
   }
 
   private void probeAgain(
-      Service service, ResourceDefinition definition, Moment now, Conditions given) {
+      LocalResource service, ResourceDefinition definition, Moment now, Conditions given) {
     FailedProbe failed = service.failedProbe;
     if (failed == null) {
       return;
@@ -225,7 +225,7 @@ public final class ExternalResources {
   /** Returns whether something that may be active on this node has to stop before the resource. */
   private boolean isNeeded(ResourceDefinition definition, Conditions given) {
     Map<String, ResourceDefinition> active = new HashMap<>();
-    for (Service other : table.services.values()) {
+    for (LocalResource other : table.services.values()) {
       if (other.isPossiblyActive()) {
         active.put(other.resource, given.definition(other));
       }
@@ -238,7 +238,8 @@ public final class ExternalResources {
     return new StopOrder(active.values(), active.keySet()).waits(definition);
   }
 
-  private void probe(Service service, ResourceDefinition definition, Moment now, Conditions given) {
+  private void probe(
+      LocalResource service, ResourceDefinition definition, Moment now, Conditions given) {
     Duration timeout =
         definition.monitors().stream()
             .map(MonitorDefinition::timeout)
@@ -247,7 +248,7 @@ public final class ExternalResources {
   }
 
   private void run(
-      Service service, Callback.Probe probe, Duration timeout, Moment now, Conditions given) {
+      LocalResource service, Callback.Probe probe, Duration timeout, Moment now, Conditions given) {
     service.token = Math.max(service.token, FOUND);
     Effect.Right right = OperationStarter.right(service, given, false);
     table.run(service, probe, timeout, right, "it was found running", now);
@@ -256,7 +257,7 @@ public final class ExternalResources {
 
   /** A probe has returned. */
   void probed(
-      Service service,
+      LocalResource service,
       Callback.Probe probe,
       AgentResult result,
       @Nullable FailureReason failure,
@@ -293,7 +294,7 @@ public final class ExternalResources {
   }
 
   private void couldNotTell(
-      Service service,
+      LocalResource service,
       Callback.Probe probe,
       FailureReason reason,
       boolean broken,
@@ -313,7 +314,7 @@ public final class ExternalResources {
   }
 
   /** The node knows the state of an instance now. */
-  private void proven(Service service) {
+  private void proven(LocalResource service) {
     leftRunning.remove(service.id);
     unprobed.remove(service.id);
     Failure failure = service.failure;
@@ -323,7 +324,7 @@ public final class ExternalResources {
     service.failedProbe = null;
   }
 
-  private void forgetFailures(Service service) {
+  private void forgetFailures(LocalResource service) {
     service.failcount = 0;
     service.failure = null;
     service.soonFailed = 0;
@@ -331,7 +332,7 @@ public final class ExternalResources {
   }
 
   private void found(
-      Service service,
+      LocalResource service,
       ResourceDefinition definition,
       Found found,
       @Nullable FailureReason failure,
@@ -362,7 +363,11 @@ public final class ExternalResources {
 
   /** A reload has returned. Unless it has succeeded, the cluster restarts the resource. */
   void reloaded(
-      Service service, Found found, @Nullable FailureReason failure, Moment now, Conditions given) {
+      LocalResource service,
+      Found found,
+      @Nullable FailureReason failure,
+      Moment now,
+      Conditions given) {
     if (failure == null && found == Found.STARTED) {
       service.probed = Objects.requireNonNull(service.external, "definition").agent();
       return;
@@ -382,8 +387,8 @@ public final class ExternalResources {
     NavigableMap<String, Probe> next = new TreeMap<>();
     boolean open = false;
     for (ResourceDefinition definition : watched()) {
-      List<Service> instances = instances(definition);
-      List<Service> due = instances.stream().filter(one -> isDue(one, definition)).toList();
+      List<LocalResource> instances = instances(definition);
+      List<LocalResource> due = instances.stream().filter(one -> isDue(one, definition)).toList();
       due.stream().map(one -> one.id).filter(InstanceName::isNumbered).forEach(unprobed::add);
       open |= !due.isEmpty();
       next.put(definition.id(), due.isEmpty() ? result(instances) : Probe.PENDING);
@@ -416,7 +421,7 @@ public final class ExternalResources {
    * A resource that is not wanted any more still outlives the JVM, so the report has to name it.
    */
   private void keepUntilStopped(SortedMap<String, Probe> next) {
-    for (Service service : table.services.values()) {
+    for (LocalResource service : table.services.values()) {
       if (service.external == null || isWatched(service.resource)) {
         continue;
       }
@@ -431,11 +436,11 @@ public final class ExternalResources {
     }
   }
 
-  private static boolean isDue(Service service, ResourceDefinition definition) {
+  private static boolean isDue(LocalResource service, ResourceDefinition definition) {
     return service.phase == Phase.STOPPED && !Objects.equals(service.probed, definition.agent());
   }
 
-  private static Probe result(List<Service> instances) {
+  private static Probe result(List<LocalResource> instances) {
     if (instances.stream().anyMatch(one -> one.failedProbe != null)) {
       return Probe.PENDING;
     }
@@ -443,7 +448,7 @@ public final class ExternalResources {
   }
 
   /** Returns the instances that a resource has now, and those from before that are still open. */
-  private List<Service> instances(ResourceDefinition definition) {
+  private List<LocalResource> instances(ResourceDefinition definition) {
     Stream<String> names = ExternalStates.instances(definition).stream();
     if (!leftRunning.isEmpty() || !unprobed.isEmpty()) {
       Stream<String> open =

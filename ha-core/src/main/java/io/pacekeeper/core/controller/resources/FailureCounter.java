@@ -6,7 +6,7 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.controller.AgentResult;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.resources.Services.Conditions;
+import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceState.Phase;
@@ -37,7 +37,7 @@ final class FailureCounter {
   private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
 
   /** The longest such delay, and so how long a service stays down after an outage. */
-  private static final Duration LONGEST_RETRY = Duration.ofSeconds(30);
+  private static final Duration MAX_RETRY = Duration.ofSeconds(30);
 
   /** How long the failures of a Java service count by default. */
   private static final Duration COUNTED = Duration.ofMinutes(5);
@@ -48,20 +48,20 @@ final class FailureCounter {
    */
   private static final Duration AVOIDED = Duration.ofDays(1);
 
-  private final ServiceTable table;
-  private final long longestDelayNanos;
+  private final LocalResourceTable table;
+  private final long maxDelayNanos;
 
   /** The resources that have a failure or a delay. */
-  private final SortedMap<String, Service> failed = new TreeMap<>();
+  private final SortedMap<String, LocalResource> failed = new TreeMap<>();
 
-  FailureCounter(ServiceTable table, Duration longestDelay) {
+  FailureCounter(LocalResourceTable table, Duration maxDelay) {
     this.table = table;
-    this.longestDelayNanos = longestDelay.toNanos();
+    this.maxDelayNanos = maxDelay.toNanos();
   }
 
   /** An operation has failed. */
   void failed(
-      Service service,
+      LocalResource service,
       Operation operation,
       OnFail onFail,
       FailureReason reason,
@@ -98,7 +98,7 @@ final class FailureCounter {
   /**
    * Keeps a resource that has just failed away from this node, or from all, if its agent says so.
    */
-  void escalate(Service service, AgentResult.Recovery recovery) {
+  void escalate(LocalResource service, AgentResult.Recovery recovery) {
     Failure last = service.failure;
     if (last == null || recovery == AgentResult.Recovery.HERE || last.onFail() == OnFail.IGNORE) {
       return;
@@ -117,7 +117,7 @@ final class FailureCounter {
    * parameters. That is no failure, but a resource that does so again and again soon after its
    * start is delayed like one that fails.
    */
-  void endedByItself(Service service, Moment now) {
+  void endedByItself(LocalResource service, Moment now) {
     delay(service, now);
     Failure failure = service.failure;
     if (failure != null && failure.onFail() == OnFail.IGNORE) {
@@ -129,27 +129,27 @@ final class FailureCounter {
   }
 
   /** A stop has ended a failure that blocked the resource. It still counts once. */
-  void recovered(Service service, Failure last) {
+  void recovered(LocalResource service, Failure last) {
     service.failcount = 1;
     service.failure =
         new Failure(last.operation(), OnFail.RESTART, last.timedOut(), last.reason(), last.at());
   }
 
   /** Counts how often the resource has failed soon, and returns the delay of its next start. */
-  private long delay(Service service, Moment now) {
+  private long delay(LocalResource service, Moment now) {
     boolean soon = now.nanos() - service.begunNanos < SOON.toNanos();
     service.soonFailed = soon ? service.soonFailed + 1 : 0;
     long delay = service.soonFailed < 2 ? 0 : FIRST_DELAY.toNanos();
-    for (int i = 2; i < service.soonFailed && delay < longestDelayNanos; i++) {
+    for (int i = 2; i < service.soonFailed && delay < maxDelayNanos; i++) {
       delay *= 2;
     }
-    delay = Math.min(delay, longestDelayNanos);
+    delay = Math.min(delay, maxDelayNanos);
     service.startAtNanos = now.nanos() + delay;
     return delay;
   }
 
   /** Returns whether the ordered start or promotion of a resource has to wait. */
-  boolean delays(Service service, Moment now) {
+  boolean delays(LocalResource service, Moment now) {
     boolean delayed = service.soonFailed > 1 && now.nanos() - service.startAtNanos < 0;
     if (delayed != service.delayed) {
       service.delayed = delayed;
@@ -159,7 +159,7 @@ final class FailureCounter {
     return delayed;
   }
 
-  private static void countStart(Service service, Conditions given) {
+  private static void countStart(LocalResource service, Conditions given) {
     Long forgotten = service.forgottenNanos;
     if (forgotten != null) {
       // Other nodes may have been trying until now.
@@ -172,7 +172,7 @@ final class FailureCounter {
   }
 
   /** A start has succeeded. Those that failed before it still count, but ban nothing any more. */
-  void started(Service service) {
+  void started(LocalResource service) {
     Failure failure = service.failure;
     if (service.isAvoided()) {
       service.failure = null;
@@ -185,7 +185,7 @@ final class FailureCounter {
 
   /** Ends delays, and forgets failures, whose time is over. */
   void advance(Moment now, Conditions given) {
-    for (Service service : failed.values()) {
+    for (LocalResource service : failed.values()) {
       if (service.delayed) {
         delays(service, now);
       }
@@ -197,7 +197,7 @@ final class FailureCounter {
     failed.values().removeIf(service -> service.failure == null && !service.delayed);
   }
 
-  private void forget(Service service, Moment now) {
+  private void forget(LocalResource service, Moment now) {
     Failure failure = service.failure;
     boolean retried = failure != null && failure.retry() != null;
     boolean avoided = retried && service.relapsed && !service.isAvoided();
@@ -210,7 +210,7 @@ final class FailureCounter {
   }
 
   /** Keeps the next attempt in the report up to date, also when the configuration changes. */
-  private void planRetry(Service service, Moment now, Conditions given) {
+  private void planRetry(LocalResource service, Moment now, Conditions given) {
     Failure failure = service.failure;
     if (failure == null) {
       return;
@@ -229,24 +229,24 @@ final class FailureCounter {
     }
   }
 
-  private static long retryDelay(Service service) {
+  private static long retryDelay(LocalResource service) {
     int doublings = Math.min(Math.max(service.failedStarts - 1, 0), 10);
-    long delay = Math.min(FIRST_RETRY.toNanos() << doublings, LONGEST_RETRY.toNanos());
+    long delay = Math.min(FIRST_RETRY.toNanos() << doublings, MAX_RETRY.toNanos());
     // A longer restartDelay would hold the start back anyway.
     return Math.max(delay, service.startAtNanos - service.failedNanos);
   }
 
-  private static boolean endsByItself(Service service, Conditions given) {
+  private static boolean endsByItself(LocalResource service, Conditions given) {
     return given.failures().endsByItself(service, given.definition(service));
   }
 
-  private static boolean isForgettable(Service service, Moment now, Conditions given) {
+  private static boolean isForgettable(LocalResource service, Moment now, Conditions given) {
     long at = forgetAtNanos(service, given);
     return at != Long.MAX_VALUE && now.nanos() - at >= 0;
   }
 
   /** Returns when the failures of a resource are forgotten; MAX_VALUE for never. */
-  private static long forgetAtNanos(Service service, Conditions given) {
+  private static long forgetAtNanos(LocalResource service, Conditions given) {
     if (endsByItself(service, given)) {
       boolean restarted = service.begunNanos - service.failedNanos > 0;
       return (restarted ? service.begunNanos : service.failedNanos)
@@ -260,7 +260,7 @@ final class FailureCounter {
   }
 
   /** Returns whether what follows from the failure is done. Until then it is needed. */
-  private static boolean rests(Service service) {
+  private static boolean rests(LocalResource service) {
     return !service.isChanging()
         && (service.phase == Phase.STARTED || service.phase == Phase.STOPPED);
   }
@@ -268,7 +268,7 @@ final class FailureCounter {
   /** Returns when a failure is to be forgotten or a delay ends; MAX_VALUE for never. */
   long wakeAtNanos(Conditions given) {
     long wake = Long.MAX_VALUE;
-    for (Service service : failed.values()) {
+    for (LocalResource service : failed.values()) {
       if (service.failure != null && rests(service)) {
         wake = WakeTimes.earlier(wake, forgetAtNanos(service, given));
         Failure.Retry retry = service.failure.retry();

@@ -35,7 +35,7 @@ public record FailureRules(boolean startFailureIsFatal, boolean retries, boolean
   }
 
   /** Returns whether the last failure of a service ends without a timeout or a cleanup. */
-  boolean endsByItself(Service service, ResourceDefinition definition) {
+  boolean endsByItself(LocalResource service, ResourceDefinition definition) {
     Failure failure = service.failure;
     if (failure == null || !forgets || !FailureTimeout.isLeftToCluster(definition)) {
       return false;
@@ -49,7 +49,7 @@ public record FailureRules(boolean startFailureIsFatal, boolean retries, boolean
   }
 
   /** Returns whether the last failure of a service keeps it from this node. */
-  static boolean bans(Service service) {
+  static boolean bans(LocalResource service) {
     return service.failcount >= Score.INFINITY || service.isAvoided();
   }
 }

@@ -27,7 +27,7 @@ public final class ForbiddenOperations {
   private static final long DISAGREEMENT = Duration.ofSeconds(2).toNanos();
 
   private final NodeContext self;
-  private final ServiceTable table;
+  private final LocalResourceTable table;
   private final DocumentKey settingsKey;
 
   /** The last readable versions of the administrators' documents. */
@@ -64,7 +64,7 @@ public final class ForbiddenOperations {
     }
   }
 
-  public ForbiddenOperations(NodeContext self, Services services) {
+  public ForbiddenOperations(NodeContext self, LocalResources services) {
     this.self = self;
     this.table = services.table;
     this.settingsKey = DocumentKey.node(self.node());
@@ -77,7 +77,7 @@ public final class ForbiddenOperations {
       return;
     }
     boolean dropped = false;
-    for (Service service : table.busy.values()) {
+    for (LocalResource service : table.busy.values()) {
       dropped |= drop(service);
     }
     if (dropped) {
@@ -92,7 +92,7 @@ public final class ForbiddenOperations {
     }
   }
 
-  private boolean drop(Service service) {
+  private boolean drop(LocalResource service) {
     boolean dropped = false;
     if (isForbidden(service, service.start)) {
       service.dropStart();
@@ -113,7 +113,7 @@ public final class ForbiddenOperations {
     return dropped;
   }
 
-  private boolean isForbidden(Service service, @Nullable OrderedAction action) {
+  private boolean isForbidden(LocalResource service, @Nullable OrderedAction action) {
     return action != null && prohibitions.forbids(action.operation(), service.resource);
   }
 
@@ -179,7 +179,7 @@ public final class ForbiddenOperations {
   }
 
   /** Returns whether a forbidden stop or demotion is still to come, because it is too late. */
-  private boolean isAboutToEnd(Service service) {
+  private boolean isAboutToEnd(LocalResource service) {
     boolean waits =
         service.isToStop()
             ? !service.isStopping()

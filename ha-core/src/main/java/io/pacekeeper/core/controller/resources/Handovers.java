@@ -5,7 +5,7 @@ import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.resources.Services.Conditions;
+import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.OrderedAction.After;
 import io.pacekeeper.core.document.ReportDocument.Handover;
@@ -26,9 +26,9 @@ final class Handovers {
    * How much Base64 a node keeps: four states of the largest size. Its report must fit into one
    * request.
    */
-  private static final int MOST_KEPT = 350_000;
+  private static final int MAX_KEPT = 350_000;
 
-  private final ServiceTable table;
+  private final LocalResourceTable table;
   private final FailureCounter failures;
 
   /** The stops that wait for the state of their resource. */
@@ -36,7 +36,7 @@ final class Handovers {
 
   private final SortedMap<String, Handover> kept = new TreeMap<>();
 
-  Handovers(ServiceTable table, FailureCounter failures) {
+  Handovers(LocalResourceTable table, FailureCounter failures) {
     this.table = table;
     this.failures = failures;
   }
@@ -45,7 +45,7 @@ final class Handovers {
    * Asks a resource for its state if its stop is for a migration. Returns whether the stop has to
    * wait.
    */
-  boolean ask(Service service, Moment now, Conditions given) {
+  boolean ask(LocalResource service, Moment now, Conditions given) {
     OrderedAction stop = service.stop;
     MigrationPolicy migration = given.definition(service).handling().migration();
     if (stop == null
@@ -71,7 +71,7 @@ final class Handovers {
 
   /** A resource has answered. It may have ceased to work, so it stops whatever is ordered now. */
   void answered(
-      Service service,
+      LocalResource service,
       @Nullable String state,
       @Nullable FailureReason failure,
       Moment now,
@@ -80,7 +80,7 @@ final class Handovers {
     FailureReason problem = failure;
     if (state != null && problem == null && service.phase == Phase.STARTED) {
       if (state.length() + kept.values().stream().mapToInt(one -> one.state().length()).sum()
-          > MOST_KEPT) {
+          > MAX_KEPT) {
         problem =
             FailureReason.of("the node already holds 256 KiB of states; lower migration-limit");
       } else {

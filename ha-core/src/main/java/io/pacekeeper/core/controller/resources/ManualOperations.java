@@ -25,15 +25,15 @@ final class ManualOperations {
   static final Duration MONITOR_TIMEOUT = Duration.ofSeconds(20);
 
   /** How many resources an answer names. */
-  private static final int MOST_NAMED = 10;
+  private static final int MAX_NAMED = 10;
 
   /** The result of a request. */
   record Result(boolean done, String text) {}
 
-  private final Services services;
+  private final LocalResources services;
   private final SortedMap<String, Result> results = new TreeMap<>();
 
-  ManualOperations(Services services) {
+  ManualOperations(LocalResources services) {
     this.services = services;
   }
 
@@ -58,7 +58,7 @@ final class ManualOperations {
     List<String> released = new ArrayList<>();
     List<String> hanging = new ArrayList<>();
     List<String> unlocked = new ArrayList<>();
-    for (Service service : selected(resource)) {
+    for (LocalResource service : selected(resource)) {
       boolean blocked = service.phase == Phase.BLOCKED;
       if (blocked && service.run != null) {
         hanging.add(service.id);
@@ -126,7 +126,7 @@ final class ManualOperations {
   Result refresh(@Nullable String resource, Moment now) {
     Result forgotten = cleanup(resource);
     TreeSet<String> active = new TreeSet<>();
-    for (Service service : selected(resource)) {
+    for (LocalResource service : selected(resource)) {
       if (service.phase == Phase.STARTED) {
         active.add(service.id);
       }
@@ -150,8 +150,8 @@ final class ManualOperations {
       String resource,
       String by,
       Moment now,
-      Services.Conditions given) {
-    Service service = services.find(resource);
+      LocalResources.Conditions given) {
+    LocalResource service = services.find(resource);
     if (service == null || (service.phase == Phase.STOPPED && service.run == null)) {
       return new Result(operation.equals("monitor"), resource + " is not active here");
     }
@@ -167,7 +167,7 @@ final class ManualOperations {
     return switch (operation) {
       case "monitor" -> monitor(request, service, now, given);
       case "stop" -> {
-        service.asked = new Service.Asked(request, Operation.STOP);
+        service.asked = new LocalResource.Asked(request, Operation.STOP);
         services.stopByHand(service, "asked for by " + by);
         yield null;
       }
@@ -177,7 +177,7 @@ final class ManualOperations {
   }
 
   private @Nullable Result monitor(
-      String request, Service service, Moment now, Services.Conditions given) {
+      String request, LocalResource service, Moment now, LocalResources.Conditions given) {
     if (service.run != null || service.isToEnd()) {
       return new Result(
           false, "an operation of " + service.id + " is running; try again when it is done");
@@ -188,15 +188,15 @@ final class ManualOperations {
           "the node cannot start an operation now: it is cut off, or its lease is about to end");
     }
     List<MonitorDefinition> defined = given.definition(service).monitors();
-    service.asked = new Service.Asked(request, Operation.MONITOR);
+    service.asked = new LocalResource.Asked(request, Operation.MONITOR);
     services.monitorByHand(
         service, defined.isEmpty() ? MONITOR_TIMEOUT : defined.get(0).timeout(), now, given);
     return null;
   }
 
   /** An operation has ended; if an administrator asked for it, this is its result. */
-  void ended(Service service, Operation operation, @Nullable String failure, long nanos) {
-    Service.Asked asked = service.asked;
+  void ended(LocalResource service, Operation operation, @Nullable String failure, long nanos) {
+    LocalResource.Asked asked = service.asked;
     if (asked == null || (asked.operation() != operation && failure == null)) {
       return;
     }
@@ -210,18 +210,18 @@ final class ManualOperations {
             : new Result(false, name + " of " + service.id + " failed" + after + ": " + failure));
   }
 
-  private Collection<Service> selected(@Nullable String resource) {
+  private Collection<LocalResource> selected(@Nullable String resource) {
     if (resource == null) {
       return services.all();
     }
-    Service service = services.find(resource);
+    LocalResource service = services.find(resource);
     return service == null ? List.of() : List.of(service);
   }
 
   /** Returns the first names, and how many more there are. */
   static String list(List<String> names) {
-    int more = names.size() - MOST_NAMED;
-    String named = String.join(", ", names.subList(0, Math.min(names.size(), MOST_NAMED)));
+    int more = names.size() - MAX_NAMED;
+    String named = String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMED)));
     return more > 0 ? named + " and " + more + " more" : named;
   }
 }

@@ -24,7 +24,7 @@ final class MonitorQueue {
               .thenComparingInt(Due::monitor));
 
   /** Schedules a monitor after its interval. */
-  void schedule(Service service, int index, MonitorDefinition monitor, Moment now) {
+  void schedule(LocalResource service, int index, MonitorDefinition monitor, Moment now) {
     queue.add(
         new Due(now.nanos() + monitor.interval().toNanos(), service.id, index, service.activation));
   }

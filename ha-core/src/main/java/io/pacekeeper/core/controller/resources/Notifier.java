@@ -7,7 +7,7 @@ import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.resources.Services.Conditions;
+import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
 import io.pacekeeper.core.document.OrdersDocument.CloneView;
 import io.pacekeeper.core.document.OrdersDocument.Peer;
 import io.pacekeeper.core.document.ResourceState.Phase;
@@ -28,13 +28,13 @@ import org.jspecify.annotations.Nullable;
 final class Notifier {
   /** What one activation of an instance has been told, and is to be told. */
   private static final class Receiver {
-    final Service service;
+    final LocalResource service;
     final long token;
     final Deque<Notification> queue = new ArrayDeque<>();
     CloneView told = CloneView.EMPTY;
     CloneView newest = CloneView.EMPTY;
 
-    Receiver(Service service) {
+    Receiver(LocalResource service) {
       this.service = service;
       this.token = service.token;
     }
@@ -48,11 +48,11 @@ final class Notifier {
     }
   }
 
-  private final ServiceTable table;
+  private final LocalResourceTable table;
   private final SortedMap<String, Receiver> receivers = new TreeMap<>();
   private SortedSet<String> notifying = new TreeSet<>();
 
-  Notifier(ServiceTable table) {
+  Notifier(LocalResourceTable table) {
     this.table = table;
   }
 
@@ -61,7 +61,7 @@ final class Notifier {
     receivers.values().removeIf(Receiver::isGone);
     for (CloneView view : views) {
       for (Peer peer : view.active()) {
-        Service service = table.services.get(peer.name());
+        LocalResource service = table.services.get(peer.name());
         if (peer.node().equals(table.node) && service != null && service.token == peer.token()) {
           receivers.computeIfAbsent(service.id, id -> new Receiver(service)).newest = view;
         }
@@ -90,7 +90,7 @@ final class Notifier {
   }
 
   private void tell(Receiver receiver, Duration timeout, Moment now, Conditions given) {
-    Service service = receiver.service;
+    LocalResource service = receiver.service;
     if (receiver.queue.isEmpty() && !receiver.told.equals(receiver.newest)) {
       receiver.queue.addAll(CloneChanges.between(receiver.told, receiver.newest));
       receiver.told = receiver.newest;
@@ -111,7 +111,7 @@ final class Notifier {
   }
 
   /** An instance has been told. As in Pacemaker, a failure changes nothing. */
-  void told(Service service, @Nullable String failure) {
+  void told(LocalResource service, @Nullable String failure) {
     Receiver receiver = receivers.get(service.id);
     if (receiver != null) {
       receiver.queue.poll();

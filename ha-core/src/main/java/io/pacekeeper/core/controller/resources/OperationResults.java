@@ -10,7 +10,7 @@ import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.resources.Services.Conditions;
+import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
 import io.pacekeeper.core.controller.state.PromotionPolicies;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceState.Phase;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class OperationResults {
   private static final FailureReason NOT_STARTED = FailureReason.of("was not started");
 
-  private final ServiceTable table;
+  private final LocalResourceTable table;
   private final FailureCounter failures;
   private final ReleasedResources releases;
   private final ManualOperations manualOperations;
@@ -32,7 +32,7 @@ final class OperationResults {
   private final ExternalResources external;
 
   OperationResults(
-      ServiceTable table,
+      LocalResourceTable table,
       FailureCounter failures,
       ReleasedResources releases,
       ManualOperations manualOperations,
@@ -50,8 +50,8 @@ final class OperationResults {
 
   /** An operation has returned, or was refused. */
   void returned(Input.OperationReturned result, boolean refused, Moment now, Conditions given) {
-    Service service = table.returned(result.id());
-    Service.Run run = service == null ? null : service.run;
+    LocalResource service = table.returned(result.id());
+    LocalResource.Run run = service == null ? null : service.run;
     if (service == null || run == null) {
       return;
     }
@@ -105,7 +105,7 @@ final class OperationResults {
           if (!refused) {
             notifier.told(service, interrupted || failure == null ? null : failure.text());
           }
-        } else if (run.monitor() == Service.BY_HAND) {
+        } else if (run.monitor() == LocalResource.BY_HAND) {
           String problem = failure == null ? null : failure.text();
           String outcome =
               refused ? "it was not started, because the lease is about to end" : problem;
@@ -130,8 +130,8 @@ final class OperationResults {
   }
 
   private void started(
-      Service service,
-      Service.Run run,
+      LocalResource service,
+      LocalResource.Run run,
       @Nullable FailureReason failure,
       boolean refused,
       Moment now,
@@ -167,8 +167,8 @@ final class OperationResults {
   }
 
   private void stopped(
-      Service service,
-      Service.Run run,
+      LocalResource service,
+      LocalResource.Run run,
       @Nullable FailureReason failure,
       Moment now,
       Conditions given) {
@@ -185,8 +185,8 @@ final class OperationResults {
   }
 
   private void promoted(
-      Service service,
-      Service.Run run,
+      LocalResource service,
+      LocalResource.Run run,
       @Nullable FailureReason failure,
       boolean refused,
       Moment now,
@@ -212,8 +212,8 @@ final class OperationResults {
    * stopped.
    */
   private void demoted(
-      Service service,
-      Service.Run run,
+      LocalResource service,
+      LocalResource.Run run,
       @Nullable FailureReason failure,
       Moment now,
       Conditions given) {
@@ -240,18 +240,18 @@ final class OperationResults {
   }
 
   /** Returns whether the resource failed in a way that a demotion repairs. */
-  private static boolean isMendedByDemotion(Service service) {
+  private static boolean isMendedByDemotion(LocalResource service) {
     Failure failure = service.failure;
     return service.phase == Phase.FAILED && failure != null && failure.isMendedByDemotion();
   }
 
-  private static Duration took(Service.Run run, Moment now) {
+  private static Duration took(LocalResource.Run run, Moment now) {
     return Duration.ofNanos(now.nanos() - run.begunNanos());
   }
 
   private void monitored(
-      Service service,
-      Service.Run run,
+      LocalResource service,
+      LocalResource.Run run,
       @Nullable FailureReason failure,
       Moment now,
       Conditions given) {
@@ -273,7 +273,7 @@ final class OperationResults {
 
   /** A monitor has failed or timed out. */
   void monitorFailed(
-      Service service,
+      LocalResource service,
       MonitorDefinition monitor,
       FailureReason failure,
       Moment now,
@@ -288,7 +288,7 @@ final class OperationResults {
   }
 
   /** The service has reported its own failure. */
-  void serviceFailed(Service service, String reason, Moment now, Conditions given) {
+  void serviceFailed(LocalResource service, String reason, Moment now, Conditions given) {
     boolean changing = service.isChanging();
     if (changing && !service.isStopping() && !service.isDemoting()) {
       service.failedEarly = reason;
@@ -297,13 +297,13 @@ final class OperationResults {
     }
   }
 
-  private void failIfSaid(Service service, Moment now, Conditions given) {
+  private void failIfSaid(LocalResource service, Moment now, Conditions given) {
     if (service.failedEarly != null) {
       fail(service, service.failedEarly, now, given);
     }
   }
 
-  private void fail(Service service, String reason, Moment now, Conditions given) {
+  private void fail(LocalResource service, String reason, Moment now, Conditions given) {
     service.phase = Phase.FAILED;
     if (releases.has(service)) {
       // It was given up and has ended: it has to be stopped, but nothing went wrong.
@@ -323,7 +323,7 @@ final class OperationResults {
   }
 
   /** A stop has failed, or an operation that blocks a stop does not return. */
-  void stopFailed(Service service, FailureReason reason, Moment now, Conditions given) {
+  void stopFailed(LocalResource service, FailureReason reason, Moment now, Conditions given) {
     OnFail onFail = given.definition(service).stop().onFail();
     failures.failed(service, Operation.STOP, onFail, reason, now, given);
     service.phase = Phase.BLOCKED;

@@ -8,7 +8,7 @@ import io.pacekeeper.api.Role;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.resources.Services.Conditions;
+import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
 import io.pacekeeper.core.controller.state.PromotionPolicies;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.OrderedAction.After;
@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
  * promoted resource is always demoted before it is stopped.
  */
 final class OperationStarter {
-  private final ServiceTable table;
+  private final LocalResourceTable table;
   private final FailureCounter failures;
   private final OperationResults results;
   private final Handovers handovers;
   private final Notifier notifier;
 
   OperationStarter(
-      ServiceTable table,
+      LocalResourceTable table,
       FailureCounter failures,
       OperationResults results,
       Handovers handovers,
@@ -43,7 +43,7 @@ final class OperationStarter {
   }
 
   void advance(Moment now, Conditions given) {
-    List<Service> attention = table.needingAttention();
+    List<LocalResource> attention = table.needingAttention();
     attention.forEach(service -> expire(service, now, given));
     dropImpossible(attention);
     attention.forEach(service -> beginDemote(service, now, given));
@@ -52,15 +52,15 @@ final class OperationStarter {
     attention.forEach(service -> beginPromote(service, now, given));
     notifier.advance(now, given);
     beginMonitors(now, given);
-    for (Service service : attention) {
+    for (LocalResource service : attention) {
       if (service.run == null && !service.isOutstanding()) {
         table.busy.remove(service.id);
       }
     }
   }
 
-  private void expire(Service service, Moment now, Conditions given) {
-    Service.Run run = service.run;
+  private void expire(LocalResource service, Moment now, Conditions given) {
+    LocalResource.Run run = service.run;
     if (run == null || service.phase == Phase.BLOCKED || service.exits) {
       return;
     }
@@ -96,7 +96,8 @@ final class OperationStarter {
     }
   }
 
-  private void monitorIsLate(Service service, Service.Run run, Moment now, Conditions given) {
+  private void monitorIsLate(
+      LocalResource service, LocalResource.Run run, Moment now, Conditions given) {
     List<MonitorDefinition> defined = given.definition(service).monitors();
     if (run.monitor() >= 0
         && service.phase == Phase.STARTED
@@ -107,7 +108,7 @@ final class OperationStarter {
     }
   }
 
-  private void beginDemote(Service service, Moment now, Conditions given) {
+  private void beginDemote(LocalResource service, Moment now, Conditions given) {
     OrderedAction ordered = service.demote;
     boolean isOrdered = ordered != null && isSatisfied(service, ordered);
     boolean toStop = isStopWanted(service);
@@ -140,7 +141,7 @@ final class OperationStarter {
     table.run(service, Operation.DEMOTE, -1, timeout, right(service, given, true), reason, now);
   }
 
-  private static boolean hasFailedToDemote(Service service) {
+  private static boolean hasFailedToDemote(LocalResource service) {
     return service.phase == Phase.FAILED
         && service.failure != null
         && service.failure.operation() == Operation.DEMOTE;
@@ -154,13 +155,13 @@ final class OperationStarter {
     return other != null || ordered == null ? String.valueOf(other) : ordered.reason();
   }
 
-  private boolean isStopWanted(Service service) {
+  private boolean isStopWanted(LocalResource service) {
     OrderedAction ordered = service.stop;
     return service.stopReason != null || (ordered != null && isSatisfied(service, ordered));
   }
 
-  private void interrupt(Service service, Moment now) {
-    Service.Run run = service.run;
+  private void interrupt(LocalResource service, Moment now) {
+    LocalResource.Run run = service.run;
     if (run != null
         && service.stopBlockedSince == null
         && !service.isDemoting()
@@ -172,7 +173,7 @@ final class OperationStarter {
     }
   }
 
-  private void beginStop(Service service, Moment now, Conditions given) {
+  private void beginStop(LocalResource service, Moment now, Conditions given) {
     OrderedAction ordered = service.stop;
     if (!isStopWanted(service) || service.phase == Phase.BLOCKED || service.isStopping()) {
       return;
@@ -211,21 +212,21 @@ final class OperationStarter {
         now);
   }
 
-  static void consumeStop(Service service) {
+  static void consumeStop(LocalResource service) {
     if (service.stop != null) {
       service.stopUsed = service.stop.token();
       service.stop = null;
     }
   }
 
-  private static void consumeDemote(Service service) {
+  private static void consumeDemote(LocalResource service) {
     if (service.demote != null) {
       service.demoteUsed = service.demote.token();
       service.demote = null;
     }
   }
 
-  private void beginStart(Service service, Moment now, Conditions given) {
+  private void beginStart(LocalResource service, Moment now, Conditions given) {
     OrderedAction ordered = service.start;
     if (ordered == null || service.run != null || service.stop != null) {
       return;
@@ -254,7 +255,8 @@ final class OperationStarter {
     table.count(service, wasActive);
   }
 
-  private void runStart(Service service, OrderedAction ordered, Moment now, Conditions given) {
+  private void runStart(
+      LocalResource service, OrderedAction ordered, Moment now, Conditions given) {
     ResourceDefinition definition = given.definition(service);
     Effect.Right right = right(service, given, false);
     MigrationPolicy migration = definition.handling().migration();
@@ -273,7 +275,7 @@ final class OperationStarter {
     }
   }
 
-  private void beginPromote(Service service, Moment now, Conditions given) {
+  private void beginPromote(LocalResource service, Moment now, Conditions given) {
     OrderedAction ordered = service.promote;
     if (ordered == null || service.run != null || service.start != null || service.isToEnd()) {
       return;
@@ -306,7 +308,7 @@ final class OperationStarter {
         now);
   }
 
-  private boolean isSatisfied(Service service, OrderedAction action) {
+  private boolean isSatisfied(LocalResource service, OrderedAction action) {
     for (After after : action.after()) {
       if (!isDone(service, after)) {
         return false;
@@ -315,8 +317,8 @@ final class OperationStarter {
     return true;
   }
 
-  private boolean isDone(Service service, After after) {
-    Service other = table.services.get(after.resource());
+  private boolean isDone(LocalResource service, After after) {
+    LocalResource other = table.services.get(after.resource());
     if (other != null && wasDone(other, after)) {
       return true;
     }
@@ -339,7 +341,7 @@ final class OperationStarter {
    * Returns whether the same order has already stopped or demoted a resource, which may have been
    * started or promoted again since.
    */
-  private boolean wasDone(Service other, After after) {
+  private boolean wasDone(LocalResource other, After after) {
     Long token = table.ordered.get(after);
     return token != null
         && ((after.operation() == Operation.STOP && other.stopDone >= token)
@@ -349,7 +351,7 @@ final class OperationStarter {
   /**
    * Returns whether a demotion is over. One that failed is over only for the stop that follows it.
    */
-  private static boolean isDemoted(Service other, Service waiting) {
+  private static boolean isDemoted(LocalResource other, LocalResource waiting) {
     boolean over = !other.promoted || (other == waiting && hasFailedToDemote(other));
     return over && !other.isChanging() && other.demote == null;
   }
@@ -358,11 +360,11 @@ final class OperationStarter {
    * Drops actions that wait for one that has failed, was dropped, or is not ordered any more: they
    * would wait forever. The DC decides again.
    */
-  private void dropImpossible(List<Service> attention) {
+  private void dropImpossible(List<LocalResource> attention) {
     boolean again = true;
     while (again) {
       again = false;
-      for (Service service : attention) {
+      for (LocalResource service : attention) {
         if (isImpossible(service.start) || isImpossible(service.promote)) {
           service.dropStop();
           service.dropDemotion();
@@ -394,7 +396,7 @@ final class OperationStarter {
   }
 
   private boolean isImpossible(After after) {
-    Service other = table.services.get(after.resource());
+    LocalResource other = table.services.get(after.resource());
     return switch (after.operation()) {
       case START ->
           other == null
@@ -413,12 +415,12 @@ final class OperationStarter {
     };
   }
 
-  private static boolean staysActive(Service service) {
+  private static boolean staysActive(LocalResource service) {
     return service.isPossiblyActive() && !service.isToStop() && !service.isStopping();
   }
 
   /** An ordered stop does not count unless the demotion has failed: it may be waiting for it. */
-  private static boolean staysPromoted(Service service) {
+  private static boolean staysPromoted(LocalResource service) {
     return service.promoted
         && service.demote == null
         && service.demoteReason == null
@@ -429,7 +431,7 @@ final class OperationStarter {
   }
 
   /** Returns whether a start was dropped, so that what was to follow it must not begin. */
-  private boolean isGivenUp(Service other, After after) {
+  private boolean isGivenUp(LocalResource other, After after) {
     Long token = table.ordered.get(after);
     return token != null && other.startGivenUp >= token;
   }
@@ -440,7 +442,7 @@ final class OperationStarter {
         return;
       }
       MonitorQueue.Due due = table.monitors.remove();
-      Service service = table.service(due.resource());
+      LocalResource service = table.service(due.resource());
       ResourceDefinition definition = given.definition(service);
       if (service.phase != Phase.STARTED
           || service.activation != due.activation()
@@ -465,12 +467,12 @@ final class OperationStarter {
     }
   }
 
-  void monitorByHand(Service service, Duration timeout, Moment now, Conditions given) {
+  void monitorByHand(LocalResource service, Duration timeout, Moment now, Conditions given) {
     table.busy.put(service.id, service);
     table.run(
         service,
         Operation.MONITOR,
-        Service.BY_HAND,
+        LocalResource.BY_HAND,
         timeout,
         right(service, given, service.promoted),
         "by hand",
@@ -478,7 +480,7 @@ final class OperationStarter {
   }
 
   /** Returns the right under which an operation runs: that of the start or of the promotion. */
-  static Effect.Right right(Service service, Conditions given, boolean promotion) {
+  static Effect.Right right(LocalResource service, Conditions given, boolean promotion) {
     ResourceDefinition definition = given.definition(service);
     Role role =
         promotion ? Role.PROMOTED : definition.isPromotable() ? Role.UNPROMOTED : Role.STARTED;

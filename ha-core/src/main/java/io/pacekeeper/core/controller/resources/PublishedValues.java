@@ -27,11 +27,11 @@ public final class PublishedValues {
 
   /** Returns what the cluster is to see, and forgets what has ended. */
   SortedMap<String, Published> shown(
-      Map<String, Service> services, Function<String, ResourceDefinition> definitions) {
+      Map<String, LocalResource> services, Function<String, ResourceDefinition> definitions) {
     SortedMap<String, Published> shown = new TreeMap<>();
     all.forEach(
         (id, values) -> {
-          Service service = services.get(id);
+          LocalResource service = services.get(id);
           values.keySet().removeIf(token -> !isHeld(service, token));
           if (service != null && service.phase == Phase.STARTED && !service.isToStop()) {
             Published published = published(service, definitions.apply(service.resource), values);
@@ -44,14 +44,14 @@ public final class PublishedValues {
     return shown;
   }
 
-  private static boolean isHeld(@Nullable Service service, long token) {
+  private static boolean isHeld(@Nullable LocalResource service, long token) {
     return service != null
         && service.isPossiblyActive()
         && (service.token == token || (service.promoted && service.promotionToken == token));
   }
 
   private static Published published(
-      Service service,
+      LocalResource service,
       ResourceDefinition definition,
       SortedMap<Long, SortedMap<String, String>> values) {
     ResourceState state = service.state();
@@ -75,7 +75,7 @@ public final class PublishedValues {
     Role role =
         promoted ? Role.PROMOTED : definition.isPromotable() ? Role.UNPROMOTED : Role.STARTED;
     long token = promoted ? state.promotion().token() : state.token();
-    return new Published(role, Services.isExclusive(definition, promoted) ? token : 0, shown);
+    return new Published(role, LocalResources.isExclusive(definition, promoted) ? token : 0, shown);
   }
 
   void clear() {

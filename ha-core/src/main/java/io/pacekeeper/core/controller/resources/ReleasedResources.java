@@ -29,7 +29,7 @@ final class ReleasedResources {
   }
 
   /** Returns whether the current activation of a resource was released. */
-  boolean has(Service service) {
+  boolean has(LocalResource service) {
     Release release = releases.get(service.id);
     return release != null && release.token() == service.token;
   }
@@ -47,7 +47,7 @@ final class ReleasedResources {
   }
 
   /** Forgets the releases whose time is over, and those of resources that are back. */
-  boolean advance(Map<String, Service> services, Moment now) {
+  boolean advance(Map<String, LocalResource> services, Moment now) {
     return releases
         .entrySet()
         .removeIf(
@@ -56,7 +56,7 @@ final class ReleasedResources {
                     || isBack(services.get(entry.getKey()), entry.getValue()));
   }
 
-  private static boolean isBack(@Nullable Service service, Release release) {
+  private static boolean isBack(@Nullable LocalResource service, Release release) {
     // An instance that was promoted and is started again is not promoted yet.
     return service != null
         && (service.promotionToken == 0 ? service.token : service.promotionToken) > release.token();

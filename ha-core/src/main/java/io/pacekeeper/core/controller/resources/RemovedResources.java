@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
 /** Frees what a node keeps of resources that neither it nor the cluster declares any more. */
 public final class RemovedResources {
   private final NodeContext self;
-  private final Services services;
-  private final ServiceTable table;
+  private final LocalResources services;
+  private final LocalResourceTable table;
 
   /** The removed resources that are still in the table. */
-  private final List<Service> removed = new ArrayList<>();
+  private final List<LocalResource> removed = new ArrayList<>();
 
   private @Nullable EffectiveResources seen;
   private long declarations;
 
-  public RemovedResources(NodeContext self, Services services) {
+  public RemovedResources(NodeContext self, LocalResources services) {
     this.self = self;
     this.services = services;
     this.table = services.table;
@@ -33,7 +33,7 @@ public final class RemovedResources {
       seen = effective;
       declarations = self.declarations();
       removed.clear();
-      for (Service service : table.services.values()) {
+      for (LocalResource service : table.services.values()) {
         if (!effective.definitions().containsKey(service.resource)
             && !self.declared.containsKey(service.resource)) {
           removed.add(service);
@@ -41,13 +41,13 @@ public final class RemovedResources {
       }
     }
     if (!removed.isEmpty()) {
-      boolean idle = table.busy.values().stream().noneMatch(Service::isOutstanding);
+      boolean idle = table.busy.values().stream().noneMatch(LocalResource::isOutstanding);
       removed.removeIf(service -> isUnused(service, idle) && free(service));
     }
   }
 
   /** A service remembers which orders it has carried out, and others may wait for its stop. */
-  private boolean isUnused(Service service, boolean idle) {
+  private boolean isUnused(LocalResource service, boolean idle) {
     return !service.isPossiblyActive()
         && !table.busy.containsKey(service.id)
         && !services.external().willProbe(service.resource)
@@ -56,11 +56,11 @@ public final class RemovedResources {
         && (idle || !(isOrdered(Operation.STOP, service) || isOrdered(Operation.DEMOTE, service)));
   }
 
-  private boolean isOrdered(Operation operation, Service service) {
+  private boolean isOrdered(Operation operation, LocalResource service) {
     return table.ordered.containsKey(new After(operation, service.id));
   }
 
-  private boolean free(Service service) {
+  private boolean free(LocalResource service) {
     if (table.services.remove(service.id, service) && !service.isForgettable()) {
       table.changed();
     }

@@ -1,6 +1,6 @@
 package io.pacekeeper.core.controller.resources;
 
-import io.pacekeeper.core.controller.resources.Services.End;
+import io.pacekeeper.core.controller.resources.LocalResources.End;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ReportDocument;
@@ -25,13 +25,13 @@ public final class RunRecorder {
   private static final int NAMED = 10;
 
   private final String node;
-  private final Collection<Service> services;
+  private final Collection<LocalResource> services;
   private final List<Run> runs = new ArrayList<>();
   private final List<LeaseStop> leaseStops = new ArrayList<>();
   private @Nullable Instant begun;
   private Instant completeFrom = Instant.EPOCH;
 
-  RunRecorder(String node, Collection<Service> services) {
+  RunRecorder(String node, Collection<LocalResource> services) {
     this.node = node;
     this.services = services;
   }
@@ -58,13 +58,13 @@ public final class RunRecorder {
   }
 
   /** A start has succeeded. */
-  void started(Service service, Instant now) {
+  void started(LocalResource service, Instant now) {
     ended(service, now);
     service.runsSince = now;
   }
 
   /** A stop begins, or the resource has failed. */
-  void ended(Service service, Instant now) {
+  void ended(LocalResource service, Instant now) {
     Instant since = service.runsSince;
     if (since != null) {
       service.runsSince = null;
@@ -74,7 +74,7 @@ public final class RunRecorder {
   }
 
   /** A stop has succeeded. If an earlier one has failed, the resource may have run until now. */
-  void stopped(Service service, Instant now) {
+  void stopped(LocalResource service, Instant now) {
     Instant unsure = service.unsureSince;
     if (service.stopHasFailed && unsure != null) {
       add(Run.possible(service.id, unsure, now));
@@ -84,22 +84,22 @@ public final class RunRecorder {
   }
 
   /** A probe shows that the resource may have run on this host, and nobody knows since when. */
-  void foundLate(Service service, Instant now) {
+  void foundLate(LocalResource service, Instant now) {
     add(Run.possible(service.id, Instant.EPOCH, now));
   }
 
   private void add(Run run) {
     runs.add(run);
-    if (runs.size() >= 2 * RunLog.MOST_RUNS) {
+    if (runs.size() >= 2 * RunLog.MAX_RUNS) {
       log(run.over());
     }
   }
 
   /** The node is about to end its resources because of its lease. */
-  public void leaseEnds(String reason, Function<Service, End> ends, Instant now) {
+  public void leaseEnds(String reason, Function<LocalResource, End> ends, Instant now) {
     List<String> stopped = new ArrayList<>();
     List<String> demoted = new ArrayList<>();
-    for (Service service : services) {
+    for (LocalResource service : services) {
       boolean affected =
           service.isPossiblyActive()
               && service.stopReason == null

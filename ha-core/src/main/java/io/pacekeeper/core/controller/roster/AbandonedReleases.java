@@ -1,4 +1,4 @@
-package io.pacekeeper.core.controller.roster;
+package io.pacekeeper.core.controller.decisionIndex;
 
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AbandonedReleases {
   /** Long enough for a restart, during which the older services are to stay stopped. */
-  private static final long PATIENCE = Duration.ofSeconds(30).toNanos();
+  private static final long TIMEOUT = Duration.ofSeconds(30).toNanos();
 
   /** Until when the cluster waits for the version in force, by application. */
   private final Map<String, Long> deadlines = new HashMap<>();
@@ -51,7 +51,7 @@ public final class AbandonedReleases {
               Application next = inForce == null ? null : lowered(inForce, running);
               if (next != null) {
                 lowered.put(name, next);
-                deadlines.putIfAbsent(name, now.nanos() + PATIENCE);
+                deadlines.putIfAbsent(name, now.nanos() + TIMEOUT);
               }
             });
     deadlines.keySet().retainAll(lowered.keySet());

@@ -1,4 +1,4 @@
-package io.pacekeeper.core.controller.roster;
+package io.pacekeeper.core.controller.decisionIndex;
 
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.document.DocumentKey;
@@ -28,7 +28,7 @@ final class FormerLeases {
   private static final int KEPT = 32;
 
   /** The rest is left to the next transaction. */
-  private static final int MOST_STEPS = 500;
+  private static final int MAX_STEPS = 500;
 
   /**
    * How long the DC knows that a lease is over before it may delete it. Documents arrive one by
@@ -76,7 +76,7 @@ final class FormerLeases {
       }
     }
     return needless.stream()
-        .limit(MOST_STEPS)
+        .limit(MAX_STEPS)
         .<Transaction.Step>map(stored -> new Transaction.Delete(stored.key(), stored.version()))
         .toList();
   }

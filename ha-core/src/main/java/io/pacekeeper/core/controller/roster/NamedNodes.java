@@ -1,4 +1,4 @@
-package io.pacekeeper.core.controller.roster;
+package io.pacekeeper.core.controller.decisionIndex;
 
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.Rule;

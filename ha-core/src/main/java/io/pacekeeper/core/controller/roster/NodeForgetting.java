@@ -1,4 +1,4 @@
-package io.pacekeeper.core.controller.roster;
+package io.pacekeeper.core.controller.decisionIndex;
 
 import com.google.common.collect.Lists;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
@@ -39,16 +39,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeForgetting {
   /** How long a node that has left is expected back. */
-  private static final long PATIENCE = Duration.ofSeconds(30).toNanos();
+  private static final long TIMEOUT = Duration.ofSeconds(30).toNanos();
 
   /** How long a node stays listed if a new one has come. Its end is announced meanwhile. */
-  private static final long SHORT_PATIENCE = Duration.ofSeconds(1).toNanos();
+  private static final long SHORT_TIMEOUT = Duration.ofSeconds(1).toNanos();
 
   /** How long it takes until a deletion of leases that has failed is sent again. */
   private static final long RETRY = Duration.ofMinutes(1).toNanos();
 
   /** After about so many znodes, further nodes are left to the next transaction. */
-  private static final int MOST_ZNODES = 500;
+  private static final int MAX_ZNODES = 500;
 
   /** Large declarations are stored in several znodes. */
   private static final int RESOURCES_IN_A_ZNODE = 200;
@@ -112,7 +112,7 @@ public final class NodeForgetting {
         || config.featureSet() < FeatureSet.UNATTENDED
         || config.nodes() != null
         || isAdministratorAtWork()
-        || absent.stream().filter(node -> hasWaited(node, SHORT_PATIENCE, now)).count() == 0) {
+        || absent.stream().filter(node -> hasWaited(node, SHORT_TIMEOUT, now)).count() == 0) {
       return Forgotten.NOBODY;
     }
     Set<String> named = NamedNodes.of(self.documents, config, self.directives(), now.wall());
@@ -140,8 +140,8 @@ public final class NodeForgetting {
     for (KnownNode node : absent) {
       String replacement = replacements.get(node.name());
       if ((replacement != null || !missed.contains(node.name()))
-          && znodes < MOST_ZNODES
-          && hasWaited(node, newcomers.cameFor(node) ? SHORT_PATIENCE : PATIENCE, now)) {
+          && znodes < MAX_ZNODES
+          && hasWaited(node, newcomers.cameFor(node) ? SHORT_TIMEOUT : TIMEOUT, now)) {
         boolean usesUp =
             !node.hasLeftUndeclared()
                 && !newcomers.isNeededElsewhere(node, replacements)
@@ -236,8 +236,8 @@ public final class NodeForgetting {
     return Objects.requireNonNull(noticed.get(node.name())).at();
   }
 
-  private boolean hasWaited(KnownNode node, long patience, Moment now) {
-    long until = noticed(node).nanos() + patience;
+  private boolean hasWaited(KnownNode node, long timeout, Moment now) {
+    long until = noticed(node).nanos() + timeout;
     if (now.nanos() - until < 0) {
       wakeAtNanos = WakeTimes.earlier(wakeAtNanos, until);
     }

@@ -156,7 +156,7 @@ public final class NodeContext {
    * the lease names no incarnation, because nothing else could confirm its death. If the
    * configuration is unreadable, the end of a lease proves nothing.
    */
-  public boolean isEndEnough(@Nullable LeaseDocument ended) {
+  public boolean expiryProvesDeath(@Nullable LeaseDocument ended) {
     if (ended == null || ended.isOfNobody()) {
       return true;
     }
@@ -320,7 +320,7 @@ public final class NodeContext {
   }
 
   /** Returns whether the DC says that it cannot decide, so that it moves nothing. */
-  public boolean isNothingMoved() {
+  public boolean isDcUnableToDecide() {
     TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
     if (term == null || term.incarnation().equals(incarnation)) {
       return decisionProblem != null;

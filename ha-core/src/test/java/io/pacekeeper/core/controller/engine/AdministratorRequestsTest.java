@@ -170,7 +170,7 @@ class AdministratorRequestsTest {
     Node node = started();
     List<Effect.RunOperation> runs = record(node);
     for (Duration off :
-        List.of(AdministratorRequests.OLDEST, AdministratorRequests.OLDEST.negated())) {
+        List.of(AdministratorRequests.MAX_AGE, AdministratorRequests.MAX_AGE.negated())) {
       asked.add(
           new NodeRequest(
               "r" + asked.size(),

@@ -65,7 +65,7 @@ class DecisionFailureTest {
     return cluster.read(DocumentKey.member(node), MemberDocument.class).notice();
   }
 
-  private static List<String> complaints(Node node) {
+  private static List<String> refusals(Node node) {
     return node.events.stream()
         .filter(ClusterEvent.Warned.class::isInstance)
         .map(ClusterEvent::describe)
@@ -95,7 +95,7 @@ class DecisionFailureTest {
     standby("n3", true);
     pass(60_000);
 
-    assertThat(complaints(dc))
+    assertThat(refusals(dc))
         .singleElement()
         .asString()
         .contains("java.lang.IllegalStateException: poison in", "left as it is");

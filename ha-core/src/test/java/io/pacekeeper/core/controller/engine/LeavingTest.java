@@ -10,7 +10,7 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.TinyCluster.Fate;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.controller.engine.TinyStore.Write;
-import io.pacekeeper.core.controller.resources.ServicesBench;
+import io.pacekeeper.core.controller.resources.LocalResourcesBench;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.LeaseDocument.State;
@@ -205,7 +205,7 @@ class LeavingTest {
 
   @Test
   void aStopThatFailedAndOnlyBlocksHaltsTheJvmWhenTheNodeLeaves() {
-    ResourceDefinition blocked = ServicesBench.resource("a", OnFail.BLOCK);
+    ResourceDefinition blocked = LocalResourcesBench.resource("a", OnFail.BLOCK);
     Node node = cluster.join("n1", blocked);
     pass(2000);
     node.service = run -> run.operation() == Operation.STOP ? "stuck" : null;

@@ -22,7 +22,7 @@ class WedgedNodeTest {
   /**
    * What is ordered can take 20 s to start and 20 s to stop, and the cluster's delay is a minute.
    */
-  private static final long PATIENCE = 100_000;
+  private static final long TIMEOUT = 100_000;
 
   private final TinyCluster cluster = new TinyCluster();
   private final ResourceDefinition a = ResourceDefinition.ofDefaults("a");
@@ -78,7 +78,7 @@ class WedgedNodeTest {
   }
 
   private void untilEnded() {
-    for (long millis = 0; millis < 2 * PATIENCE && !isEnded(); millis += 10) {
+    for (long millis = 0; millis < 2 * TIMEOUT && !isEnded(); millis += 10) {
       pass(10);
     }
     assertThat(isEnded()).isTrue();
@@ -88,7 +88,7 @@ class WedgedNodeTest {
   void anOrderThatIsNotAnsweredForTooLongEndsTheLease() {
     wedge();
     standby("n2", true);
-    pass(PATIENCE - 1000);
+    pass(TIMEOUT - 1000);
     assertThat(isEnded()).isFalse();
     pass(2000);
     assertThat(isEnded()).isTrue();
@@ -130,7 +130,7 @@ class WedgedNodeTest {
   void aNodeThatAnswersLateIsLeftAlone() {
     Node slow = wedge();
     standby("n2", true);
-    pass(PATIENCE - 5000);
+    pass(TIMEOUT - 5000);
     slow.fate = transaction -> Fate.DONE;
     pass(30_000);
     assertThat(isEnded()).isFalse();

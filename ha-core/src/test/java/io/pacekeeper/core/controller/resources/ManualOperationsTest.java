@@ -1,12 +1,12 @@
 package io.pacekeeper.core.controller.resources;
 
-import static io.pacekeeper.core.controller.resources.ServicesBench.failed;
-import static io.pacekeeper.core.controller.resources.ServicesBench.monitor;
-import static io.pacekeeper.core.controller.resources.ServicesBench.run;
-import static io.pacekeeper.core.controller.resources.ServicesBench.start;
-import static io.pacekeeper.core.controller.resources.ServicesBench.stop;
-import static io.pacekeeper.core.controller.resources.ServicesBench.stopped;
-import static io.pacekeeper.core.controller.resources.ServicesBench.token;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.failed;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.monitor;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.run;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.start;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.stop;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.stopped;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.OnFail;
@@ -23,12 +23,12 @@ import org.junit.jupiter.api.Test;
 
 /** What administrators have a node do by hand, and that none of it starts anything. */
 class ManualOperationsTest {
-  private final ServicesBench bench = new ServicesBench();
+  private final LocalResourcesBench bench = new LocalResourcesBench();
   private final ManualOperations manualOperations = bench.services.manualOperations();
 
   @BeforeEach
   void oneResourceIsMonitoredEachTenSeconds() {
-    bench.define(ServicesBench.resource("a", OnFail.BLOCK, monitor(10, OnFail.RESTART)));
+    bench.define(LocalResourcesBench.resource("a", OnFail.BLOCK, monitor(10, OnFail.RESTART)));
   }
 
   private ManualOperations.@Nullable Result runByHand(String operation, String resource) {

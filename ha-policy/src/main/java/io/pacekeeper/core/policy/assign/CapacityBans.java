@@ -62,13 +62,13 @@ final class CapacityBans {
     }
     AllowedNodes table = primitive.allowed();
     boolean anyFits = false;
-    int mostFree = NodeOrder.NOWHERE;
+    int maxFree = NodeOrder.NOWHERE;
     int[] walk = hashOrder.ascending(table);
     for (int node : walk) {
       if (usable(table, node)) {
         anyFits |= capacity.fits(node, needed);
-        if (mostFree == NodeOrder.NOWHERE || capacity.compare(node, mostFree) < 0) {
-          mostFree = node;
+        if (maxFree == NodeOrder.NOWHERE || capacity.compare(node, maxFree) < 0) {
+          maxFree = node;
         }
       }
     }
@@ -85,7 +85,7 @@ final class CapacityBans {
         }
       }
     }
-    return anyFits || mostFree == NodeOrder.NOWHERE ? null : nodes.get(mostFree);
+    return anyFits || maxFree == NodeOrder.NOWHERE ? null : nodes.get(maxFree);
   }
 
   private boolean usable(AllowedNodes table, int node) {

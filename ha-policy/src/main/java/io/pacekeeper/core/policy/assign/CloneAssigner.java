@@ -86,12 +86,12 @@ final class CloneAssigner {
       available += table.contains(node.index()) && node.available() ? 1 : 0;
     }
     int most = clone.cloneMax();
-    int mostToStay = available == 0 ? 1 : Math.max(1, most / available);
+    int maxToStay = available == 0 ? 1 : Math.max(1, most / available);
     int assigned = 0;
     List<WorkingResource> instances = clone.children();
     for (int i = 0; i < instances.size() && assigned < most; i++) {
       WorkingResource instance = instances.get(i);
-      WorkingNode stay = mayStay(clone, instance, mostToStay);
+      WorkingNode stay = mayStay(clone, instance, maxToStay);
       if (stay != null && keep(clone, instance, stay, most - assigned)) {
         assigned++;
       }
@@ -114,7 +114,7 @@ final class CloneAssigner {
 
   /** Returns the node on which an instance is active if it may stay there, otherwise null. */
   private static @Nullable WorkingNode mayStay(
-      WorkingClone clone, WorkingResource instance, int mostToStay) {
+      WorkingClone clone, WorkingResource instance, int maxToStay) {
     if (!instance.has(ResourceFlag.PROVISIONAL) || instance.has(ResourceFlag.FAILED)) {
       return null;
     }
@@ -123,7 +123,7 @@ final class CloneAssigner {
       return null;
     }
     AllowedNodes table = clone.allowed();
-    return table.contains(current.index()) && table.count(current.index()) < mostToStay
+    return table.contains(current.index()) && table.count(current.index()) < maxToStay
         ? current
         : null;
   }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ColocationScoreSums {
   /** Chains of optional colocations ask for many parts; further ones are added one by one. */
-  private static final int MOST_FACTORS = 16;
+  private static final int MAX_FACTORS = 16;
 
   private final List<WorkingNode> nodes;
   private final ColocationLists lists;
@@ -83,7 +83,7 @@ final class ColocationScoreSums {
         return sum;
       }
     }
-    if (sums.size() == MOST_FACTORS) {
+    if (sums.size() == MAX_FACTORS) {
       return null;
     }
     ColocationScoreSum sum = new ColocationScoreSum(resource, factor, nodes.size());

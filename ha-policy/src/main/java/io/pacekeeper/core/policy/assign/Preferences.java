@@ -36,7 +36,7 @@ final class Preferences {
    * everything, each path between two resources counts, and their number doubles with each
    * resource. After that many, only direct dependents are added.
    */
-  private static final int MOST_INDIRECT = 100_000;
+  private static final int MAX_INDIRECT = 100_000;
 
   private final List<WorkingNode> nodes;
   private final ColocationLists lists;
@@ -63,7 +63,7 @@ final class Preferences {
 
   /** Returns whether one more indirect dependent may be added. */
   boolean mayAddIndirect() {
-    return indirect < MOST_INDIRECT && ++indirect > 0;
+    return indirect < MAX_INDIRECT && ++indirect > 0;
   }
 
   /** Returns whether the preferences of the dependent count for a primary. */

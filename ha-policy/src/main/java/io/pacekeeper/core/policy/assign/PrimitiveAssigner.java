@@ -120,8 +120,8 @@ final class PrimitiveAssigner {
 
   private void chooseBest(
       WorkingPrimitive primitive, @Nullable WorkingNode preferred, boolean trial) {
-    WorkingNode mostFree = capacityBans.apply(primitive);
-    WorkingNode prefer = preferred == null ? mostFree : preferred;
+    WorkingNode maxFree = capacityBans.apply(primitive);
+    WorkingNode prefer = preferred == null ? maxFree : preferred;
     WorkingNode current = Places.current(primitive);
     AllowedNodes table = primitive.allowed();
     WorkingNode best = order.best(table, current == null ? NodeOrder.NOWHERE : current.index());

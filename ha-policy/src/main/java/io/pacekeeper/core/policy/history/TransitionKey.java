@@ -11,7 +11,7 @@ record TransitionKey(int action, int transition, int expected, String uuid) {
   private static final int PARTS = 4;
 
   /** Any number with this many digits fits into an int. */
-  private static final int MOST_DIGITS = 9;
+  private static final int MAX_DIGITS = 9;
 
   /** Parses a key such as {@code 12:3:0:uuid}; returns null if it is invalid. */
   static @Nullable TransitionKey parse(@Nullable String text) {
@@ -49,7 +49,7 @@ record TransitionKey(int action, int transition, int expected, String uuid) {
     int colons = 0;
     for (int at = 0; at < text.length(); at++) {
       char c = text.charAt(at);
-      if (c >= '0' && c <= '9' && at - begun < MOST_DIGITS) {
+      if (c >= '0' && c <= '9' && at - begun < MAX_DIGITS) {
         number = number * 10 + (c - '0');
       } else if (c == ':' && at > begun) {
         if (++colons == PARTS - 1) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The Comparisons are how an attribute of a node is held against a value. */
 final class Comparisons {
-  private static final int MOST_VERSION_PARTS = 64;
+  private static final int MAX_VERSION_PARTS = 64;
 
   private Comparisons() {}
 
@@ -133,8 +133,8 @@ final class Comparisons {
 
   /** Compares numbers with dots between them; what is not a number counts as 0. */
   private static int version(String left, String right) {
-    String[] a = left.split("\\.", MOST_VERSION_PARTS);
-    String[] b = right.split("\\.", MOST_VERSION_PARTS);
+    String[] a = left.split("\\.", MAX_VERSION_PARTS);
+    String[] b = right.split("\\.", MAX_VERSION_PARTS);
     for (int i = 0; i < Math.max(a.length, b.length); i++) {
       Long x = i < a.length ? Words.leadingInteger(a[i]) : null;
       Long y = i < b.length ? Words.leadingInteger(b[i]) : null;
@@ -148,7 +148,7 @@ final class Comparisons {
 
   private static @Nullable Double leadingDouble(String text) {
     String trimmed = text.strip();
-    for (int end = Math.min(trimmed.length(), MOST_VERSION_PARTS); end > 0; end--) {
+    for (int end = Math.min(trimmed.length(), MAX_VERSION_PARTS); end > 0; end--) {
       char last = trimmed.charAt(end - 1);
       if (!Character.isDigit(last) && last != '.') {
         continue;

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** The Words are how truth, time, scores and numbers are written in a CIB. */
 public final class Words {
   /** No interval is longer: as many milliseconds as 32 bits hold. */
-  private static final long LONGEST_INTERVAL = 0xFFFF_FFFFL;
+  private static final long MAX_INTERVAL = 0xFFFF_FFFFL;
 
   /** What an operation may take where nothing is said of it, in milliseconds. */
   public static final long DEFAULT_TIMEOUT = 20_000;
@@ -161,12 +161,10 @@ public final class Words {
     }
     if (!text.isEmpty() && text.charAt(0) == 'P') {
       Long seconds = Dates.durationSeconds(text);
-      return seconds == null
-          ? null
-          : Long.valueOf(Math.min(times(seconds, 1000), LONGEST_INTERVAL));
+      return seconds == null ? null : Long.valueOf(Math.min(times(seconds, 1000), MAX_INTERVAL));
     }
     long value = milliseconds(text);
-    return value < 0 ? null : Long.valueOf(Math.min(value, LONGEST_INTERVAL));
+    return value < 0 ? null : Long.valueOf(Math.min(value, MAX_INTERVAL));
   }
 
   /** Returns the milliseconds of a timeout; the default where none are meant, or 0. */

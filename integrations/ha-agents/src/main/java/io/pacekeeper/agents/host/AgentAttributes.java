@@ -21,9 +21,9 @@ final class AgentAttributes {
   private static final String SCORE = "master-";
 
   /** The same limits as for the attributes that an application sets. */
-  private static final int MOST = 100;
+  private static final int MAX_ATTRIBUTES = 100;
 
-  private static final int LONGEST = 128;
+  private static final int MAX_LENGTH = 128;
 
   /** As in Pacemaker, an instance without a score is not promoted. */
   private static final int NO_SCORE = -1;
@@ -52,7 +52,7 @@ final class AgentAttributes {
       try (DirectoryStream<Path> files = Files.newDirectoryStream(place, "[!.]*")) {
         for (Path file : files) {
           String name = file.getFileName().toString();
-          if (!name.startsWith(SCORE) && found.size() < MOST) {
+          if (!name.startsWith(SCORE) && found.size() < MAX_ATTRIBUTES) {
             found.put(name, read(file));
           }
         }
@@ -68,7 +68,7 @@ final class AgentAttributes {
 
   private static String read(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      return new String(in.readNBytes(LONGEST), StandardCharsets.UTF_8);
+      return new String(in.readNBytes(MAX_LENGTH), StandardCharsets.UTF_8);
     } catch (NoSuchFileException e) {
       return "";
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs the agents of this host for one node. It opens the node's folder when it first needs it. */
 public final class LocalAgentHost implements AgentHost {
   /** How long the companion waits for the folder. Its dead JVM has released it already. */
-  private static final Duration COMPANION_PATIENCE = Duration.ofSeconds(2);
+  private static final Duration COMPANION_TIMEOUT = Duration.ofSeconds(2);
 
   private final String node;
   private final Path root;
@@ -112,13 +112,13 @@ public final class LocalAgentHost implements AgentHost {
 
   @Override
   public void stopAll(Consumer<String> log) throws AgentFailure, IOException, InterruptedException {
-    try (AgentFolder folder = AgentFolder.open(root, COMPANION_PATIENCE)) {
+    try (AgentFolder folder = AgentFolder.open(root, COMPANION_TIMEOUT)) {
       operations(folder).stopAll(log);
     }
   }
 
   @Override
-  public Duration longestStopAll() throws IOException {
+  public Duration maxStopAll() throws IOException {
     // A stop also looks at the state. The rest is for the folder's lock and for killing leftovers.
     return new ActiveList(AgentFolder.list(root))
         .inStopOrder().stream()

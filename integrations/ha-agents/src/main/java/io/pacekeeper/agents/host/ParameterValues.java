@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 
 /** The parameters of an agent with the contents of their files, for one call. */
 final class ParameterValues {
-  private static final int MOST_FILE_BYTES = 16_000;
+  private static final int MAX_FILE_BYTES = 16_000;
 
   private final Map<String, String> values = new TreeMap<>();
   private final List<String> secrets = new ArrayList<>();
@@ -55,7 +55,7 @@ final class ParameterValues {
 
   private static String read(String name, Path file) throws AgentFailure {
     try {
-      if (Files.isRegularFile(file) && Files.size(file) <= MOST_FILE_BYTES) {
+      if (Files.isRegularFile(file) && Files.size(file) <= MAX_FILE_BYTES) {
         String text = TextFile.read(file).replaceFirst("[\r\n]+$", "");
         if (text.indexOf('\0') < 0) {
           return text;
@@ -66,7 +66,7 @@ final class ParameterValues {
     }
     throw new AgentFailure(
         "%s cannot be read from %s: make that a readable text file of at most %s bytes"
-            .formatted(name, file, MOST_FILE_BYTES),
+            .formatted(name, file, MAX_FILE_BYTES),
         Recovery.ELSEWHERE);
   }
 

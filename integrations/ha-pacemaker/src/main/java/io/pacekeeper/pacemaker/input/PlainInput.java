@@ -15,10 +15,10 @@ import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
  */
 public final class PlainInput {
   /** An archive is compressed, and so may be what is in it. */
-  private static final int MOST_LAYERS = 4;
+  private static final int MAX_LAYERS = 4;
 
   /** The header of an archive. */
-  private static final int LONGEST_SIGN = 512;
+  private static final int MAX_SIGN = 512;
 
   private static final String WANTED = "cib.xml";
 
@@ -31,7 +31,7 @@ public final class PlainInput {
    */
   public static InputStream of(InputStream file) throws IOException {
     BufferedInputStream plain = buffered(file);
-    for (int layer = 0; layer < MOST_LAYERS; layer++) {
+    for (int layer = 0; layer < MAX_LAYERS; layer++) {
       byte[] start = start(plain);
       if (begins(start, 0x1F, 0x8B)) {
         plain = unpacked("gzip", plain, GZIPInputStream::new);
@@ -71,8 +71,8 @@ public final class PlainInput {
   }
 
   private static byte[] start(BufferedInputStream in) throws IOException {
-    in.mark(LONGEST_SIGN);
-    byte[] start = in.readNBytes(LONGEST_SIGN);
+    in.mark(MAX_SIGN);
+    byte[] start = in.readNBytes(MAX_SIGN);
     in.reset();
     return start;
   }

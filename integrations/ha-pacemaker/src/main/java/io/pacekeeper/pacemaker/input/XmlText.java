@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * declaration name. What is not in that encoding is an error, and is not replaced.
  */
 public final class XmlText {
-  private static final int LONGEST_DECLARATION = 256;
+  private static final int MAX_DECLARATION = 256;
   private static final Pattern DECLARED =
       Pattern.compile("^<\\?xml\\s[^>]*encoding\\s*=\\s*[\"']([A-Za-z0-9._:-]+)[\"']");
 
@@ -31,8 +31,8 @@ public final class XmlText {
    */
   public static Reader of(InputStream in) throws IOException {
     BufferedInputStream buffered = new BufferedInputStream(in);
-    buffered.mark(LONGEST_DECLARATION);
-    byte[] start = buffered.readNBytes(LONGEST_DECLARATION);
+    buffered.mark(MAX_DECLARATION);
+    byte[] start = buffered.readNBytes(MAX_DECLARATION);
     buffered.reset();
     int first = start.length < 2 ? 0 : (start[0] & 0xFF) << 8 | (start[1] & 0xFF);
     switch (first) {

@@ -122,7 +122,7 @@ final class Fuzz {
     long first = Long.parseLong(args[0]);
     long count = Long.parseLong(args[1]);
     boolean shrink = args.length > 2 && args[2].equals("shrink");
-    int mostShrunk = Integer.getInteger("shrunk", 8);
+    int maxShrunk = Integer.getInteger("shrunk", 8);
     Path folder = Files.createDirectories(Path.of(System.getProperty("out", "/tmp/fuzz")));
     LongFunction<String> maker = maker(System.getProperty("maker", "a"));
     Fuzz fuzz = new Fuzz(folder, !Boolean.getBoolean("noscores"));
@@ -135,7 +135,7 @@ final class Fuzz {
       }
       System.out.println("seed " + seed + ": " + differs + " differs");
       System.out.print(comparison.difference(differs, 8));
-      if (shrink && mostShrunk-- > 0) {
+      if (shrink && maxShrunk-- > 0) {
         String small = fuzz.shrink(cib, differs);
         Path file = folder.resolve(seed + ".xml");
         Files.writeString(file, small);

@@ -29,7 +29,7 @@ class FuzzTest {
   private static final long FIRST = Long.getLong("fuzz.first", 0);
   private static final long COUNT = Long.getLong("fuzz.count", THOROUGH ? 500 : 15);
   private static final long MUTANTS = Long.getLong("fuzz.count", THOROUGH ? 200 : 15);
-  private static final Duration LONGEST =
+  private static final Duration MAX_DURATION =
       Duration.ofSeconds(Long.getLong("fuzz.seconds", COUNT > 500 ? 36_000 : 50));
 
   @TempDir private Path folder;
@@ -78,7 +78,7 @@ class FuzzTest {
   private void tryAll(LongFunction<String> maker, long count) {
     assumeTrue(CrmSimulate.installed(), CrmSimulate::absence);
     Fuzz fuzz = new Fuzz(folder, true);
-    long end = System.nanoTime() + LONGEST.toNanos();
+    long end = System.nanoTime() + MAX_DURATION.toNanos();
     for (long seed = FIRST; seed < FIRST + count && System.nanoTime() < end; seed++) {
       String cib = maker.apply(seed);
       Comparison comparison = fuzz.compare(cib);

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** Makes clusters of recorded ones by changing a few things about each, from a seed. */
 final class Mutants {
-  private static final long LONGEST = 60_000;
+  private static final long MAX_MILLIS = 60_000;
 
   private final List<Path> files;
 
@@ -25,7 +25,7 @@ final class Mutants {
 
   private static boolean isShort(Path file) {
     try {
-      return file.toString().endsWith(".xml") && Files.size(file) <= LONGEST;
+      return file.toString().endsWith(".xml") && Files.size(file) <= MAX_MILLIS;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

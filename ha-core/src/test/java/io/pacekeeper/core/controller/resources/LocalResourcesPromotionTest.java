@@ -1,11 +1,11 @@
 package io.pacekeeper.core.controller.resources;
 
-import static io.pacekeeper.core.controller.resources.ServicesBench.failed;
-import static io.pacekeeper.core.controller.resources.ServicesBench.start;
-import static io.pacekeeper.core.controller.resources.ServicesBench.started;
-import static io.pacekeeper.core.controller.resources.ServicesBench.stop;
-import static io.pacekeeper.core.controller.resources.ServicesBench.stopped;
-import static io.pacekeeper.core.controller.resources.ServicesBench.token;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.failed;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.start;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.started;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.stop;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.stopped;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.ClusterEvent;
@@ -27,10 +27,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Promotions and demotions on a node: their order, their failures, their monitors. */
-class ServicesPromotionTest {
+class LocalResourcesPromotionTest {
   private static final ResourceAgent NOBODY = null;
 
-  private final ServicesBench bench = new ServicesBench();
+  private final LocalResourcesBench bench = new LocalResourcesBench();
 
   @BeforeEach
   void defineADatabase() {
@@ -66,12 +66,13 @@ class ServicesPromotionTest {
   private static Effect promoted(int number, long millis) {
     return new Effect.Publish(
         new ClusterEvent.ResourcePromoted(
-            ServicesBench.NODE, "db", token(number), Duration.ofMillis(millis)));
+            LocalResourcesBench.NODE, "db", token(number), Duration.ofMillis(millis)));
   }
 
   private static Effect demoted(long millis) {
     return new Effect.Publish(
-        new ClusterEvent.ResourceDemoted(ServicesBench.NODE, "db", Duration.ofMillis(millis)));
+        new ClusterEvent.ResourceDemoted(
+            LocalResourcesBench.NODE, "db", Duration.ofMillis(millis)));
   }
 
   private PromotionState promotion() {
@@ -174,7 +175,7 @@ class ServicesPromotionTest {
   @Test
   void aResourceThatTheNodeCannotDemoteIsStopped() {
     isPromoted();
-    bench.services.endAll("the lease ends", service -> Services.End.DEMOTED);
+    bench.services.endAll("the lease ends", service -> LocalResources.End.DEMOTED);
     bench.pass(1);
     List<Effect> effects = bench.returned(3, "stuck");
     assertThat(effects.get(effects.size() - 1))
@@ -184,7 +185,7 @@ class ServicesPromotionTest {
   @Test
   void aResourceThatTheNodeDemotesStaysActive() {
     isPromoted();
-    bench.services.endAll("the lease ends", service -> Services.End.DEMOTED);
+    bench.services.endAll("the lease ends", service -> LocalResources.End.DEMOTED);
     assertThat(bench.pass(1))
         .containsExactly(revoke(1), run(3, Operation.DEMOTE, Role.PROMOTED, 1, "the lease ends"));
     assertThat(bench.returned(3)).containsExactly(demoted(0));

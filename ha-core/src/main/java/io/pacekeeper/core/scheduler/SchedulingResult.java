@@ -22,11 +22,15 @@ import java.util.stream.Stream;
  *
  * @param steps what may be begun now
  */
-record Deliberation(
-    Roster roster, History history, NodeStatus nodes, Decision decision, Set<Step> steps) {
+record SchedulingResult(
+    DecisionIndex decisionIndex,
+    History history,
+    NodeStatus nodes,
+    Decision decision,
+    Set<Step> steps) {
 
   /** How often pins are added. The limit of moves ends what is left after that. */
-  private static final int MOST_ROUNDS = 8;
+  private static final int MAX_ROUNDS = 8;
 
   /**
    * Decides about a cluster. If carrying decisions out would lead round in a circle, the instances
@@ -34,18 +38,19 @@ record Deliberation(
    *
    * @param listScores whether the scores are wanted
    */
-  static Deliberation of(Cib cib, Instant now, boolean listScores) {
+  static SchedulingResult of(Cib cib, Instant now, boolean listScores) {
     Retries retries =
-        Retries.decide(cib, each -> of(Roster.of(each), now, Pins.of(cib.restless()), listScores));
-    Deliberation decided = retries.decided();
-    Roster roster = decided.roster();
-    Deliberation unfixed = decided;
-    for (int i = 0; i < MOST_ROUNDS; i++) {
+        Retries.decide(
+            cib, each -> of(DecisionIndex.of(each), now, Pins.of(cib.restless()), listScores));
+    SchedulingResult decided = retries.decided();
+    DecisionIndex decisionIndex = decided.decisionIndex();
+    SchedulingResult unfixed = decided;
+    for (int i = 0; i < MAX_ROUNDS; i++) {
       Pins pins = decided.withMorePins(retries.cib(), now, unfixed);
       if (pins.equals(decided.history.pins())) {
         break;
       }
-      decided = of(roster, now, pins, listScores);
+      decided = of(decisionIndex, now, pins, listScores);
       unfixed = pins.fixed().isEmpty() ? decided : unfixed;
     }
     // An order counts more than a pin, as when a database fails under its application.
@@ -53,9 +58,10 @@ record Deliberation(
   }
 
   /** Decides about a cluster with these pins, and again if the engine learns something too late. */
-  static Deliberation of(Roster roster, Instant now, Pins pins, boolean listScores) {
+  static SchedulingResult of(
+      DecisionIndex decisionIndex, Instant now, Pins pins, boolean listScores) {
     Hindsight known = Hindsight.NONE;
-    Deliberation decided = once(roster, now, pins.with(known), listScores);
+    SchedulingResult decided = once(decisionIndex, now, pins.with(known), listScores);
     if (decided.steps.stream().noneMatch(decided::isVoluntary)) {
       return decided;
     }
@@ -63,26 +69,27 @@ record Deliberation(
     Map<String, String> blocked = Hindsight.of(decided.decision.working()).blockedStarts();
     if (!blocked.isEmpty()) {
       known = new Hindsight(blocked, Map.of());
-      decided = once(roster, now, pins.with(known), listScores);
+      decided = once(decisionIndex, now, pins.with(known), listScores);
     }
     // Each promotion that is added can restart the next promotable clone of a chain.
-    for (int i = 0; i < MOST_ROUNDS; i++) {
+    for (int i = 0; i < MAX_ROUNDS; i++) {
       Hindsight more = known.withRestarts(Hindsight.of(decided.decision.working()).restarts());
       if (more.equals(known)) {
         break;
       }
       known = more;
-      decided = once(roster, now, pins.with(known), listScores);
+      decided = once(decisionIndex, now, pins.with(known), listScores);
     }
     return decided;
   }
 
-  private static Deliberation once(Roster roster, Instant now, Pins pins, boolean listScores) {
-    History history = History.of(roster, now, pins);
-    NodeStatus nodes = NodeStatus.of(roster, history);
-    Decision decision = Decision.of(roster, nodes, history, now, listScores);
-    Set<Step> steps = new Withholding(roster, history).begun(decision);
-    return new Deliberation(roster, history, nodes, decision, steps);
+  private static SchedulingResult once(
+      DecisionIndex decisionIndex, Instant now, Pins pins, boolean listScores) {
+    History history = History.of(decisionIndex, now, pins);
+    NodeStatus nodes = NodeStatus.of(decisionIndex, history);
+    Decision decision = Decision.of(decisionIndex, nodes, history, now, listScores);
+    Set<Step> steps = new PendingStepFilter(decisionIndex, history).begun(decision);
+    return new SchedulingResult(decisionIndex, history, nodes, decision, steps);
   }
 
   /**
@@ -90,18 +97,18 @@ record Deliberation(
    *
    * @param unfixed the decision before any instance was fixed
    */
-  private Pins withMorePins(Cib cib, Instant now, Deliberation unfixed) {
+  private Pins withMorePins(Cib cib, Instant now, SchedulingResult unfixed) {
     Pins pins = history.pins();
     if (!pins.isEmpty()) {
       Set<Placement> ending = ended(this::isVoluntary);
-      Set<Placement> anyway = unfixed.ended(Deliberation::ends);
+      Set<Placement> anyway = unfixed.ended(SchedulingResult::ends);
       // Others can take a fixed instance as a reason to move, which they would not do otherwise.
       ending.removeIf(one -> anyway.contains(one) && !pins.restless().contains(one.resource()));
       if (!pins.restless().isEmpty()) {
         // Nothing has failed or changed, so what a restless resource needs can stay, too.
         endsOutOfOrder(unfixed).stream()
             .filter(this::isVoluntary)
-            .forEach(step -> ending.add(Placement.endedBy(step, roster)));
+            .forEach(step -> ending.add(Placement.endedBy(step, decisionIndex)));
       }
       if (!pins.fixed().containsAll(ending)) {
         return pins.withFixed(ending);
@@ -125,14 +132,14 @@ record Deliberation(
   }
 
   private boolean isPromotable(Placement placement) {
-    int r = roster.resource(placement.resource());
-    return r >= 0 && roster.resources.get(r).isPromotable();
+    int r = decisionIndex.resource(placement.resource());
+    return r >= 0 && decisionIndex.resources.get(r).isPromotable();
   }
 
   private Set<Placement> ended(Predicate<Step> by) {
     return steps.stream()
         .filter(by)
-        .map(step -> Placement.endedBy(step, roster))
+        .map(step -> Placement.endedBy(step, decisionIndex))
         .collect(Collectors.toCollection(HashSet::new));
   }
 
@@ -143,7 +150,7 @@ record Deliberation(
         && place != null
         && Pins.runsWell(place)
         && nodes.isAvailable(step.node())
-        && roster.hasCode(step.resource(), step.node());
+        && decisionIndex.hasCode(step.resource(), step.node());
   }
 
   private static boolean ends(Step step) {
@@ -151,15 +158,15 @@ record Deliberation(
   }
 
   /** Returns the stops and demotions that should follow one which a fixed instance has skipped. */
-  private List<Step> endsOutOfOrder(Deliberation unfixed) {
+  private List<Step> endsOutOfOrder(SchedulingResult unfixed) {
     if (history.pins().fixed().isEmpty()) {
       return List.of();
     }
-    Set<Placement> ending = ended(Deliberation::ends);
+    Set<Placement> ending = ended(SchedulingResult::ends);
     Set<Step> skipped = new HashSet<>();
     List<Step> early = new ArrayList<>();
     for (Step step : StepOrder.of(unfixed)) {
-      if (ends(step) && !ending.contains(Placement.endedBy(step, roster))) {
+      if (ends(step) && !ending.contains(Placement.endedBy(step, decisionIndex))) {
         skipped.add(step);
       } else if (ends(step)
           && step.after().stream().anyMatch(first -> needs(first, step, skipped))) {

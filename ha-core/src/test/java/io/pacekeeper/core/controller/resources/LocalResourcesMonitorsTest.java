@@ -1,12 +1,12 @@
 package io.pacekeeper.core.controller.resources;
 
-import static io.pacekeeper.core.controller.resources.ServicesBench.failed;
-import static io.pacekeeper.core.controller.resources.ServicesBench.monitor;
-import static io.pacekeeper.core.controller.resources.ServicesBench.run;
-import static io.pacekeeper.core.controller.resources.ServicesBench.start;
-import static io.pacekeeper.core.controller.resources.ServicesBench.stop;
-import static io.pacekeeper.core.controller.resources.ServicesBench.stopped;
-import static io.pacekeeper.core.controller.resources.ServicesBench.token;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.failed;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.monitor;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.run;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.start;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.stop;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.stopped;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.OnFail;
@@ -17,8 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** How a node watches what runs. */
-class ServicesMonitorsTest {
-  private final ServicesBench bench = new ServicesBench();
+class LocalResourcesMonitorsTest {
+  private final LocalResourcesBench bench = new LocalResourcesBench();
 
   @BeforeEach
   void aResourceWithAMonitorEveryTwoSecondsIsStarted() {
@@ -27,7 +27,7 @@ class ServicesMonitorsTest {
   }
 
   private void isMonitored(OnFail onFail) {
-    bench.define(ServicesBench.resource("a", OnFail.FENCE, monitor(2, onFail)));
+    bench.define(LocalResourcesBench.resource("a", OnFail.FENCE, monitor(2, onFail)));
   }
 
   private static Effect monitoring(long id) {
@@ -145,7 +145,7 @@ class ServicesMonitorsTest {
   @Test
   void aMonitorOfAnEarlierActivationIsNotRun() {
     bench.pass(1500);
-    bench.order(2, stop(2, "a"), start(2, "a", ServicesBench.afterStop("a")));
+    bench.order(2, stop(2, "a"), start(2, "a", LocalResourcesBench.afterStop("a")));
     bench.returned(2);
     bench.returned(3);
     assertThat(bench.pass(1999)).isEmpty();
@@ -154,13 +154,14 @@ class ServicesMonitorsTest {
 
   @Test
   void monitorsCountAgainstTheLimitOfWhatRuns() {
-    ServicesBench one = new ServicesBench(1);
-    one.define(ServicesBench.resource("a", OnFail.FENCE, monitor(2, OnFail.RESTART)));
+    LocalResourcesBench one = new LocalResourcesBench(1);
+    one.define(LocalResourcesBench.resource("a", OnFail.FENCE, monitor(2, OnFail.RESTART)));
     one.isStarted(1, "a", 1);
     one.order(2, start(2, "b"));
     assertThat(one.pass(2000)).isEmpty();
     assertThat(one.returned(2))
         .containsExactly(
-            ServicesBench.started("b", 2, 2000), run(3, Operation.MONITOR, "a", 1, "recurring"));
+            LocalResourcesBench.started("b", 2, 2000),
+            run(3, Operation.MONITOR, "a", 1, "recurring"));
   }
 }

@@ -10,7 +10,7 @@ import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.DeathCertificate;
 import io.pacekeeper.core.lease.DeathReport;
 import io.pacekeeper.core.lease.PreparedDeath;
-import io.pacekeeper.runtime.companion.DeathRecord;
+import io.pacekeeper.runtime.companion.DeathReporter;
 import io.pacekeeper.testkit.store.StoreClient;
 import io.pacekeeper.testkit.time.SkewedClock;
 import io.pacekeeper.testkit.time.Timeline;
@@ -26,16 +26,16 @@ import org.jspecify.annotations.Nullable;
  * Carries out a {@link DeathReport} on the store in memory. The real companion blocks while it
  * waits for an answer; this one goes on when the answer arrives.
  */
-final class SimulatedDeathRecord implements DeathRecord {
+final class SimulatedDeathReporter implements DeathReporter {
   private static final long SOON_NANOS = Duration.ofMillis(5).toNanos();
-  private static final long ANSWER_PATIENCE_NANOS = DeathReport.ANSWER_PATIENCE.toNanos();
+  private static final long ANSWER_TIMEOUT_NANOS = DeathReport.ANSWER_TIMEOUT.toNanos();
 
   private final SimulatedCluster cluster;
   private final String node;
   private final StoreClient layer;
   private final Timeline timeline;
   private final SkewedClock clock;
-  private final Voice voice;
+  private final Log log;
   private final Runnable finished;
   private @Nullable DeathReport<Transaction> report;
   private long giveUpAtNanos;
@@ -53,26 +53,26 @@ final class SimulatedDeathRecord implements DeathRecord {
    *
    * @param finished called when a confirmation has come to its end
    */
-  SimulatedDeathRecord(
+  SimulatedDeathReporter(
       SimulatedCluster cluster,
       String node,
       StoreClient layer,
       Timeline timeline,
       SkewedClock clock,
-      Voice voice,
+      Log log,
       Runnable finished) {
     this.cluster = cluster;
     this.node = node;
     this.layer = layer;
     this.timeline = timeline;
     this.clock = clock;
-    this.voice = voice;
+    this.log = log;
     this.finished = finished;
     this.prepared = PreparedDeath.of(node, List::of);
   }
 
   @Override
-  public void open(Voice said) {
+  public void open(Log said) {
     layer.start(this::hear);
   }
 
@@ -143,7 +143,7 @@ final class SimulatedDeathRecord implements DeathRecord {
     long asked = request;
     layer.execute(effect);
     timeline.after(
-        ANSWER_PATIENCE_NANOS,
+        ANSWER_TIMEOUT_NANOS,
         () -> {
           if (request == asked && report != null) {
             layer.forgetSession(0);
@@ -173,12 +173,12 @@ final class SimulatedDeathRecord implements DeathRecord {
 
   private void finish(String how) {
     report = null;
-    voice.say(how);
+    log.say(how);
     String incarnation = toCleanUp;
     if (incarnation != null) {
       toCleanUp = null;
       timeline.after(
-          cluster.random().logBetween(SOON_NANOS, ANSWER_PATIENCE_NANOS),
+          cluster.random().logBetween(SOON_NANOS, ANSWER_TIMEOUT_NANOS),
           () -> cleanUp(incarnation));
       return;
     }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * orders repeat it with the same token. An operation that is running goes on. Operations of one
  * resource never overlap.
  */
-public final class Services {
+public final class LocalResources {
   /** What this node may do now, and the definitions that apply. */
   public record Conditions(
       boolean mayBegin,
@@ -52,7 +52,7 @@ public final class Services {
       return new Conditions(mayBegin, failures.withStartsThatMayFail(), definitions, leftAlone);
     }
 
-    ResourceDefinition definition(Service service) {
+    ResourceDefinition definition(LocalResource service) {
       return definitions.apply(service.resource);
     }
   }
@@ -67,7 +67,7 @@ public final class Services {
     STOPPED
   }
 
-  final ServiceTable table;
+  final LocalResourceTable table;
   private final FailureCounter failures;
   private final ReleasedResources releases;
   private final PublishedValues published = new PublishedValues();
@@ -85,8 +85,8 @@ public final class Services {
    * @param parallel how many starts and monitors run at once, and how many stops
    * @param timing how long things wait
    */
-  public Services(String node, int parallel, TimingOptions timing, Outbox out) {
-    table = new ServiceTable(node, parallel, out);
+  public LocalResources(String node, int parallel, TimingOptions timing, Outbox out) {
+    table = new LocalResourceTable(node, parallel, out);
     failures = new FailureCounter(table, timing.restartDelay());
     releases = new ReleasedResources(timing.releaseTime());
     handovers = new Handovers(table, failures);
@@ -116,7 +116,7 @@ public final class Services {
   public void keep(SortedMap<String, ResourceState> locked) {
     locked.forEach(
         (id, state) -> {
-          Service service = table.service(id);
+          LocalResource service = table.service(id);
           service.token = state.token();
           service.lockedSince = state.lockedSince();
         });
@@ -143,7 +143,7 @@ public final class Services {
   /** Returns whether any resource that must not run twice is or could be active. */
   public boolean isExclusivelyArmed(Function<String, ResourceDefinition> definitions) {
     if (isArmed()) {
-      for (Service service : table.services.values()) {
+      for (LocalResource service : table.services.values()) {
         if (service.isPossiblyActive()
             && isExclusive(definitions.apply(service.resource), service.promoted)) {
           return true;
@@ -164,23 +164,24 @@ public final class Services {
 
   /** Returns whether all orders are done, except for starts that are delayed after failures. */
   public boolean isQuiet() {
-    return table.busy.values().stream().noneMatch(Services::isOpen)
+    return table.busy.values().stream().noneMatch(LocalResources::isOpen)
         && notifier.notifying().isEmpty()
         && !external.isProbing();
   }
 
   /** Returns how many resources have open orders that are not delayed. */
   public long outstanding() {
-    return table.busy.values().stream().filter(Services::isOpen).count();
+    return table.busy.values().stream().filter(LocalResources::isOpen).count();
   }
 
   /** Returns whether more than so many resources have open orders. */
   public boolean hasMoreOutstanding(int count) {
     return table.busy.size() > count
-        && table.busy.values().stream().filter(Services::isOpen).limit(count + 1L).count() > count;
+        && table.busy.values().stream().filter(LocalResources::isOpen).limit(count + 1L).count()
+            > count;
   }
 
-  private static boolean isOpen(Service service) {
+  private static boolean isOpen(LocalResource service) {
     return service.isOutstanding() && !service.isDelayed();
   }
 
@@ -197,7 +198,7 @@ public final class Services {
   /** Returns the states for the report. */
   public SortedMap<String, ResourceState> states() {
     ImmutableSortedMap.Builder<String, ResourceState> result = ImmutableSortedMap.naturalOrder();
-    for (Service service : table.services.values()) {
+    for (LocalResource service : table.services.values()) {
       if (!service.isForgettable()) {
         result.put(service.id, service.state());
       }
@@ -233,9 +234,9 @@ public final class Services {
     }
     consumed = orders.number();
     table.changed();
-    Map<Service, Long> starts = new HashMap<>();
-    Map<Service, Long> promotions = new HashMap<>();
-    for (Service service : table.busy.values()) {
+    Map<LocalResource, Long> starts = new HashMap<>();
+    Map<LocalResource, Long> promotions = new HashMap<>();
+    for (LocalResource service : table.busy.values()) {
       if (service.start != null) {
         starts.put(service, service.start.token());
       }
@@ -270,7 +271,7 @@ public final class Services {
 
   private void take(OrderedAction action) {
     table.ordered.put(new After(action.operation(), action.resource()), action.token());
-    Service service = table.service(action.resource());
+    LocalResource service = table.service(action.resource());
     boolean news = false;
     switch (action.operation()) {
       case START -> {
@@ -304,9 +305,9 @@ public final class Services {
   }
 
   /** Returns whether any active resource has to be stopped or demoted. */
-  public boolean hasToEnd(Function<Service, End> ends) {
+  public boolean hasToEnd(Function<LocalResource, End> ends) {
     if (isArmed()) {
-      for (Service service : table.services.values()) {
+      for (LocalResource service : table.services.values()) {
         End end = service.isPossiblyActive() ? ends.apply(service) : End.NONE;
         if (end == End.STOPPED || (end == End.DEMOTED && service.promoted)) {
           return true;
@@ -317,8 +318,8 @@ public final class Services {
   }
 
   /** Stops or demotes resources, and drops all orders that have not begun. */
-  public void endAll(String reason, Function<Service, End> ends) {
-    for (Service service : table.services.values()) {
+  public void endAll(String reason, Function<LocalResource, End> ends) {
+    for (LocalResource service : table.services.values()) {
       if (service.drop()) {
         table.changed();
       }
@@ -347,7 +348,7 @@ public final class Services {
   /** Stops these resources, and drops their orders that have not begun. */
   public void stop(List<String> ids, String reason) {
     for (String id : ids) {
-      Service service = table.services.get(id);
+      LocalResource service = table.services.get(id);
       if (service != null && service.stopReason == null) {
         stopByHand(service, reason);
       }
@@ -363,7 +364,7 @@ public final class Services {
   }
 
   /** Returns the longest timeout of a stop of these resources. */
-  public Duration longestStop(List<String> ids, Conditions given) {
+  public Duration maxStop(List<String> ids, Conditions given) {
     Duration longest = Duration.ZERO;
     for (String id : ids) {
       Duration stop = given.definition(table.service(id)).stop().timeout();
@@ -377,11 +378,11 @@ public final class Services {
     return manualOperations;
   }
 
-  Collection<Service> all() {
+  Collection<LocalResource> all() {
     return table.services.values();
   }
 
-  @Nullable Service find(String id) {
+  @Nullable LocalResource find(String id) {
     return table.services.get(id);
   }
 
@@ -396,7 +397,7 @@ public final class Services {
   }
 
   /** Stops a resource for an administrator, and drops its orders that have not begun. */
-  void stopByHand(Service service, String reason) {
+  void stopByHand(LocalResource service, String reason) {
     OperationStarter.consumeStop(service);
     service.drop();
     if (service.stopReason == null) {
@@ -407,7 +408,7 @@ public final class Services {
   }
 
   /** Monitors a resource once for an administrator. */
-  void monitorByHand(Service service, Duration timeout, Moment now, Conditions given) {
+  void monitorByHand(LocalResource service, Duration timeout, Moment now, Conditions given) {
     starter.monitorByHand(service, timeout, now, given);
   }
 
@@ -424,7 +425,7 @@ public final class Services {
 
   /** The service has reported its own failure; it is handled like a failed monitor. */
   public void serviceFailed(String id, long token, String reason, Moment now, Conditions given) {
-    Service service = table.services.get(id);
+    LocalResource service = table.services.get(id);
     if (service == null
         || (service.token != token && !(service.promoted && service.promotionToken == token))) {
       return;
@@ -445,7 +446,7 @@ public final class Services {
 
   /** The application has given up a resource. */
   public void release(String id, long token, Moment now) {
-    Service service = table.services.get(id);
+    LocalResource service = table.services.get(id);
     if (service != null
         && service.isPossiblyActive()
         && !service.isStopping()
@@ -456,13 +457,13 @@ public final class Services {
   }
 
   /** Forgets that the application has given up a resource. Returns whether it had. */
-  boolean forgetRelease(Service service) {
+  boolean forgetRelease(LocalResource service) {
     return releases.forget(service.id);
   }
 
   /** The service has set its promotion score. */
   public void promotionScore(String id, long token, int score) {
-    Service service = table.services.get(id);
+    LocalResource service = table.services.get(id);
     boolean current =
         service != null
             && service.isPossiblyActive()

@@ -17,7 +17,7 @@ import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.runtime.companion.DeathRecord;
+import io.pacekeeper.runtime.companion.DeathReporter;
 import io.pacekeeper.zookeeper.connection.Credentials;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
@@ -40,8 +40,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Deaths that are written to a real server. */
-class ZooKeeperDeathRecordTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+class ZooKeeperDeathReporterTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final DocumentKey LEASE = DocumentKey.lease("node1");
   private static final DocumentKey PLAN = DocumentKey.plan("node1");
   private static final DocumentKey ORDERS = DocumentKey.orders("node2");
@@ -52,8 +52,8 @@ class ZooKeeperDeathRecordTest {
   private static EmbeddedZooKeeper server;
 
   private final List<String> words = Collections.synchronizedList(new ArrayList<>());
-  private final DeathRecord.Voice voice =
-      new DeathRecord.Voice() {
+  private final DeathReporter.Log log =
+      new DeathReporter.Log() {
         @Override
         public void say(String sentence) {
           words.add(sentence);
@@ -81,13 +81,13 @@ class ZooKeeperDeathRecordTest {
   }
 
   /** What is handed to a companion arrives there whole. */
-  private static ZooKeeperDeathRecord record(ZooKeeperOptions options) {
-    return new ZooKeeperDeathRecord(
+  private static ZooKeeperDeathReporter record(ZooKeeperOptions options) {
+    return new ZooKeeperDeathReporter(
         CompanionSettings.of(new CompanionSettings("node1", options).toMap()));
   }
 
   private static long soon() {
-    return System.nanoTime() + PATIENCE.toNanos();
+    return System.nanoTime() + TIMEOUT.toNanos();
   }
 
   private static LeaseDocument lease(State state, String incarnation) {
@@ -118,7 +118,7 @@ class ZooKeeperDeathRecordTest {
   @Test
   void theEvidenceSaysWhyTheJvmWasKilled() {
     try (LayerUser user = new LayerUser(options("killed")).connect();
-        ZooKeeperDeathRecord record = record(options("killed"))) {
+        ZooKeeperDeathReporter record = record(options("killed"))) {
       user.committed(new Transaction.Create(LEASE, lease(State.HELD, "i1")));
 
       record.killed("it was paused");
@@ -133,10 +133,10 @@ class ZooKeeperDeathRecordTest {
   @Test
   void aLeaseThatIsHeldIsEndedAndTheEvidenceWritten() {
     try (LayerUser user = new LayerUser(options("held")).connect();
-        ZooKeeperDeathRecord record = record(options("held"))) {
+        ZooKeeperDeathReporter record = record(options("held"))) {
       user.committed(new Transaction.Create(LEASE, lease(State.HELD, "i1")));
-      record.open(voice);
-      await().atMost(PATIENCE).until(() -> !words.isEmpty());
+      record.open(log);
+      await().atMost(TIMEOUT).until(() -> !words.isEmpty());
       assertThat(words).singleElement().asString().startsWith("ready to write to ");
       assertThat(record.confirm("i1", soon()))
           .contains("is confirmed dead, and its lease has ended");
@@ -149,7 +149,7 @@ class ZooKeeperDeathRecordTest {
   @Test
   void anotherIncarnationsLeaseIsLeftAlone() {
     try (LayerUser user = new LayerUser(options("another")).connect();
-        ZooKeeperDeathRecord record = record(options("another"))) {
+        ZooKeeperDeathReporter record = record(options("another"))) {
       user.committed(new Transaction.Create(LEASE, lease(State.HELD, "i2")));
       record.confirm("i1", soon());
       assertThat(read(user, LEASE).document()).isEqualTo(lease(State.HELD, "i2"));
@@ -162,7 +162,7 @@ class ZooKeeperDeathRecordTest {
   @Test
   void aLeaseThatMovesMeanwhileIsReadAgain() {
     try (LayerUser user = new LayerUser(options("moves")).connect();
-        ZooKeeperDeathRecord record = record(options("moves"))) {
+        ZooKeeperDeathReporter record = record(options("moves"))) {
       user.committed(new Transaction.Create(LEASE, lease(State.HELD, "i1")));
       CompletableFuture<String> confirming =
           CompletableFuture.supplyAsync(() -> record.confirm("i1", soon()));
@@ -177,11 +177,11 @@ class ZooKeeperDeathRecordTest {
   }
 
   @Test
-  void anOutageIsWaitedForUntilThePatienceEnds() {
+  void anOutageIsWaitedForUntilTheTimeout() {
     try (LayerUser user = new LayerUser(options("outage")).connect()) {
       user.committed(new Transaction.Create(LEASE, lease(State.HELD, "i1")));
     }
-    try (ZooKeeperDeathRecord record = record(options("outage"))) {
+    try (ZooKeeperDeathReporter record = record(options("outage"))) {
       server.stop();
       assertThat(record.confirm("i1", System.nanoTime() + Duration.ofMillis(300).toNanos()))
           .contains("could not be written: ZooKeeper could not be reached");
@@ -201,11 +201,11 @@ class ZooKeeperDeathRecordTest {
         options("secret").withCredentials(Credentials.of("ann", "s e\u00e7ret".toCharArray()));
     try (LayerUser user = new LayerUser(known).connect()) {
       user.committed(new Transaction.Create(LEASE, lease(State.HELD, "i1")));
-      try (ZooKeeperDeathRecord stranger = record(options("secret"))) {
+      try (ZooKeeperDeathReporter stranger = record(options("secret"))) {
         assertThat(stranger.confirm("i1", soon()))
             .contains("could not be written: permission denied");
       }
-      try (ZooKeeperDeathRecord record = record(known)) {
+      try (ZooKeeperDeathReporter record = record(known)) {
         record.confirm("i1", soon());
       }
       assertConfirmed(user, State.DEAD, 1);
@@ -239,21 +239,21 @@ class ZooKeeperDeathRecordTest {
   }
 
   /** The survivor's earlier orders are so large that they have parts. */
-  private void storePlan(LayerUser user, ZooKeeperDeathRecord record) {
+  private void storePlan(LayerUser user, ZooKeeperDeathReporter record) {
     user.committed(
         new Transaction.Create(LEASE, lease(State.HELD, "i1")),
         new Transaction.Create(DocumentKey.TERM, TERM),
         new Transaction.Create(DocumentKey.elected("node2"), new ElectedDocument(1, "i2")),
         new Transaction.Create(ORDERS, orders(1, 2_000)));
-    record.open(voice);
+    record.open(log);
     user.committed(new Transaction.Create(PLAN, plan(1_000)));
-    await().atMost(PATIENCE).until(() -> record.hasPlan("i1"));
+    await().atMost(TIMEOUT).until(() -> record.hasPlan("i1"));
   }
 
   @Test
   void aPlanIsCopiedInTheTransactionThatEndsTheLease() {
     try (LayerUser user = new LayerUser(options("plan")).connect();
-        ZooKeeperDeathRecord record = record(options("plan"))) {
+        ZooKeeperDeathReporter record = record(options("plan"))) {
       storePlan(user, record);
       assertThat(record.hasPlan("another")).isFalse();
 
@@ -269,7 +269,7 @@ class ZooKeeperDeathRecordTest {
   @Test
   void withAVoidPlanOnlyTheEvidenceIsWritten() {
     try (LayerUser user = new LayerUser(options("void")).connect();
-        ZooKeeperDeathRecord record = record(options("void"))) {
+        ZooKeeperDeathReporter record = record(options("void"))) {
       storePlan(user, record);
       user.committed(new Transaction.Set(DocumentKey.TERM, 0, new TermDocument(2, "node3", "i3")));
 
@@ -283,11 +283,11 @@ class ZooKeeperDeathRecordTest {
   @Test
   void aPlanThatIsTooLargeForTheCompanionIsNotUsed() {
     try (LayerUser user = new LayerUser(options("large")).connect();
-        ZooKeeperDeathRecord record = record(options("large"))) {
+        ZooKeeperDeathReporter record = record(options("large"))) {
       storePlan(user, record);
       user.committed(new Transaction.Set(PLAN, 0, plan(6_000)));
 
-      await().during(Duration.ofMillis(500)).atMost(PATIENCE).until(() -> !record.hasPlan("i1"));
+      await().during(Duration.ofMillis(500)).atMost(TIMEOUT).until(() -> !record.hasPlan("i1"));
       record.confirm("i1", soon());
 
       assertConfirmed(user, State.DEAD, 1);

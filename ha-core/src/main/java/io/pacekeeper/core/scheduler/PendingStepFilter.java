@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * must still wait. It also prevents that more instances are promoted than allowed while the state
  * of some is unknown.
  */
-final class Withholding {
-  private final Roster roster;
+final class PendingStepFilter {
+  private final DecisionIndex decisionIndex;
   private final History history;
 
   /** The resources whose actions must not run at the same time as those of a resource. */
@@ -47,13 +47,13 @@ final class Withholding {
   /** The number of instances to promote. */
   private final Map<Integer, Integer> promotions = new HashMap<>();
 
-  Withholding(Roster roster, History history) {
-    this.roster = roster;
+  PendingStepFilter(DecisionIndex decisionIndex, History history) {
+    this.decisionIndex = decisionIndex;
     this.history = history;
-    for (int r = 0; r < roster.resources.size(); r++) {
-      for (OrderConstraint order : roster.resources.get(r).constraints().orders()) {
+    for (int r = 0; r < decisionIndex.resources.size(); r++) {
+      for (OrderConstraint order : decisionIndex.resources.get(r).constraints().orders()) {
         if (order.kind() == OrderKind.SERIALIZE) {
-          for (int first : roster.members(order.first())) {
+          for (int first : decisionIndex.members(order.first())) {
             serialized.computeIfAbsent(r, one -> new HashSet<>()).add(first);
             serialized.computeIfAbsent(first, one -> new HashSet<>()).add(r);
           }
@@ -139,7 +139,7 @@ final class Withholding {
 
   private boolean isForNothing(Step step, Set<Step> stuck) {
     boolean ends = step.operation() == Operation.STOP || step.operation() == Operation.DEMOTE;
-    boolean alike = roster.resources.get(step.resource()).isAnonymousClone();
+    boolean alike = decisionIndex.resources.get(step.resource()).isAnonymousClone();
     return ends
         && stuck.stream()
             .anyMatch(
@@ -150,7 +150,7 @@ final class Withholding {
   private boolean waits(Step step) {
     int r = step.resource();
     for (int other : serialized.getOrDefault(r, Set.of())) {
-      if (history.of(other).active().stream().anyMatch(Withholding::isUnderWay)
+      if (history.of(other).active().stream().anyMatch(PendingStepFilter::isUnderWay)
           || history.of(other).isUnsure()) {
         return true;
       }
@@ -163,9 +163,9 @@ final class Withholding {
       case PROMOTE ->
           !isStartedBefore(step, own) || isOnePromotionTooMany(step) || waitsForMember(step);
       case START ->
-          roster.lackOfMembers != null
+          decisionIndex.lackOfMembers != null
               || startWaits(r, step.node())
-              || (roster.resources.get(r).isGloballyUnique() && waitsForMember(step));
+              || (decisionIndex.resources.get(r).isGloballyUnique() && waitsForMember(step));
       default -> false;
     };
   }
@@ -175,12 +175,12 @@ final class Withholding {
    * promoted, nor is to be before this step.
    */
   private boolean waitsForMember(Step step) {
-    List<Integer> group = roster.groupOf(step.resource());
+    List<Integer> group = decisionIndex.groupOf(step.resource());
     if (group == null) {
       return false;
     }
     for (int member : group.subList(0, group.indexOf(step.resource()))) {
-      String name = roster.engineName(member, step.name());
+      String name = decisionIndex.engineName(member, step.name());
       Place place = history.of(member).place(name, step.node());
       boolean done =
           place != null
@@ -206,14 +206,14 @@ final class Withholding {
 
   /** Returns whether a resource is left alone until its node has reported its state. */
   private boolean isUnsure(int r, Place place) {
-    ResourceDefinition definition = roster.resources.get(r);
+    ResourceDefinition definition = decisionIndex.resources.get(r);
     boolean alike = definition.isAnonymousClone() && !definition.isPromotable();
     return !alike && place.certainty() != Certainty.KNOWN;
   }
 
   /** Returns whether this promotion could exceed the allowed number. */
   private boolean isOnePromotionTooMany(Step promotion) {
-    ClonePolicy cloning = roster.resources.get(promotion.resource()).cloning();
+    ClonePolicy cloning = decisionIndex.resources.get(promotion.resource()).cloning();
     PromotionPolicy policy = cloning == null ? null : cloning.promotion();
     int most = policy == null ? 0 : policy.max();
     long remain =
@@ -263,7 +263,7 @@ final class Withholding {
     Failure failure = place.failure();
     boolean failed =
         place.phase() == Phase.FAILED && failure != null && failure.operation() == Operation.START;
-    NodeState node = roster.nodes.get(place.node());
+    NodeState node = decisionIndex.nodes.get(place.node());
     boolean leftAlone = node.maintenance() || history.of(r).hold() != null;
     boolean ending =
         place.phase() == Phase.BLOCKED || (place.phase() == Phase.STOPPING && leftAlone);
@@ -271,8 +271,8 @@ final class Withholding {
   }
 
   private boolean startWaits(int r, int node) {
-    ResourceDefinition definition = roster.resources.get(r);
-    List<Integer> group = roster.groupOf(r);
+    ResourceDefinition definition = decisionIndex.resources.get(r);
+    List<Integer> group = decisionIndex.groupOf(r);
     if (group != null) {
       for (int member : group.subList(0, group.indexOf(r))) {
         if (isAwaited(member, Role.STARTED, true, node)
@@ -288,7 +288,7 @@ final class Withholding {
     }
     for (OrderConstraint order : definition.constraints().orders()) {
       boolean here = cloning != null && cloning.interleave();
-      for (int first : roster.members(order.first())) {
+      for (int first : decisionIndex.members(order.first())) {
         if (isAwaited(first, order.firstRole(), here, node)
             || (order.kind() == OrderKind.MANDATORY && isMissing(first, order.firstRole()))) {
           return true;
@@ -303,9 +303,9 @@ final class Withholding {
    * engine starts the later members beside it, although the ban may be that of the whole group.
    */
   private boolean isBanned(int member, int node) {
-    return roster.resources.get(member).locations().stream()
+    return decisionIndex.resources.get(member).locations().stream()
         .filter(one -> one.score() == -Score.INFINITY && one.role() != Role.PROMOTED)
-        .anyMatch(one -> roster.matching(one).get(node));
+        .anyMatch(one -> decisionIndex.matching(one).get(node));
   }
 
   /**
@@ -314,7 +314,7 @@ final class Withholding {
    * this one from starting.
    */
   private boolean isMissing(int member, int node) {
-    if (roster.resources.get(member).cloning() == null) {
+    if (decisionIndex.resources.get(member).cloning() == null) {
       return isMissing(member, Role.STARTED);
     }
     return !starts.getOrDefault(member, Set.of()).contains(node)
@@ -343,7 +343,7 @@ final class Withholding {
     if (status.isUnsure()) {
       return true;
     }
-    ClonePolicy cloning = roster.resources.get(first).cloning();
+    ClonePolicy cloning = decisionIndex.resources.get(first).cloning();
     List<Place> places = new ArrayList<>(status.active());
     if (here && cloning != null) {
       places.removeIf(place -> place.node() != node);

@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The resources of this node and their running operations, shared by the classes of this package.
  */
-final class ServiceTable {
+final class LocalResourceTable {
   final String node;
   final Outbox out;
-  final SortedMap<String, Service> services = new TreeMap<>();
+  final SortedMap<String, LocalResource> services = new TreeMap<>();
 
   /** The resources with an open order or a running operation. */
-  final SortedMap<String, Service> busy = new TreeMap<>();
+  final SortedMap<String, LocalResource> busy = new TreeMap<>();
 
   /** The token of each action in the newest orders. */
   final Map<After, Long> ordered = new HashMap<>();
@@ -45,7 +45,7 @@ final class ServiceTable {
   final MonitorQueue monitors = new MonitorQueue();
   final RunRecorder runs;
   private final int parallel;
-  private final Map<Long, Service> running = new HashMap<>();
+  private final Map<Long, LocalResource> running = new HashMap<>();
   private long lastOperation;
 
   /** How many running operations are stops and demotions, which have a limit of their own. */
@@ -54,7 +54,7 @@ final class ServiceTable {
   private int possiblyActive;
   private boolean changed;
 
-  ServiceTable(String node, int parallel, Outbox out) {
+  LocalResourceTable(String node, int parallel, Outbox out) {
     this.node = node;
     this.parallel = parallel;
     this.out = out;
@@ -70,8 +70,8 @@ final class ServiceTable {
   }
 
   /** Returns a resource, and adds it if it is new. */
-  Service service(String id) {
-    return services.computeIfAbsent(id, Service::new);
+  LocalResource service(String id) {
+    return services.computeIfAbsent(id, LocalResource::new);
   }
 
   /** Returns how many resources are or could be active. */
@@ -80,7 +80,7 @@ final class ServiceTable {
   }
 
   /** Updates the number of possibly active resources. */
-  void count(Service service, boolean wasActive) {
+  void count(LocalResource service, boolean wasActive) {
     possiblyActive += (service.isPossiblyActive() ? 1 : 0) - (wasActive ? 1 : 0);
   }
 
@@ -100,11 +100,11 @@ final class ServiceTable {
    * Returns the busy resources, without those that only wait for a thread and cannot get one in
    * this step.
    */
-  List<Service> needingAttention() {
-    List<Service> found = new ArrayList<>();
+  List<LocalResource> needingAttention() {
+    List<LocalResource> found = new ArrayList<>();
     int starts = parallel - (running.size() - runningEnds);
     int stops = parallel - runningEnds;
-    for (Service service : busy.values()) {
+    for (LocalResource service : busy.values()) {
       boolean queued =
           (service.onlyWaitsToStart() && starts-- <= 0)
               || (service.onlyWaitsToStop() && stops-- <= 0);
@@ -131,7 +131,7 @@ final class ServiceTable {
 
   /** Runs an operation. */
   void run(
-      Service service,
+      LocalResource service,
       Operation operation,
       int monitor,
       Duration timeout,
@@ -155,7 +155,7 @@ final class ServiceTable {
 
   /** Calls a method in place of a start or a monitor. */
   void run(
-      Service service,
+      LocalResource service,
       Callback callback,
       Duration timeout,
       Effect.Right right,
@@ -180,11 +180,15 @@ final class ServiceTable {
   }
 
   private void run(
-      Service service, Effect.RunOperation effect, int monitor, Duration timeout, Moment now) {
+      LocalResource service,
+      Effect.RunOperation effect,
+      int monitor,
+      Duration timeout,
+      Moment now) {
     long id = effect.id();
     Operation operation = effect.operation();
     service.run =
-        new Service.Run(
+        new LocalResource.Run(
             id,
             operation,
             monitor,
@@ -204,7 +208,7 @@ final class ServiceTable {
     out.add(effect);
   }
 
-  private @Nullable AgentCall external(Service service, int monitor, Duration timeout) {
+  private @Nullable AgentCall external(LocalResource service, int monitor, Duration timeout) {
     ResourceDefinition definition = service.external;
     if (definition == null) {
       return null;
@@ -214,7 +218,7 @@ final class ServiceTable {
     return new AgentCall(definition, timeout, interval, stopRank(service), members);
   }
 
-  private int stopRank(Service service) {
+  private int stopRank(LocalResource service) {
     return stopRanks.getOrDefault(service.resource, 0);
   }
 
@@ -223,7 +227,7 @@ final class ServiceTable {
    * after its database has stopped. Java services do not wait, because they must end with the
    * lease.
    */
-  boolean waitsToStop(Service service) {
+  boolean waitsToStop(LocalResource service) {
     return service.external != null
         && service.stopReason != null
         && busy.values().stream()
@@ -233,8 +237,8 @@ final class ServiceTable {
   }
 
   /** Returns the resource whose operation has returned, or null if the operation is not known. */
-  @Nullable Service returned(long id) {
-    Service service = running.remove(id);
+  @Nullable LocalResource returned(long id) {
+    LocalResource service = running.remove(id);
     if (service == null || service.run == null) {
       return null;
     }
@@ -244,14 +248,14 @@ final class ServiceTable {
 
   /** An operation will never return, because it has called {@code System.exit}. */
   void exits(long id) {
-    Service service = running.get(id);
+    LocalResource service = running.get(id);
     if (service != null && service.run != null && service.phase != Phase.BLOCKED) {
       service.exits = true;
     }
   }
 
   /** Schedules the monitors of an active resource for its current role. */
-  void scheduleMonitors(Service service, ResourceDefinition definition, Moment now) {
+  void scheduleMonitors(LocalResource service, ResourceDefinition definition, Moment now) {
     service.activation++;
     for (int i = 0; i < definition.monitors().size(); i++) {
       if (definition.monitors().get(i).isFor(service.promoted)) {
@@ -268,7 +272,7 @@ final class ServiceTable {
     List<String> blocked = new ArrayList<>();
     int exiting = 0;
     if (possiblyActive > 0) {
-      for (Service service : services.values()) {
+      for (LocalResource service : services.values()) {
         if (service.phase == Phase.BLOCKED) {
           blocked.add(service.id);
           if (service.failure != null && service.failure.onFail() == OnFail.FENCE) {
@@ -282,9 +286,9 @@ final class ServiceTable {
   }
 
   /** Returns when the next timeout or monitor is due; MAX_VALUE for never. */
-  long wakeAtNanos(Services.Conditions given) {
+  long wakeAtNanos(LocalResources.Conditions given) {
     long wake = Long.MAX_VALUE;
-    for (Service service : running.values()) {
+    for (LocalResource service : running.values()) {
       if (service.run == null || service.phase == Phase.BLOCKED || service.exits) {
         continue;
       }

@@ -7,7 +7,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.DeathCertificate;
 import io.pacekeeper.core.lease.DeathReport;
-import io.pacekeeper.runtime.companion.DeathRecord;
+import io.pacekeeper.runtime.companion.DeathReporter;
 import io.pacekeeper.zookeeper.access.AccessTracker;
 import io.pacekeeper.zookeeper.connection.DedicatedSession;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
@@ -41,11 +41,11 @@ import org.apache.zookeeper.ZooKeeper;
  * has to do then is one transaction, after a round of reading if there is no succession plan, by
  * code that has run often.
  */
-public final class ZooKeeperDeathRecord implements DeathRecord {
+public final class ZooKeeperDeathReporter implements DeathReporter {
   /** Longer than that and a server that is cut off would be found out too late. */
-  private static final Duration LONGEST_SESSION = Duration.ofSeconds(10);
+  private static final Duration MAX_SESSION = Duration.ofSeconds(10);
 
-  private static final Duration CONNECT_PATIENCE = Duration.ofSeconds(30);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
 
   /** After so many passes the code that is needed in the end is compiled. */
   private static final int WARM_UPS = 200;
@@ -70,13 +70,13 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
   private volatile boolean closed;
   private volatile String killedFor = "";
 
-  public ZooKeeperDeathRecord(CompanionSettings settings) {
+  public ZooKeeperDeathReporter(CompanionSettings settings) {
     this.node = settings.node();
     Duration asked = settings.options().sessionTimeout();
     this.options =
         settings
             .options()
-            .withSessionTimeout(asked.compareTo(LONGEST_SESSION) < 0 ? asked : LONGEST_SESSION);
+            .withSessionTimeout(asked.compareTo(MAX_SESSION) < 0 ? asked : MAX_SESSION);
     this.paths = options.paths();
     this.access = new AccessTracker(options);
     this.errors = new ZooKeeperErrors(options, access);
@@ -86,11 +86,11 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
   }
 
   @Override
-  public void open(Voice voice) {
+  public void open(Log log) {
     Thread warming =
         new Thread(
             () -> {
-              warm(voice);
+              warm(log);
               followPlan();
             },
             "companion-connect");
@@ -114,21 +114,21 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
     }
   }
 
-  private void warm(Voice voice) {
+  private void warm(Log log) {
     long begun = System.nanoTime();
     boolean complained = false;
     while (!closed) {
       inUse.lock();
       try {
         if (closed || warmUp()) {
-          voice.say("ready to write to " + options.connectString() + after(begun));
+          log.say("ready to write to " + options.connectString() + after(begun));
           return;
         }
         throw new IOException("it cannot be reached yet");
       } catch (IOException | KeeperException e) {
         if (!complained && !closed) {
           complained = true;
-          voice.warn("not ready to write to " + options.connectString() + ": " + sentence(e));
+          log.warn("not ready to write to " + options.connectString() + ": " + sentence(e));
         }
       } finally {
         inUse.unlock();
@@ -139,7 +139,7 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
 
   /** Does what is to be done in the end, as far as that changes nothing. */
   private boolean warmUp() throws IOException, KeeperException {
-    ZooKeeper zooKeeper = session.await(System.nanoTime() + CONNECT_PATIENCE.toNanos());
+    ZooKeeper zooKeeper = session.await(System.nanoTime() + CONNECT_TIMEOUT.toNanos());
     if (zooKeeper == null) {
       return false;
     }
@@ -335,7 +335,7 @@ public final class ZooKeeperDeathRecord implements DeathRecord {
 
   private static <T> T await(CompletableFuture<T> future) throws IOException, KeeperException {
     try {
-      return future.get(DeathReport.ANSWER_PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
+      return future.get(DeathReport.ANSWER_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
       throw new IOException("ZooKeeper does not answer", e);
     } catch (ExecutionException e) {

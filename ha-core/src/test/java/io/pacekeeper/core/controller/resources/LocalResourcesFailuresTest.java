@@ -1,11 +1,11 @@
 package io.pacekeeper.core.controller.resources;
 
-import static io.pacekeeper.core.controller.resources.ServicesBench.failed;
-import static io.pacekeeper.core.controller.resources.ServicesBench.run;
-import static io.pacekeeper.core.controller.resources.ServicesBench.start;
-import static io.pacekeeper.core.controller.resources.ServicesBench.stop;
-import static io.pacekeeper.core.controller.resources.ServicesBench.stopped;
-import static io.pacekeeper.core.controller.resources.ServicesBench.token;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.failed;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.run;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.start;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.stop;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.stopped;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.ClusterEvent;
@@ -21,10 +21,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What a node makes of operations that fail, take too long, or never return. */
-class ServicesFailuresTest {
+class LocalResourcesFailuresTest {
   private static final String SLOW_START = "its start did not return when interrupted";
 
-  private final ServicesBench bench = new ServicesBench();
+  private final LocalResourcesBench bench = new LocalResourcesBench();
 
   private static Effect interrupt(long id) {
     return new Effect.InterruptOperation(id);
@@ -32,7 +32,7 @@ class ServicesFailuresTest {
 
   private static List<Effect> halt(String reason) {
     return List.of(
-        new Effect.Publish(new ClusterEvent.Halting(ServicesBench.NODE, reason)),
+        new Effect.Publish(new ClusterEvent.Halting(LocalResourcesBench.NODE, reason)),
         new Effect.Halt(reason));
   }
 
@@ -128,9 +128,9 @@ class ServicesFailuresTest {
 
   @Test
   void aFailedStopOfWhatIsOnlyToBeBlockedHaltsNothing() {
-    bench.define(ServicesBench.resource("a", OnFail.BLOCK));
+    bench.define(LocalResourcesBench.resource("a", OnFail.BLOCK));
     bench.isStarted(1, "a", 1);
-    bench.order(2, stop(2, "a"), start(2, "a", ServicesBench.afterStop("a")));
+    bench.order(2, stop(2, "a"), start(2, "a", LocalResourcesBench.afterStop("a")));
     assertThat(bench.returned(2, "stuck")).containsExactly(failed("a", Operation.STOP, 1, "stuck"));
     assertThat(bench.state("a"))
         .isEqualTo(
@@ -139,7 +139,8 @@ class ServicesFailuresTest {
                 token(1),
                 Score.INFINITY,
                 failure(Operation.STOP, OnFail.BLOCK, false, "stuck")));
-    assertThat(bench.order(3, stop(3, "a"), start(3, "a", ServicesBench.afterStop("a")))).isEmpty();
+    assertThat(bench.order(3, stop(3, "a"), start(3, "a", LocalResourcesBench.afterStop("a"))))
+        .isEmpty();
     assertThat(bench.stopAll("the lease ends")).isEmpty();
     assertThat(bench.services.isArmed()).isTrue();
     assertThat(bench.services.isQuiet()).isTrue();
@@ -147,8 +148,8 @@ class ServicesFailuresTest {
 
   @Test
   void aBlockedStopThatReturnsLateMakesRoomAndChangesNothingElse() {
-    ServicesBench one = new ServicesBench(1);
-    one.define(ServicesBench.resource("a", OnFail.BLOCK));
+    LocalResourcesBench one = new LocalResourcesBench(1);
+    one.define(LocalResourcesBench.resource("a", OnFail.BLOCK));
     one.isStarted(1, "a", 1);
     one.isStarted(2, "b", 2);
     one.order(3, stop(3, "a"), stop(3, "b"));
@@ -166,7 +167,7 @@ class ServicesFailuresTest {
     assertThat(bench.pass(100)).isEmpty();
     assertThat(bench.returned(1))
         .containsExactly(
-            ServicesBench.started("a", 1, 100),
+            LocalResourcesBench.started("a", 1, 100),
             new Effect.RevokeActivation("a", token(1)),
             run(2, Operation.STOP, "a", 1, "halt"));
   }
@@ -196,7 +197,7 @@ class ServicesFailuresTest {
   @Test
   void aServiceOfAnEarlierActivationIsNotBelieved() {
     bench.isStarted(1, "a", 1);
-    bench.order(2, stop(2, "a"), start(2, "a", ServicesBench.afterStop("a")));
+    bench.order(2, stop(2, "a"), start(2, "a", LocalResourcesBench.afterStop("a")));
     bench.returned(2);
     bench.returned(3);
     assertThat(bench.serviceFailed("a", 1, "late")).isEmpty();
@@ -210,7 +211,8 @@ class ServicesFailuresTest {
     assertThat(bench.serviceFailed("a", 1, "lost its socket")).isEmpty();
     assertThat(bench.returned(1))
         .containsExactly(
-            ServicesBench.started("a", 1, 0), failed("a", Operation.MONITOR, 1, "lost its socket"));
+            LocalResourcesBench.started("a", 1, 0),
+            failed("a", Operation.MONITOR, 1, "lost its socket"));
     assertThat(bench.state("a").phase()).isEqualTo(Phase.FAILED);
   }
 
@@ -238,7 +240,7 @@ class ServicesFailuresTest {
   }
 
   private void restart(int number, long id) {
-    bench.order(number, stop(number, "a"), start(number, "a", ServicesBench.afterStop("a")));
+    bench.order(number, stop(number, "a"), start(number, "a", LocalResourcesBench.afterStop("a")));
     bench.returned(id);
     bench.returned(id + 1);
   }

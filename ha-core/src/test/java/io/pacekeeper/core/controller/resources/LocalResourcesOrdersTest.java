@@ -1,13 +1,13 @@
 package io.pacekeeper.core.controller.resources;
 
-import static io.pacekeeper.core.controller.resources.ServicesBench.afterStart;
-import static io.pacekeeper.core.controller.resources.ServicesBench.afterStop;
-import static io.pacekeeper.core.controller.resources.ServicesBench.run;
-import static io.pacekeeper.core.controller.resources.ServicesBench.start;
-import static io.pacekeeper.core.controller.resources.ServicesBench.started;
-import static io.pacekeeper.core.controller.resources.ServicesBench.stop;
-import static io.pacekeeper.core.controller.resources.ServicesBench.stopped;
-import static io.pacekeeper.core.controller.resources.ServicesBench.token;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.afterStart;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.afterStop;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.run;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.start;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.started;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.stop;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.stopped;
+import static io.pacekeeper.core.controller.resources.LocalResourcesBench.token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,8 +22,8 @@ import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.Test;
 
 /** How a node carries out its orders: each once, the newest alone. */
-class ServicesOrdersTest {
-  private final ServicesBench bench = new ServicesBench();
+class LocalResourcesOrdersTest {
+  private final LocalResourcesBench bench = new LocalResourcesBench();
 
   private static ResourceState state(Phase phase, int number) {
     return new ResourceState(phase, token(number), 0, null);
@@ -234,7 +234,7 @@ class ServicesOrdersTest {
 
   @Test
   void asManyStartsRunAtOnceAsAreAllowed() {
-    ServicesBench two = new ServicesBench(2);
+    LocalResourcesBench two = new LocalResourcesBench(2);
     assertThat(two.order(1, start(1, "a"), start(1, "b"), start(1, "c")))
         .containsExactly(
             run(1, Operation.START, "a", 1, "go"), run(2, Operation.START, "b", 1, "go"));
@@ -244,7 +244,7 @@ class ServicesOrdersTest {
 
   @Test
   void stopsHaveALimitOfTheirOwn() {
-    ServicesBench one = new ServicesBench(1);
+    LocalResourcesBench one = new LocalResourcesBench(1);
     one.isStarted(1, "a", 1);
     one.isStarted(2, "b", 2);
     assertThat(one.order(3, start(3, "c"), stop(3, "a"), stop(3, "b")))
@@ -315,7 +315,7 @@ class ServicesOrdersTest {
 
   @Test
   void actionsThatWaitForAFailedStopAreDropped() {
-    bench.define(ServicesBench.resource("a", OnFail.BLOCK));
+    bench.define(LocalResourcesBench.resource("a", OnFail.BLOCK));
     bench.isStarted(1, "a", 1);
     bench.isStarted(2, "b", 2);
     bench.order(3, stop(3, "a"), stop(3, "b", afterStop("a")));

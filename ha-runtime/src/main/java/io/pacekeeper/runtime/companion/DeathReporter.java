@@ -3,9 +3,9 @@ package io.pacekeeper.runtime.companion;
 import io.pacekeeper.core.document.LeaseDocument;
 
 /** Reports the death of a JVM to the cluster. */
-public interface DeathRecord extends AutoCloseable {
+public interface DeathReporter extends AutoCloseable {
   /** Receives log messages, one sentence each. */
-  interface Voice {
+  interface Log {
     /** Logs a normal event. */
     void say(String sentence);
 
@@ -20,7 +20,7 @@ public interface DeathRecord extends AutoCloseable {
   }
 
   /** Connects to the cluster's store in the background, so that a later report is fast. */
-  void open(Voice voice);
+  void open(Log log);
 
   /** Notes that the companion has killed the process, so that the report says why. */
   default void killed(String reason) {}

@@ -29,24 +29,24 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The resources of one node, fed by hand: each call returns every effect that followed from it. */
-public final class ServicesBench {
+public final class LocalResourcesBench {
   static final String NODE = "n1";
   static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
   final Outbox out = new Outbox("node1", new DocumentCache());
-  final Services services;
+  final LocalResources services;
   final Map<String, ResourceDefinition> definitions = new TreeMap<>();
   final Set<String> leftAlone = new HashSet<>();
   boolean mayBegin = true;
   boolean startFailureIsFatal = true;
   private long nanos;
 
-  public ServicesBench() {
+  public LocalResourcesBench() {
     this(8);
   }
 
-  public ServicesBench(int parallel) {
-    services = new Services(NODE, parallel, TimingOptions.DEFAULTS, out);
+  public LocalResourcesBench(int parallel) {
+    services = new LocalResources(NODE, parallel, TimingOptions.DEFAULTS, out);
   }
 
   /** Returns a resource whose start may take 5 s, its stop 3 s; a failed stop has this effect. */
@@ -197,8 +197,8 @@ public final class ServicesBench {
     return out.drain();
   }
 
-  private Services.Conditions conditions() {
-    return new Services.Conditions(
+  private LocalResources.Conditions conditions() {
+    return new LocalResources.Conditions(
         mayBegin,
         new FailureRules(startFailureIsFatal, false, false),
         id -> definitions.getOrDefault(id, resource(id, OnFail.FENCE)),

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The state of one resource or instance on this node: its phase, its orders, and the operation that
  * is running.
  */
-public final class Service {
+public final class LocalResource {
   /**
    * An operation that has not returned.
    *
@@ -189,7 +189,7 @@ public final class Service {
   /** The last probe if it could not tell whether the resource runs, and otherwise null. */
   @Nullable FailedProbe failedProbe;
 
-  public Service(String id) {
+  public LocalResource(String id) {
     this.id = id;
     this.resource = InstanceName.resource(id);
   }

@@ -7,18 +7,18 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /** Waiting for something that has to come. */
-final class Patience {
-  private static final Duration LONGEST = Duration.ofSeconds(90);
+final class Waits {
+  private static final Duration MAX_WAIT = Duration.ofSeconds(90);
   private static final long LOOK_EVERY_MILLIS = 20;
 
-  private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(20);
+  private static final Duration MAX_WARM_UP = Duration.ofSeconds(20);
 
   /** JVMs are idle if they use so much processor time in so many looks, which take 2.5 seconds. */
   private static final long IDLE_MILLIS = 700;
 
   private static final int IDLE_LOOKS = 5;
 
-  private Patience() {}
+  private Waits() {}
 
   /**
    * Returns when a condition holds.
@@ -26,10 +26,11 @@ final class Patience {
    * @param what what is waited for, to be named if it does not come
    */
   static void await(String what, Callable<Boolean> condition) throws Exception {
-    long end = System.nanoTime() + LONGEST.toNanos();
+    long end = System.nanoTime() + MAX_WAIT.toNanos();
     while (!condition.call()) {
       if (System.nanoTime() - end >= 0) {
-        throw new IllegalStateException("waited " + LONGEST.toSeconds() + " s in vain for " + what);
+        throw new IllegalStateException(
+            "waited " + MAX_WAIT.toSeconds() + " s in vain for " + what);
       }
       TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
     }
@@ -43,7 +44,7 @@ final class Patience {
   /** Waits until the JVMs have warmed up and compiled their code, which takes both processors. */
   static void awaitIdleJvms() throws Exception {
     Deque<Long> used = new ArrayDeque<>();
-    long end = System.nanoTime() + LONGEST_WARM_UP.toNanos();
+    long end = System.nanoTime() + MAX_WARM_UP.toNanos();
     await(
         "idle JVMs",
         () -> {

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * translates between the names of users and those of the policy engine, which contain {@code @}
  * where an id cannot.
  */
-final class Roster {
+final class DecisionIndex {
   private static final String GROUP_SIGN = "@group";
   private static final String CLONE_SIGN = "@clone";
 
@@ -67,7 +67,7 @@ final class Roster {
   private final List<String> orphanNames = new ArrayList<>(0);
   private final SortedMap<String, List<Integer>> groups = new TreeMap<>();
 
-  private Roster(Cib cib, List<NodeState> nodes, List<ResourceDefinition> declared) {
+  private DecisionIndex(Cib cib, List<NodeState> nodes, List<ResourceDefinition> declared) {
     this.options = cib.options();
     this.circles = cib.circles();
     this.tickets = cib.tickets();
@@ -92,12 +92,12 @@ final class Roster {
     addGroups();
   }
 
-  static Roster of(Cib cib) {
+  static DecisionIndex of(Cib cib) {
     List<NodeState> nodes = new ArrayList<>(cib.nodes().values());
     nodes.sort(Comparator.comparing(NodeState::name));
     List<ResourceDefinition> resources = new ArrayList<>(cib.resources().values());
     resources.sort(Comparator.comparing(ResourceDefinition::id));
-    return new Roster(cib, nodes, resources);
+    return new DecisionIndex(cib, nodes, resources);
   }
 
   private void addOrphans() {
