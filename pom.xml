@@ -44,6 +44,7 @@
     <module>ci/compatibility</module>
     <module>ha-cli</module>
     <module>ha-examples</module>
+    <module>lab</module>
     <module>benchmarks</module>
   </modules>
 

@@ -29,10 +29,6 @@
     </dependency>
     <dependency>
       <groupId>io.pacekeeper</groupId>
-      <artifactId>ha-testkit</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.pacekeeper</groupId>
       <artifactId>ha-micrometer</artifactId>
     </dependency>
     <dependency>
@@ -47,7 +43,7 @@
     <!-- For its evidence of what is active where. -->
     <dependency>
       <groupId>io.pacekeeper</groupId>
-      <artifactId>ha-examples</artifactId>
+      <artifactId>pacekeeper-lab</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

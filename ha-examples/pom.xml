@@ -11,7 +11,7 @@
 
   <artifactId>ha-examples</artifactId>
   <name>Pacekeeper Examples</name>
-  <description>One runnable main per feature.</description>
+  <description>What a user may copy: one runnable main per feature, and tests of services.</description>
 
   <properties>
     <module.name>io.pacekeeper.examples</module.name>
@@ -64,27 +64,6 @@
       <artifactId>ha-testkit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- For the tests of the architecture, which look at every module. -->
-    <dependency>
-      <groupId>io.pacekeeper</groupId>
-      <artifactId>ha-micrometer</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.pacekeeper</groupId>
-      <artifactId>ha-spring-boot</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.pacekeeper</groupId>
-      <artifactId>ha-cli</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
@@ -98,31 +77,6 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- The schema of the manifests for Kubernetes, without a client. -->
-    <dependency>
-      <groupId>io.kubernetes</groupId>
-      <artifactId>client-java-api</artifactId>
-      <version>${kubernetes.version}</version>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>com.google.code.gson</groupId>
-      <artifactId>gson</artifactId>
-      <version>${gson.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
-      <version>${snakeyaml.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- ZooKeeper's embedded server needs these two and does not declare them. -->

@@ -1,7 +1,7 @@
 package io.pacekeeper.benchmarks.failover;
 
-import io.pacekeeper.examples.evidence.EvidenceLine;
-import io.pacekeeper.examples.evidence.EvidenceLine.Event;
+import io.pacekeeper.lab.evidence.EvidenceLine;
+import io.pacekeeper.lab.evidence.EvidenceLine.Event;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

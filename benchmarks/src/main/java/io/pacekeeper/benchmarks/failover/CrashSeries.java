@@ -1,7 +1,7 @@
 package io.pacekeeper.benchmarks.failover;
 
-import io.pacekeeper.examples.evidence.EvidenceCheck;
-import io.pacekeeper.examples.evidence.EvidenceFile;
+import io.pacekeeper.lab.evidence.EvidenceCheck;
+import io.pacekeeper.lab.evidence.EvidenceFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

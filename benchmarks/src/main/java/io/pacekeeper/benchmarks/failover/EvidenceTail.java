@@ -2,7 +2,7 @@ package io.pacekeeper.benchmarks.failover;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.pacekeeper.examples.evidence.EvidenceLine;
+import io.pacekeeper.lab.evidence.EvidenceLine;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -2,8 +2,8 @@ package io.pacekeeper.benchmarks.failover;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.pacekeeper.examples.evidence.EvidenceFile;
-import io.pacekeeper.examples.evidence.EvidenceLine.Event;
+import io.pacekeeper.lab.evidence.EvidenceFile;
+import io.pacekeeper.lab.evidence.EvidenceLine.Event;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;

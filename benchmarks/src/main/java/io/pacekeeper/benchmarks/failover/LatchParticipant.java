@@ -1,7 +1,7 @@
 package io.pacekeeper.benchmarks.failover;
 
-import io.pacekeeper.examples.evidence.EvidenceFile;
-import io.pacekeeper.examples.evidence.EvidenceLine.Event;
+import io.pacekeeper.lab.evidence.EvidenceFile;
+import io.pacekeeper.lab.evidence.EvidenceLine.Event;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.pacekeeper.benchmarks.failover;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.pacekeeper.examples.evidence.EvidenceFile;
+import io.pacekeeper.lab.evidence.EvidenceFile;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;

@@ -1,8 +1,0 @@
-/**
- * Evidence of which service ran where and when. The services record it themselves, with one clock
- * for all processes of a host; fault tests check it afterwards.
- */
-@NullMarked
-package io.pacekeeper.examples.evidence;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * An administrator's day on real JVMs: every command of {@code administrators-day.md} is run, and
- * its output is compared with what that page shows.
- */
-@NullMarked
-package io.pacekeeper.examples.day;
-
-import org.jspecify.annotations.NullMarked;

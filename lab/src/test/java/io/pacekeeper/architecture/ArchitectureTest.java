@@ -1,0 +1,426 @@
+package io.pacekeeper.architecture;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toSet;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import io.pacekeeper.api.Explanation;
+import io.pacekeeper.api.Score;
+import io.pacekeeper.api.ToolApi;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Which module may know what. */
+class ArchitectureTest {
+  private static final String API = "io.pacekeeper.api..";
+  private static final String JDBC = "io.pacekeeper.jdbc..";
+  private static final String POLICY = "io.pacekeeper.core.policy..";
+  private static final String CORE = "io.pacekeeper.core..";
+  private static final String CONTROLLER = "io.pacekeeper.core.controller";
+  private static final String PACEMAKER = "io.pacekeeper.pacemaker..";
+  private static final String AGENTS = "io.pacekeeper.agents..";
+  private static final String WEB = "io.pacekeeper.web..";
+  private static final String MICROMETER = "io.pacekeeper.micrometer..";
+  private static final String SPRING = "io.pacekeeper.spring..";
+  private static final String RUNTIME = "io.pacekeeper.runtime..";
+  private static final String ZOOKEEPER = "io.pacekeeper.zookeeper..";
+  private static final String TESTKIT = "io.pacekeeper.testkit..";
+  private static final String CLI = "io.pacekeeper.cli..";
+  private static final String EXAMPLES = "io.pacekeeper.examples..";
+  private static final String LAB = "io.pacekeeper.lab..";
+
+  private static final int MAX_TYPES = 35;
+
+  /**
+   * Packages that may have more types: the first release promised their types under their full
+   * names, so that none can move.
+   */
+  private static final Set<String> LARGE_PACKAGES =
+      Set.of("io.pacekeeper.api", "io.pacekeeper.core.document");
+
+  /** Methods by which time, chance or the machine would come in unasked, by class. */
+  private static final Map<String, Set<String>> AMBIENT =
+      Map.of(
+          "java.lang.System", Set.of("nanoTime", "currentTimeMillis", "getenv", "getProperty"),
+          "java.lang.Math", Set.of("random"),
+          "java.lang.StrictMath", Set.of("random"),
+          "java.util.UUID", Set.of("randomUUID"),
+          "java.util.Collection", Set.of("parallelStream"));
+
+  private static final JavaClasses CLASSES = ProductClasses.ALL;
+
+  @Test
+  void everyModuleIsLookedAt() {
+    for (String module :
+        Set.of(
+            API,
+            JDBC,
+            CORE,
+            PACEMAKER,
+            WEB,
+            AGENTS,
+            MICROMETER,
+            SPRING,
+            RUNTIME,
+            ZOOKEEPER,
+            TESTKIT,
+            CLI,
+            EXAMPLES)) {
+      assertThat(CLASSES)
+          .as("classes of %s", module)
+          .anyMatch(JavaClass.Predicates.resideInAPackage(module));
+    }
+  }
+
+  @Test
+  void theApiKnowsTheJdkAndJSpecifyAlone() {
+    classes()
+        .that()
+        .resideInAPackage(API)
+        .should()
+        .onlyDependOnClassesThat()
+        .resideInAnyPackage(API, "java..", "org.jspecify..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void theJdbcModuleKnowsTheApiAndTheJdkAlone() {
+    classes()
+        .that()
+        .resideInAPackage(JDBC)
+        .should()
+        .onlyDependOnClassesThat()
+        .resideInAnyPackage(JDBC, API, "java..", "org.jspecify..")
+        .because("which database it is, and which driver, is for the application")
+        .check(CLASSES);
+  }
+
+  @Test
+  void thePolicyEngineNeedsTwoTypesOfTheApiAndAnAnnotation() {
+    classes()
+        .that()
+        .resideInAPackage(POLICY)
+        .should()
+        .onlyDependOnClassesThat(
+            JavaClass.Predicates.resideInAnyPackage(POLICY, "java..", "org.jspecify..")
+                .or(
+                    JavaClass.Predicates.belongToAnyOf(
+                        Score.class, Explanation.class, ToolApi.class)))
+        .because("it is useful alone, as a scheduler for Pacemaker's clusters")
+        .check(CLASSES);
+  }
+
+  @Test
+  void theCoreAsksNobodyForTimeOrChance() {
+    noClasses()
+        .that()
+        .resideInAPackage(CORE)
+        .should()
+        .accessTargetWhere(describe("it brings in time, chance or the machine", this::isAmbient))
+        .because("whoever calls the core says what time it is")
+        .check(CLASSES);
+  }
+
+  @Test
+  void theCoreHasNoThreadNoNetworkAndNoFile() {
+    noClasses()
+        .that()
+        .resideInAPackage(CORE)
+        .should()
+        .dependOnClassesThat(
+            describe("are threads, input or output", ArchitectureTest::threadsOrTalks))
+        .because("the core is values in, values out")
+        .check(CLASSES);
+  }
+
+  @Test
+  void theCoreKnowsNoLibraryButGuava() {
+    noClasses()
+        .that()
+        .resideInAPackage(CORE)
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "org.apache..", "org.slf4j..", "com.fasterxml..", "io.netty..", "picocli..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void curatorIsKnownToTheZooKeeperLayerAlone() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(ZOOKEEPER)
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("org.apache.curator..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void zooKeeperIsKnownToItsLayerAndToProgramsThatStartAServer() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(ZOOKEEPER, CLI, EXAMPLES)
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("org.apache.zookeeper..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void micrometerIsKnownToItsModuleToTheOneForSpringAndToPkAlone() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(MICROMETER, SPRING, CLI)
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("io.micrometer..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void springIsKnownToItsModuleAlone() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(SPRING)
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("org.springframework..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void jacksonIsKnownToTheZooKeeperLayerAndTheToolsAlone() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(ZOOKEEPER, CLI, WEB)
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("com.fasterxml..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void noLibraryShowsThroughAPublicSignature() {
+    classes()
+        .that()
+        .resideInAnyPackage(
+            API, JDBC, CORE, PACEMAKER, WEB, AGENTS, MICROMETER, SPRING, RUNTIME, TESTKIT)
+        .or()
+        .resideInAnyPackage("io.pacekeeper.zookeeper", "io.pacekeeper.zookeeper.embedded")
+        .should(
+            new KeepForeignTypesOutOfSignatures(
+                "com.google.common..", "org.apache..", "com.fasterxml.."))
+        .because("an application would be tied to our version of that library")
+        .check(CLASSES);
+  }
+
+  @Test
+  void dependenciesPointFromTheHandsToTheMind() {
+    layeredArchitecture()
+        .consideringOnlyDependenciesInLayers()
+        .layer("api")
+        .definedBy(API)
+        .layer("jdbc")
+        .definedBy(JDBC)
+        .layer("policy")
+        .definedBy(POLICY)
+        .layer("core")
+        .definedBy(describe("core without policy", ArchitectureTest::isCoreAlone))
+        .layer("pacemaker")
+        .definedBy(PACEMAKER)
+        .layer("agents")
+        .definedBy(AGENTS)
+        .layer("web")
+        .definedBy(WEB)
+        .layer("micrometer")
+        .definedBy(MICROMETER)
+        .layer("spring")
+        .definedBy(SPRING)
+        .layer("runtime")
+        .definedBy(RUNTIME)
+        .layer("zookeeper")
+        .definedBy(ZOOKEEPER)
+        .layer("testkit")
+        .definedBy(TESTKIT)
+        .layer("programs")
+        .definedBy(CLI, EXAMPLES, LAB)
+        .whereLayer("api")
+        .mayNotAccessAnyLayer()
+        .whereLayer("jdbc")
+        .mayOnlyAccessLayers("api")
+        .whereLayer("policy")
+        .mayOnlyAccessLayers("api")
+        .whereLayer("core")
+        .mayOnlyAccessLayers("api", "policy")
+        .whereLayer("pacemaker")
+        .mayOnlyAccessLayers("api", "policy")
+        .whereLayer("agents")
+        .mayOnlyAccessLayers("api", "core", "runtime")
+        .whereLayer("web")
+        .mayOnlyAccessLayers("api", "policy", "core", "runtime", "zookeeper")
+        .whereLayer("micrometer")
+        .mayOnlyAccessLayers("api")
+        .whereLayer("spring")
+        .mayOnlyAccessLayers("api", "micrometer", "runtime", "zookeeper", "web")
+        .whereLayer("runtime")
+        .mayOnlyAccessLayers("api", "policy", "core")
+        .whereLayer("zookeeper")
+        .mayOnlyAccessLayers("api", "policy", "core", "runtime")
+        .whereLayer("testkit")
+        .mayOnlyAccessLayers("api", "policy", "core", "runtime")
+        .whereLayer("programs")
+        .mayNotBeAccessedByAnyLayer()
+        .check(CLASSES);
+  }
+
+  @Test
+  void thePartsOfTheControllerDependOnEachOtherInOneDirection() {
+    layeredArchitecture()
+        .consideringOnlyDependenciesInLayers()
+        .layer("inputs and effects")
+        .definedBy(CONTROLLER)
+        .layer("state")
+        .definedBy(CONTROLLER + ".state..")
+        .layer("resources")
+        .definedBy(CONTROLLER + ".resources..")
+        .layer("membership")
+        .definedBy(CONTROLLER + ".membership..")
+        .layer("dc")
+        .definedBy(CONTROLLER + ".dc..")
+        .layer("engine")
+        .definedBy(CONTROLLER + ".engine..")
+        .whereLayer("inputs and effects")
+        .mayNotAccessAnyLayer()
+        .whereLayer("state")
+        .mayOnlyAccessLayers("inputs and effects")
+        .whereLayer("resources")
+        .mayOnlyAccessLayers("inputs and effects", "state")
+        .whereLayer("membership")
+        .mayOnlyAccessLayers("inputs and effects", "state", "resources")
+        .whereLayer("dc")
+        .mayOnlyAccessLayers("inputs and effects", "state")
+        .whereLayer("engine")
+        .mayNotBeAccessedByAnyLayer()
+        .because("the DC's duties write documents, and never call what runs on the DC's own node")
+        .check(CLASSES);
+  }
+
+  @Test
+  void packagesDependOnEachOtherInOneDirection() {
+    slices().matching("io.pacekeeper.(**)").should().beFreeOfCycles().check(CLASSES);
+  }
+
+  /** Or no application with a {@code module-info.java} could use both modules. */
+  @Test
+  void noPackageIsInTwoModules() {
+    Map<String, Set<String>> modules =
+        CLASSES.stream()
+            .collect(
+                groupingBy(
+                    JavaClass::getPackageName,
+                    TreeMap::new,
+                    mapping(ArchitectureTest::moduleOf, toSet())));
+    modules.values().removeIf(places -> places.size() == 1);
+    assertThat(modules).isEmpty();
+  }
+
+  @Test
+  void noPackageHasMoreTypesThanAReaderCanSurvey() {
+    Map<String, Long> types =
+        CLASSES.stream()
+            .filter(type -> type.isTopLevelClass() && !type.getSimpleName().equals("package-info"))
+            .collect(groupingBy(JavaClass::getPackageName, TreeMap::new, counting()));
+    types.values().removeIf(count -> count <= MAX_TYPES);
+    assertThat(types.keySet())
+        .as("packages with more than %d top-level types", MAX_TYPES)
+        .isSubsetOf(LARGE_PACKAGES);
+  }
+
+  @Test
+  void noClassHidesBehindAnEmptyWord() {
+    noClasses()
+        .should()
+        .haveNameMatching(".*(Impl|Utils?|Helper|Manager)")
+        .because("a name says what a thing is")
+        .check(CLASSES);
+  }
+
+  @Test
+  void onlyProgramsEndTheJvm() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(CLI, EXAMPLES, LAB)
+        .and()
+        // It takes the place of the main method of a Spring application without a web server.
+        .doNotHaveFullyQualifiedName("io.pacekeeper.spring.WorkerLife")
+        .should()
+        .accessTargetWhere(
+            describe("it is System.exit", access -> isMethod(access, "java.lang.System", "exit")))
+        .check(CLASSES);
+  }
+
+  /** Returns the jar or folder that a class is from. */
+  private static String moduleOf(JavaClass type) {
+    String file = type.getSource().orElseThrow().getUri().toString();
+    return file.substring(0, file.lastIndexOf(type.getPackageName().replace('.', '/')));
+  }
+
+  private static boolean isCoreAlone(JavaClass type) {
+    return JavaClass.Predicates.resideInAPackage(CORE).test(type)
+        && !JavaClass.Predicates.resideInAPackage(POLICY).test(type);
+  }
+
+  private boolean isAmbient(JavaAccess<?> access) {
+    String owner = access.getTargetOwner().getName();
+    String name = access.getName();
+    boolean clock = owner.startsWith("java.time.") && (name.equals("now") || name.equals("system"));
+    boolean unseeded =
+        Set.of("java.util.Random", "java.util.SplittableRandom").contains(owner)
+            && access.getTarget().getFullName().endsWith("<init>()");
+    return clock || unseeded || AMBIENT.getOrDefault(owner, Set.of()).contains(name);
+  }
+
+  private static boolean isMethod(JavaAccess<?> access, String owner, String name) {
+    return access.getTargetOwner().getName().equals(owner) && access.getName().equals(name);
+  }
+
+  private static boolean threadsOrTalks(JavaClass type) {
+    DescribedPredicate<JavaClass> packages =
+        JavaClass.Predicates.resideInAnyPackage(
+            "java.io..",
+            "java.net..",
+            "java.nio.file..",
+            "java.nio.channels..",
+            "java.util.concurrent..",
+            "java.util.logging..");
+    boolean harmless =
+        Set.of("java.io.Serializable", "java.util.concurrent.TimeUnit").contains(type.getName());
+    boolean named =
+        Set.of(
+                "java.lang.Thread",
+                "java.lang.Process",
+                "java.lang.ProcessBuilder",
+                "java.lang.ProcessHandle",
+                "java.lang.Runtime",
+                "java.lang.ThreadLocal",
+                "java.time.Clock",
+                "java.util.Timer",
+                "java.security.SecureRandom")
+            .contains(type.getName());
+    return named || (packages.test(type) && !harmless);
+  }
+}

@@ -1,0 +1,96 @@
+package io.pacekeeper.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import io.pacekeeper.api.ToolApi;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Every public type is either for applications, and listed here, or marked with {@link ToolApi}.
+ */
+class PublicTypesTest {
+  private static final Set<String> PACKAGES_FOR_APPLICATIONS =
+      Set.of(
+          "io.pacekeeper.agents",
+          "io.pacekeeper.api",
+          "io.pacekeeper.api.admin",
+          "io.pacekeeper.api.annotation",
+          "io.pacekeeper.api.fencing",
+          "io.pacekeeper.api.status",
+          "io.pacekeeper.core.policy",
+          "io.pacekeeper.core.policy.graph",
+          "io.pacekeeper.core.policy.model",
+          "io.pacekeeper.core.policy.rule",
+          "io.pacekeeper.jdbc",
+          "io.pacekeeper.pacemaker",
+          "io.pacekeeper.testkit.junit",
+          "io.pacekeeper.web",
+          "io.pacekeeper.zookeeper.embedded");
+
+  private static final Set<String> TYPES_FOR_APPLICATIONS =
+      Set.of(
+          "io.pacekeeper.micrometer.PacekeeperMetrics",
+          "io.pacekeeper.runtime.NodeBuilder",
+          "io.pacekeeper.spring.NodeCustomizer",
+          "io.pacekeeper.spring.RoleChanged",
+          "io.pacekeeper.testkit.FencingDeviceContract",
+          "io.pacekeeper.testkit.InMemoryLayer",
+          "io.pacekeeper.testkit.InMemoryStore",
+          "io.pacekeeper.testkit.ManualClock",
+          "io.pacekeeper.testkit.ScriptedFencingDevice",
+          "io.pacekeeper.zookeeper.ZooKeeperNode");
+
+  private static final Set<String> NOT_PUBLISHED =
+      Set.of("io.pacekeeper.benchmarks", "io.pacekeeper.examples", "io.pacekeeper.lab");
+
+  private static final JavaClasses CLASSES = ProductClasses.ALL;
+
+  private static boolean isPublished(JavaClass type) {
+    return type.getModifiers().contains(JavaModifier.PUBLIC)
+        && type.isTopLevelClass()
+        && NOT_PUBLISHED.stream().noneMatch(type.getPackageName()::startsWith);
+  }
+
+  private static boolean isForApplications(JavaClass type) {
+    return PACKAGES_FOR_APPLICATIONS.contains(type.getPackageName())
+        || TYPES_FOR_APPLICATIONS.contains(type.getName());
+  }
+
+  private static boolean isMarked(JavaClass type) {
+    return type.isAnnotatedWith(ToolApi.class) || type.getPackage().isAnnotatedWith(ToolApi.class);
+  }
+
+  @Test
+  void everyPublicTypeIsForApplicationsOrMarkedAsToolApi() {
+    List<String> undecided =
+        CLASSES.stream()
+            .filter(PublicTypesTest::isPublished)
+            .filter(type -> !isForApplications(type) && !isMarked(type))
+            .map(JavaClass::getName)
+            .sorted()
+            .toList();
+
+    assertThat(undecided)
+        .as("public types to mark with @ToolApi, or to list here if applications need them")
+        .isEmpty();
+  }
+
+  @Test
+  void noTypeForApplicationsIsMarkedAsToolApi() {
+    assertThat(CLASSES.stream().filter(PublicTypesTest::isForApplications))
+        .hasSizeGreaterThan(60)
+        .noneMatch(PublicTypesTest::isMarked);
+  }
+
+  @Test
+  void everyListedTypeExists() {
+    assertThat(CLASSES.stream().map(JavaClass::getName)).containsAll(TYPES_FOR_APPLICATIONS);
+    assertThat(CLASSES.stream().map(JavaClass::getPackageName))
+        .containsAll(PACKAGES_FOR_APPLICATIONS);
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * An administrator's day on real JVMs: every command of {@code administrators-day.md} is run, and
+ * its output is compared with what that page shows.
+ */
+@NullMarked
+package io.pacekeeper.lab.day;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,109 @@
+package io.pacekeeper.lab.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonDeserializer;
+import com.google.gson.JsonElement;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.OffsetDateTime;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.yaml.snakeyaml.Yaml;
+
+/** Kubernetes accepts the manifests. */
+class ManifestsTest {
+  private static final Path FOLDER = Path.of("../ha-examples/kubernetes");
+  private static final Path SHOP = FOLDER.resolve("shop.yaml");
+  private static final String MODELS = "io.kubernetes.client.openapi.models.V1";
+
+  /** Reads everything but times, which no manifest has. */
+  private static final Gson GSON =
+      new GsonBuilder()
+          .registerTypeAdapter(
+              OffsetDateTime.class,
+              (JsonDeserializer<OffsetDateTime>) (json, type, context) -> null)
+          .create();
+
+  private static final Map<String, String> VERSIONS =
+      Map.of(
+          "Deployment",
+          "apps/v1",
+          "PodDisruptionBudget",
+          "policy/v1",
+          "Role",
+          "rbac.authorization.k8s.io/v1",
+          "RoleBinding",
+          "rbac.authorization.k8s.io/v1",
+          "Service",
+          "v1",
+          "ServiceAccount",
+          "v1",
+          "StatefulSet",
+          "apps/v1");
+
+  /** Refuses unknown fields, missing ones, and wrong types. */
+  private static void check(String manifests) throws ReflectiveOperationException {
+    for (Object manifest : new Yaml().loadAll(manifests)) {
+      JsonElement json = GSON.toJsonTree(manifest);
+      String kind = json.getAsJsonObject().get("kind").getAsString();
+      assertThat(json.getAsJsonObject().get("apiVersion").getAsString())
+          .isEqualTo(VERSIONS.get(kind));
+      Class<?> model = Class.forName(MODELS + kind);
+      model.getMethod("validateJsonElement", JsonElement.class).invoke(null, json);
+      assertThat(GSON.<Object>fromJson(json, model)).isNotNull();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"shop.yaml", "shop-deployment.yaml", "zookeeper.yaml"})
+  void everyFieldIsOneOfKubernetes(String name) throws Exception {
+    check(Files.readString(FOLDER.resolve(name)));
+  }
+
+  @Test
+  void aMisspeltFieldIsFound() throws Exception {
+    String misspelt =
+        Files.readString(SHOP).replace("terminationGracePeriodSeconds", "gracePeriodSeconds");
+
+    assertThatThrownBy(() -> check(misspelt))
+        .isInstanceOf(InvocationTargetException.class)
+        .cause()
+        .hasMessageContaining("The field `gracePeriodSeconds`")
+        .hasMessageContaining("`V1PodSpec`");
+  }
+
+  @Test
+  void aWrongTypeIsFound() throws Exception {
+    String wrong = Files.readString(SHOP).replace("replicas: 3", "replicas: three");
+
+    assertThatThrownBy(() -> check(wrong)).hasMessageContaining("\"three\"");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"shop.yaml", "shop-deployment.yaml"})
+  void kubernetesWaitsLongerThanANodeMayNeedToLeave(String name) throws Exception {
+    Path file = FOLDER.resolve(name);
+    int close =
+        number("stop timeout and 5 s: (\\d+) s by default", Path.of("../docs/configuration.md"));
+    int preStop = number("preStop:\\s+sleep:\\s+seconds: (\\d+)", file);
+
+    assertThat(number("terminationGracePeriodSeconds: (\\d+)", file))
+        .isGreaterThan(close + preStop);
+  }
+
+  private static int number(String pattern, Path file) throws IOException {
+    Matcher matcher = Pattern.compile(pattern).matcher(Files.readString(file));
+    assertThat(matcher.find()).as(pattern).isTrue();
+    return Integer.parseInt(matcher.group(1));
+  }
+}

@@ -1,0 +1,205 @@
+package io.pacekeeper.lab.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.api.AlertScript;
+import io.pacekeeper.api.admin.ClusterAdmin;
+import io.pacekeeper.api.annotation.HaResource;
+import io.pacekeeper.api.fencing.FencingDeviceDefinition;
+import io.pacekeeper.core.cib.ClusterProperty;
+import io.pacekeeper.zookeeper.ZooKeeperNode;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The pages under docs/ name every option, and quote messages as they are. */
+class ManualTest {
+  private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
+  private static final Path DOCS = ROOT.resolve("docs");
+  private static final Path EXAMPLE_TESTS =
+      ROOT.resolve("ha-examples/src/test/java/io/pacekeeper/examples/testing");
+
+  private static final Pattern JAVA_BLOCK =
+      Pattern.compile("^```java\n(.*?)^```", Pattern.DOTALL | Pattern.MULTILINE);
+  private static final Pattern TEST = Pattern.compile("`([A-Z]\\w+(?:Test|Contract))`");
+  private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
+
+  @Test
+  void everyOptionIsOnThePageOfConfiguration() throws IOException {
+    String page = Files.readString(DOCS.resolve("configuration.md"));
+    List<String> options = new ArrayList<>();
+    for (Class<?> builder :
+        List.of(
+            ZooKeeperNode.Builder.class,
+            FencingDeviceDefinition.Builder.class,
+            AlertScript.class)) {
+      Stream.of(builder.getMethods())
+          .filter(method -> isSetting(builder, method))
+          .forEach(method -> options.add(method.getName() + "("));
+    }
+    Stream.of(HaResource.class.getDeclaredMethods())
+        .map(Method::getName)
+        .filter(name -> !name.equals("value"))
+        .forEach(name -> options.add("`" + name + "`"));
+    assertThat(options).hasSizeGreaterThan(40).allMatch(page::contains, "is on the page");
+  }
+
+  @Test
+  void everyClusterOptionIsOnThePageOfConfigurationWithItsDefault() throws IOException {
+    List<String> rows = Files.readAllLines(DOCS.resolve("configuration.md"));
+    List<String> missing =
+        ClusterProperty.byName().values().stream()
+            .filter(
+                property ->
+                    rows.stream()
+                        .noneMatch(
+                            row ->
+                                row.contains("`" + property.name() + "`")
+                                    && names(row, property.defaultValue())))
+            .map(property -> property.name() + "=" + property.defaultValue())
+            .toList();
+    assertThat(missing).isEmpty();
+  }
+
+  /** In tables whose first column is a message, three dots stand for what varies. */
+  @Test
+  void everyMessageOnThePageOfTroubleshootingIsInTheSources() throws IOException {
+    String sources = literals();
+    List<String> unknown = new ArrayList<>();
+    boolean messages = false;
+    for (String line : Files.readAllLines(DOCS.resolve("troubleshooting.md"))) {
+      messages = line.startsWith("|") && (messages || line.contains(" in the log |"));
+      if (messages && line.startsWith("| `")) {
+        for (String message : matches(QUOTED, line.split(" \\| ", 2)[0])) {
+          if (!Stream.of(message.split("…")).map(String::strip).allMatch(sources::contains)) {
+            unknown.add(message);
+          }
+        }
+      }
+    }
+    assertThat(unknown).isEmpty();
+  }
+
+  private static String tests() throws IOException {
+    StringBuilder tests = new StringBuilder();
+    try (Stream<Path> files = Files.list(EXAMPLE_TESTS)) {
+      for (Path file : files.toList()) {
+        tests.append(withoutSpace(Files.readString(file)));
+      }
+    }
+    return tests.toString();
+  }
+
+  @Test
+  void theListenerOnThePageAboutMonitoringIsOneThatRuns() throws IOException {
+    String page = Files.readString(DOCS.resolve("monitoring.md"));
+    assertThat(matches(JAVA_BLOCK, page))
+        .filteredOn(block -> block.contains("addListener"))
+        .map(ManualTest::withoutSpace)
+        .hasSize(1)
+        .allMatch(tests()::contains);
+  }
+
+  @Test
+  void everyTestOnThePageAboutTestsIsOneThatRuns() throws IOException {
+    String page = Files.readString(DOCS.resolve("testing-your-services.md"));
+    // The page shows a class with its first test only.
+    assertThat(matches(JAVA_BLOCK, page))
+        .hasSize(3)
+        .map(block -> withoutSpace(block.replaceFirst("\n}\n$", "")))
+        .allMatch(tests()::contains);
+  }
+
+  @Test
+  void everyExampleOnThePageAboutConstraintsIsOneThatRuns() throws IOException {
+    String page = Files.readString(DOCS.resolve("constraints.md"));
+    assertThat(matches(JAVA_BLOCK, page))
+        .hasSize(7)
+        .map(ManualTest::withoutSpace)
+        .allMatch(tests()::contains);
+  }
+
+  @Test
+  void thePageAboutAdministeringFromJavaNamesEveryChangeAndItsExampleRuns() throws IOException {
+    String page = Files.readString(DOCS.resolve("administering-from-java.md"));
+
+    assertThat(ClusterAdmin.class.getMethods())
+        .extracting(Method::getName)
+        .allMatch(page::contains);
+    assertThat(matches(JAVA_BLOCK, page))
+        .hasSize(1)
+        .map(ManualTest::withoutSpace)
+        .allMatch(tests()::contains);
+  }
+
+  private static String withoutSpace(String text) {
+    return text.replaceAll("\\s", "");
+  }
+
+  @Test
+  void everyTestThatAPageNamesIsThere() throws IOException {
+    Set<String> classes = new HashSet<>();
+    for (Path sources : sources("src/test/java", "src/main/java")) {
+      try (Stream<Path> files = Files.walk(sources)) {
+        files.forEach(file -> classes.add(file.getFileName().toString().replace(".java", "")));
+      }
+    }
+    List<String> named = new ArrayList<>();
+    try (Stream<Path> pages = Files.list(DOCS)) {
+      for (Path page : pages.filter(Files::isRegularFile).toList()) {
+        named.addAll(matches(TEST, Files.readString(page)));
+      }
+    }
+    assertThat(named).hasSizeGreaterThan(20);
+    named.removeAll(classes);
+    assertThat(named).isEmpty();
+  }
+
+  private static List<String> matches(Pattern pattern, String text) {
+    return pattern.matcher(text).results().map(found -> found.group(1)).toList();
+  }
+
+  private static boolean names(String text, String word) {
+    return Pattern.compile("(?<![\\w-])" + Pattern.quote(word) + "(?![\\w-])").matcher(text).find();
+  }
+
+  private static boolean isSetting(Class<?> builder, Method method) {
+    return method.getReturnType().isAssignableFrom(builder)
+        && method.getReturnType() != Object.class
+        && !Modifier.isStatic(method.getModifiers());
+  }
+
+  /** Returns the sources with texts that go on in the next line in one piece. */
+  private static String literals() throws IOException {
+    StringBuilder all = new StringBuilder();
+    for (Path sources : sources("src/main/java")) {
+      try (Stream<Path> files = Files.walk(sources)) {
+        for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
+          all.append(Files.readString(file));
+        }
+      }
+    }
+    return all.toString().replaceAll("\"\\s*\\+\\s*\"", "");
+  }
+
+  private static List<Path> sources(String... folders) throws IOException {
+    try (Stream<Path> modules = Files.list(ROOT);
+        Stream<Path> integrations = Files.list(ROOT.resolve("integrations"))) {
+      return Stream.of(modules, integrations, Stream.of(ROOT.resolve("ci/compatibility")))
+          .flatMap(Function.identity())
+          .flatMap(module -> Stream.of(folders).map(module::resolve))
+          .filter(Files::isDirectory)
+          .toList();
+    }
+  }
+}

@@ -1,0 +1,122 @@
+package io.pacekeeper.lab.processes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.pacekeeper.examples.Ledger;
+import java.io.File;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.net.URISyntaxException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import javax.tools.JavaCompiler;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.ToolProvider;
+
+/** The library of an earlier commit, compiled from the history in git and kept below target. */
+final class ReleasedLibrary {
+  private static final List<String> MODULES =
+      List.of("ha-api", "ha-policy", "ha-core", "ha-runtime", "ha-zookeeper");
+
+  private ReleasedLibrary() {}
+
+  /**
+   * Returns a class path with today's {@link EvidenceNode} and that commit's Pacekeeper. Has the
+   * test skipped if the commit is not there.
+   */
+  static String classPath(String commit) throws Exception {
+    Path folder = Files.createDirectories(Path.of("target", "released").toAbsolutePath());
+    Path classes = folder.resolve(commit);
+    if (!Files.isDirectory(classes)) {
+      Path sources = folder.resolve(commit + ".zip");
+      export(commit, sources);
+      Path unfinished = Files.createTempDirectory(folder, commit);
+      compile(sources, unfinished);
+      Files.move(unfinished, classes);
+    }
+    // The examples have the configuration of the log.
+    return String.join(
+        File.pathSeparator,
+        classes.toString(),
+        moduleOf(EvidenceNode.class),
+        moduleOf(Ledger.class),
+        foreignJars());
+  }
+
+  private static String moduleOf(Class<?> type) throws URISyntaxException {
+    return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
+  }
+
+  private static void export(String commit, Path zip) throws IOException, InterruptedException {
+    List<String> command =
+        new ArrayList<>(List.of("git", "-C", "..", "archive", "-o", zip.toString(), commit));
+    MODULES.forEach(module -> command.add(module + "/src/main"));
+    Path log = zip.resolveSibling("git.log");
+    Process git =
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    assertThat(git.waitFor(2, TimeUnit.MINUTES)).as("git has ended").isTrue();
+    String skipped =
+        "skipped: git cannot export commit %s, which a shallow clone gets with git fetch --unshallow: %s"
+            .formatted(commit, Files.readString(log).strip());
+    if (git.exitValue() != 0) {
+      System.out.println(skipped);
+    }
+    assumeTrue(git.exitValue() == 0, skipped);
+  }
+
+  private static void compile(Path sources, Path classes) throws IOException {
+    JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
+    try (FileSystem zip = FileSystems.newFileSystem(sources);
+        StandardJavaFileManager files = javac.getStandardFileManager(null, null, UTF_8)) {
+      List<Path> java = new ArrayList<>();
+      for (String module : MODULES) {
+        java.addAll(filesBelow(zip.getPath(module, "src/main/java")));
+        Path resources = zip.getPath(module, "src/main/resources");
+        for (Path resource : filesBelow(resources)) {
+          Path copy = classes.resolve(resources.relativize(resource).toString());
+          Files.createDirectories(copy.getParent());
+          Files.copy(resource, copy);
+        }
+      }
+      List<String> options =
+          List.of(
+              "-proc:none",
+              "-parameters",
+              "-XDstringConcat=inline",
+              "-cp",
+              foreignJars(),
+              "-d",
+              classes.toString());
+      StringWriter said = new StringWriter();
+      boolean compiled =
+          javac
+              .getTask(said, files, null, options, null, files.getJavaFileObjectsFromPaths(java))
+              .call();
+      assertThat(compiled).as(said::toString).isTrue();
+    }
+  }
+
+  private static List<Path> filesBelow(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.walk(folder)) {
+      return files.filter(Files::isRegularFile).toList();
+    }
+  }
+
+  private static String foreignJars() {
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+        .filter(entry -> entry.endsWith(".jar") && !new File(entry).getName().startsWith("ha-"))
+        .collect(joining(File.pathSeparator));
+  }
+}
