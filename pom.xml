@@ -32,6 +32,7 @@
     <module>ha-runtime</module>
     <module>ha-zookeeper</module>
     <module>ha-testkit</module>
+    <module>ha-simulator</module>
     <module>integrations/ha-jdbc</module>
     <module>integrations/ha-agents</module>
     <module>integrations/ha-pacemaker</module>

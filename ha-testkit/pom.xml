@@ -63,14 +63,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <!-- The long tests use parallel streams, which can be left with one thread inside JUnit's pool. -->
-      <id>thorough</id>
-      <properties>
-        <tests.jvm>-Djunit.jupiter.execution.parallel.enabled=false</tests.jvm>
-      </properties>
-    </profile>
-  </profiles>
 </project>

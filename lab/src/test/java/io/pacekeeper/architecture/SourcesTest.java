@@ -25,6 +25,7 @@ class SourcesTest {
           "ha-runtime",
           "ha-zookeeper",
           "ha-testkit",
+          "ha-simulator",
           "integrations/ha-jdbc",
           "integrations/ha-agents",
           "integrations/ha-pacemaker",

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Adds live migration, notifications, tickets, and promotable or globally unique groups to
  * declarations. It is a step of its own, so that the seeds of earlier faults keep their meaning.
  */
-final class RandomFeatures {
+public final class RandomFeatures {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final OperationDefinition OPERATION =
       new OperationDefinition(TIMEOUT, OnFail.RESTART);
@@ -31,7 +31,7 @@ final class RandomFeatures {
   private RandomFeatures() {}
 
   /** Returns the same resources with more features, some of which need one of these tickets. */
-  static List<ResourceDefinition> addTo(
+  public static List<ResourceDefinition> addTo(
       List<ResourceDefinition> resources, List<String> tickets, SeededRandom random) {
     Map<String, ClonePolicy> groups = new HashMap<>();
     List<ResourceDefinition> changed = new ArrayList<>();

@@ -59,7 +59,7 @@ public final class SimulatedHosts {
     declare("address2", address -> {});
   }
 
-  void declare(String id, Consumer<Resource.Builder> settings) {
+  public void declare(String id, Consumer<Resource.Builder> settings) {
     Duration timeout = Duration.ofSeconds(2);
     Resource.Builder address =
         Resource.of(id, new AgentDefinition("ocf:heartbeat:IPaddr2"))
@@ -71,11 +71,11 @@ public final class SimulatedHosts {
     definitions.add(address.build().definition());
   }
 
-  List<ResourceDefinition> definitions() {
+  public List<ResourceDefinition> definitions() {
     return definitions;
   }
 
-  SimulatedMachine machine(String node) {
+  public SimulatedMachine machine(String node) {
     List<SimulatedMachine> all = machines.get(node);
     if (all.isEmpty()) {
       all.add(new SimulatedMachine(node, 0));
@@ -166,7 +166,7 @@ public final class SimulatedHosts {
     return true;
   }
 
-  List<SimulatedMachine> hosts(String address) {
+  public List<SimulatedMachine> hosts(String address) {
     return machines.values().stream().filter(one -> one.addresses.contains(address)).toList();
   }
 

@@ -13,9 +13,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** One machine with its addresses and its agent folder. It answers as {@code ha-agents} does. */
-final class SimulatedMachine {
+public final class SimulatedMachine {
   /** What keeps its probes from seeing the addresses. */
-  enum Trouble {
+  public enum Trouble {
     NONE,
     /** The agent lacks a right, or rejects its parameters. */
     DENIED,
@@ -27,9 +27,9 @@ final class SimulatedMachine {
     MISSING
   }
 
-  final String node;
+  public final String node;
   final Set<String> addresses = new TreeSet<>();
-  Trouble trouble = Trouble.NONE;
+  public Trouble trouble = Trouble.NONE;
 
   /** Whether a device or an administrator has falsely said that it is off. */
   boolean liedAbout;

@@ -30,7 +30,7 @@ public record SimulatedPlacement(PlacementOptions options, SortedMap<String, Int
   static final int ENOUGH = 1_000;
 
   /** Neither counts. */
-  static final SimulatedPlacement NONE =
+  public static final SimulatedPlacement NONE =
       new SimulatedPlacement(PlacementOptions.DEFAULTS, new TreeMap<>());
 
   static SimulatedPlacement draw(SeededRandom random) {

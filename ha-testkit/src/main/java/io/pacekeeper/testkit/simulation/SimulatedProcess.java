@@ -160,7 +160,7 @@ public final class SimulatedProcess {
   }
 
   /** Returns how much it has done: what it heard, thought, sent and ran. */
-  long steps() {
+  public long steps() {
     return timeline.events();
   }
 
@@ -169,7 +169,7 @@ public final class SimulatedProcess {
     timeline.strikeAfter(moreSteps, whatHappens);
   }
 
-  void pause() {
+  public void pause() {
     if (isAlive() && !isPaused()) {
       timeline.pause();
       layer.pause();

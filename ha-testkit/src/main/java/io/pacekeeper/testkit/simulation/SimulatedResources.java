@@ -30,7 +30,7 @@ public record SimulatedResources(
     definitions = List.copyOf(definitions);
   }
 
-  SimulatedResources(int once, List<ResourceDefinition> definitions) {
+  public SimulatedResources(int once, List<ResourceDefinition> definitions) {
     this(once, definitions, false);
   }
 
@@ -44,7 +44,7 @@ public record SimulatedResources(
   }
 
   /** Returns resources that may contradict themselves and each other. */
-  static List<ResourceDefinition> drawAnything(SeededRandom random, List<String> nodes) {
+  public static List<ResourceDefinition> drawAnything(SeededRandom random, List<String> nodes) {
     // The invariants know of one promoted instance only.
     return RandomDeclarations.any(random, nodes, SimulatedResources::resource).stream()
         .filter(one -> !isPromotedTwice(one))
@@ -58,7 +58,7 @@ public record SimulatedResources(
   }
 
   /** Returns so many resources that have nothing to do with each other. */
-  static SimulatedResources plain(int count) {
+  public static SimulatedResources plain(int count) {
     List<ResourceDefinition> definitions = new ArrayList<>();
     for (int i = 1; i <= count; i++) {
       definitions.add(resource("r" + i).build().definition());
@@ -156,7 +156,7 @@ public record SimulatedResources(
    * Returns a resource whose failures are soon forgotten, so that no node is banned for long. A
    * stop that fails ends its node, but for one resource: that is blocked until it is cleaned up.
    */
-  static Resource.Builder resource(String id) {
+  public static Resource.Builder resource(String id) {
     return Resource.of(id, SimulatedResources::nobody)
         .migrationThreshold(3)
         .failureTimeout(Duration.ofSeconds(6))

@@ -194,7 +194,7 @@ public record SimulationOptions(
   }
 
   /** Returns the same for another number of nodes and other resources. */
-  SimulationOptions with(int otherNodes, SimulatedResources others) {
+  public SimulationOptions with(int otherNodes, SimulatedResources others) {
     return new SimulationOptions(
         otherNodes,
         others,
@@ -260,7 +260,7 @@ public record SimulationOptions(
         .withPlacement(placement.options());
   }
 
-  ControllerOptions controller(
+  public ControllerOptions controller(
       String node, int process, Supplier<String> incarnations, List<ResourceDefinition> more) {
     return new ControllerOptions(
         node,

@@ -7,7 +7,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.api.LocalStatus;
-import io.pacekeeper.testkit.life.Rest;
+import io.pacekeeper.simulator.life.Rest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

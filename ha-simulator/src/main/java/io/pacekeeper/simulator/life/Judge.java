@@ -1,0 +1,233 @@
+package io.pacekeeper.simulator.life;
+
+import io.pacekeeper.api.ClonePolicy;
+import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.ClusterStatus.Health;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Role;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.membership.ServiceDirectory;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.simulator.life.Witness.Running;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Compares a cluster at rest with the model. Each check returns what is wrong, or null. */
+record Judge(Model model, Witness witness) {
+  /** Clocks drift, and a monitor takes its time. */
+  private static final long MONITOR_SLACK_NANOS = 1_200_000_000;
+
+  /** How the ailments say that they name only the first services. */
+  private static final Pattern SHORTENED = Pattern.compile("and [0-9]+ more|more resources lack");
+
+  /** What the store keeps of the nodes that it has forgotten last. */
+  private static final Set<DocumentKey.Kind> KEPT =
+      Set.of(DocumentKey.Kind.LEASE, DocumentKey.Kind.ELECTED);
+
+  /** Everything that could run does, as it is declared, and nothing else. */
+  @Nullable String runs() {
+    for (Running one : witness.running()) {
+      if (!model.hosts(one.id()).contains(one.node) && !model.maintenance) {
+        return "Runs: " + one + " should have stopped";
+      }
+    }
+    for (String id : model.services()) {
+      if (!isDropped(id) && inForce(id) == null) {
+        List<String> wrong = model.definitions(id).stream().map(this::difference).toList();
+        return "Runs: " + id + " " + String.join(", or ", wrong);
+      }
+    }
+    return null;
+  }
+
+  private boolean isDropped(String id) {
+    return model.isSuperseded(id) && !model.isOfNewestLiving(id) && witness.running(id).isEmpty();
+  }
+
+  private @Nullable ResourceDefinition inForce(String id) {
+    return model.definitions(id).stream()
+        .filter(one -> difference(one) == null)
+        .max(Comparator.comparing(model::isDeclared))
+        .orElse(null);
+  }
+
+  private @Nullable String difference(ResourceDefinition service) {
+    List<Running> running = witness.running(service.id());
+    int possible = model.possible(service);
+    if (running.size() < possible) {
+      return "has %s of %s instances that could run".formatted(running.size(), possible);
+    } else if (running.size() > model.wanted(service) && !model.maintenance) {
+      return "has %s instances, of %s that are wanted"
+          .formatted(running.size(), model.wanted(service));
+    }
+    long promoted = running.stream().filter(one -> one.promoted).count();
+    if (service.isPromotable() && possible > 0 && promoted != 1) {
+      return "has " + promoted + " promoted instances";
+    }
+    for (Running one : running) {
+      if (isNumbered(service)
+          && InstanceName.instance(one.name) >= model.wanted(service)
+          && !model.maintenance) {
+        return "runs as " + one;
+      }
+      String wrong = model.maintenance ? null : monitoring(service, one);
+      if (wrong != null) {
+        return wrong;
+      }
+    }
+    return null;
+  }
+
+  /** No feature has a monitor for the promoted role. */
+  private @Nullable String monitoring(ResourceDefinition service, Running one) {
+    if (service.monitors().isEmpty() || one.promoted) {
+      return null;
+    }
+    long interval = service.monitors().get(0).interval().toNanos();
+    if (one.monitorGapNanos != 0
+        && Math.abs(one.monitorGapNanos - interval) > MONITOR_SLACK_NANOS) {
+      return "is monitored every %s ms on %s, instead of %s"
+          .formatted(one.monitorGapNanos / 1_000_000, one.node, interval / 1_000_000);
+    } else if (witness.unmonitoredNanos(one) > interval + MONITOR_SLACK_NANOS) {
+      return "is not monitored every %s ms on %s".formatted(interval / 1_000_000, one.node);
+    }
+    return null;
+  }
+
+  private static boolean isNumbered(ResourceDefinition service) {
+    ClonePolicy cloning = service.cloning();
+    return cloning != null && cloning.globallyUnique();
+  }
+
+  /**
+   * The status is healthy exactly if nothing is missing, and names what is.
+   *
+   * @param failuresCount whether services have failed so recently that the status may still show it
+   */
+  @Nullable String truth(ClusterStatus status, boolean failuresCount) {
+    Map<String, Health> missing = missing();
+    Health least = missing.values().stream().max(Comparator.naturalOrder()).orElse(Health.HEALTHY);
+    boolean excused = model.hasRivals() || (failuresCount && !status.failures().isEmpty());
+    Health most = missing.isEmpty() && !excused ? Health.HEALTHY : Health.DEGRADED;
+    if (model.services().stream().anyMatch(id -> missing.containsKey(id) || isDropped(id))) {
+      most = Health.FAILED;
+    }
+    String said = status.health() + " " + status.ailments() + " " + status.warnings();
+    if (status.health().compareTo(least) < 0 || status.health().compareTo(most) > 0) {
+      return "Truth: %s is missing, but the status is %s"
+          .formatted(missing.isEmpty() ? "nothing" : missing.keySet(), said);
+    }
+    for (String name : missing.keySet()) {
+      // A warning will do only for a declaration that is not in force, and node10 is not node1.
+      String text = isOutdated(name) ? said : status.ailments().toString();
+      if (!Pattern.compile("\\b" + name + "\\b").matcher(text).find()
+          && !SHORTENED.matcher(text).find()) {
+        return "Truth: %s is missing, but the status does not name it: %s".formatted(name, said);
+      }
+    }
+    return places(status);
+  }
+
+  /** Returns the nodes and services that users miss, each with the best health that it allows. */
+  private Map<String, Health> missing() {
+    Map<String, Health> missing = new TreeMap<>();
+    model.absent().forEach(node -> missing.put(node, Health.DEGRADED));
+    for (String id : model.services()) {
+      ResourceDefinition service = inForce(id);
+      if (service == null || isDropped(id)) {
+        continue;
+      }
+      List<Running> running = witness.running(id);
+      boolean unpromoted =
+          service.isPromotable()
+              && !running.isEmpty()
+              && running.stream().noneMatch(one -> one.promoted);
+      if (running.size() < model.wanted(service)) {
+        missing.put(id, running.isEmpty() || isNumbered(service) ? Health.FAILED : Health.DEGRADED);
+      } else if (unpromoted || isOutdated(id)) {
+        missing.put(id, Health.DEGRADED);
+      }
+    }
+    return missing;
+  }
+
+  /** Returns whether all nodes declare a service in another way than it runs. */
+  private boolean isOutdated(String id) {
+    ResourceDefinition service = inForce(id);
+    return service != null && model.hasOneRelease() && !model.isDeclared(service);
+  }
+
+  /** Returns the services that have fewer instances in their highest role than users want. */
+  Set<String> lacking() {
+    Set<String> lacking = new TreeSet<>();
+    for (String id : model.services()) {
+      ResourceDefinition service = inForce(id);
+      if (service != null && !isDropped(id)) {
+        List<Running> running = witness.running(id);
+        if (service.isPromotable()
+            ? model.wanted(service) > 0 && running.stream().noneMatch(one -> one.promoted)
+            : running.size() < model.wanted(service)) {
+          lacking.add(id);
+        }
+      }
+    }
+    return lacking;
+  }
+
+  /** A node that asks finds each instance where it runs and in its role, and no other. */
+  @Nullable String locates(String node, Effect.Located located) {
+    for (String id : model.services()) {
+      List<String> found =
+          ServiceDirectory.find(located, id).stream()
+              .map(one -> place(one.node(), one.role() == Role.PROMOTED))
+              .sorted()
+              .toList();
+      List<String> seen =
+          witness.running(id).stream().map(one -> place(one.node, one.promoted)).sorted().toList();
+      if (!found.equals(seen)) {
+        return "Truth: %s locates %s on %s, but it runs on %s".formatted(node, id, found, seen);
+      }
+    }
+    return null;
+  }
+
+  private static String place(String node, boolean promoted) {
+    return promoted ? node + " (promoted)" : node;
+  }
+
+  private @Nullable String places(ClusterStatus status) {
+    Set<String> shown = new TreeSet<>();
+    for (ClusterStatus.ResourceStatus resource : status.resources()) {
+      resource.active().stream()
+          .filter(activity -> activity.phase() == ClusterStatus.Phase.STARTED)
+          .forEach(activity -> shown.add(resource.id() + " on " + activity.node()));
+    }
+    Set<String> seen = new TreeSet<>(witness.running().stream().map(Running::toString).toList());
+    return shown.equals(seen)
+        ? null
+        : "Truth: the status shows %s, but %s run".formatted(shown, seen);
+  }
+
+  /** Nothing is left of the nodes and services that are gone. */
+  @Nullable String bounded(ClusterStatus status, Collection<DocumentKey> documents) {
+    List<String> left = new ArrayList<>();
+    documents.stream()
+        .filter(key -> !key.kind().isSingle() && !KEPT.contains(key.kind()))
+        .filter(key -> !model.knows(key.node()))
+        .forEach(key -> left.add(key.path()));
+    status.resources().stream()
+        .map(ClusterStatus.ResourceStatus::id)
+        .filter(name -> !model.services().contains(InstanceName.resource(name)))
+        .forEach(left::add);
+    return left.isEmpty() ? null : "Bounded: the cluster still has " + left;
+  }
+}

@@ -1,0 +1,161 @@
+package io.pacekeeper.simulator.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.api.LossPolicy;
+import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.NodeRequest;
+import io.pacekeeper.core.document.RequestsDocument;
+import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.testkit.invariant.NobodyIsFencedWithoutCause;
+import io.pacekeeper.testkit.simulation.SeededRandom;
+import io.pacekeeper.testkit.simulation.SimulatedCluster;
+import io.pacekeeper.testkit.simulation.SimulatedMachine.Trouble;
+import io.pacekeeper.testkit.simulation.SimulatedNode;
+import io.pacekeeper.testkit.simulation.SimulationOptions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Random histories without a fault: nodes restart in order, an administrator cleans up and hands a
+ * ticket over, and probes fail as after a typing error. Other histories meet a fault too soon to
+ * show that nobody is fenced without one, and that a failed probe does not defeat a ticket.
+ */
+class CalmHistoriesTest {
+  private static final String TICKET = "calm-site";
+  private static final String ADDRESS = "site-address";
+  private static final String FOLLOWER = "site-follower";
+
+  @Test
+  void nobodyIsFencedOrHalts() {
+    Long seed = Long.getLong("pacekeeper.seed");
+    long from = Long.getLong("pacekeeper.from", 1);
+    long histories =
+        Long.getLong("pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 500 : 3);
+    (seed == null ? LongStream.range(from, from + histories) : LongStream.of(seed))
+        .parallel()
+        .forEach(CalmHistoriesTest::run);
+  }
+
+  private static void run(long seed) {
+    SeededRandom random = new SeededRandom(seed);
+    SimulatedCluster cluster = new SimulatedCluster(SimulationOptions.draw(random), random);
+    cluster.history().keep(new NobodyIsFencedWithoutCause());
+    cluster.hosts().declareAddresses();
+    cluster
+        .hosts()
+        .declare(ADDRESS, address -> address.ticket(TICKET, LossPolicy.FENCE).group("site", 0));
+    cluster.hosts().declare(FOLLOWER, address -> address.group("site", 1));
+    cluster.skipWarmup();
+    try {
+      cluster.configure();
+      cluster.startAll();
+      for (int step = 0; step < 25; step++) {
+        cluster.runFor(Duration.ofNanos(random.logBetween(5_000_000, 8_000_000_000L)));
+        act(cluster, random.pick(cluster.nodes()), "r" + step);
+      }
+      cluster.hosts().behave();
+      cluster.nodes().forEach(node -> standby(cluster, node, false));
+      ticket(cluster, TicketStatus.GRANTED);
+      cluster.runUntil(Duration.ofSeconds(90), () -> cluster.unrest(Duration.ZERO) == null);
+      if (cluster.unrest(Duration.ZERO) != null) {
+        releaseLocks(cluster);
+        cluster.runUntil(Duration.ofSeconds(30), () -> cluster.unrest(Duration.ZERO) == null);
+      }
+      assertThat(cluster.unrest(Duration.ZERO)).isNull();
+    } catch (RuntimeException | Error e) {
+      throw new AssertionError(
+          "seed " + seed + ": " + e + "\n" + String.join("\n", cluster.history().tail()), e);
+    }
+  }
+
+  /** A shutdown lock keeps a resource for its node even if a colocation rules that node out. */
+  private static void releaseLocks(SimulatedCluster cluster) {
+    ClusterView view = ClusterView.of(cluster.store().log().documents().values(), cluster.wall());
+    for (NodeState node : view.cib().nodes().values()) {
+      List<NodeRequest> cleanups =
+          node.resources().keySet().stream()
+              .filter(id -> node.resource(id).lockedSince() != null)
+              .map(
+                  id ->
+                      new NodeRequest(
+                          "unlock-" + id,
+                          NodeRequest.Kind.CLEANUP,
+                          id,
+                          "",
+                          "somebody",
+                          cluster.wall()))
+              .toList();
+      cluster.store().write(DocumentKey.requests(node.name()), new RequestsDocument(cleanups));
+    }
+  }
+
+  private static void act(SimulatedCluster cluster, SimulatedNode node, String request) {
+    SeededRandom random = cluster.random();
+    switch (random.below(7)) {
+      case 0, 1 -> node.leave();
+      case 2 -> standby(cluster, node, random.chance(0.3));
+      case 3 ->
+          cluster.hosts().machine(node.name()).trouble = random.pick(List.of(Trouble.values()));
+      case 4 -> {
+        NodeRequest cleanup =
+            new NodeRequest(
+                request, NodeRequest.Kind.CLEANUP, null, "", "somebody", cluster.wall());
+        cluster
+            .store()
+            .write(DocumentKey.requests(node.name()), new RequestsDocument(List.of(cleanup)));
+      }
+      default -> handOver(cluster);
+    }
+  }
+
+  /** Takes the next step with the ticket, and revokes it only when its address has stopped. */
+  private static void handOver(SimulatedCluster cluster) {
+    TicketStatus status = config(cluster).tickets().get(TICKET);
+    if (status == TicketStatus.GRANTED) {
+      ticket(cluster, TicketStatus.STANDBY);
+      cluster.runFor(Duration.ofSeconds(2));
+      cluster.runUntil(Duration.ofSeconds(60), () -> cluster.hosts().hosts(ADDRESS).isEmpty());
+      assertThat(cluster.hosts().hosts(ADDRESS)).as("hosts that run without the ticket").isEmpty();
+    } else if (status == TicketStatus.REVOKED && cluster.random().chance(0.5)) {
+      ticket(cluster, TicketStatus.GRANTED);
+    } else if (hasStopped(cluster)) {
+      ticket(cluster, TicketStatus.REVOKED);
+    }
+  }
+
+  private static boolean hasStopped(SimulatedCluster cluster) {
+    return ClusterView.of(cluster.store().log().documents().values(), cluster.wall())
+        .cib()
+        .nodes()
+        .values()
+        .stream()
+        .map(node -> node.resources().get(ADDRESS))
+        .allMatch(
+            state -> state == null || state.isUnprobed() || !state.phase().isPossiblyActive());
+  }
+
+  private static void standby(SimulatedCluster cluster, SimulatedNode node, boolean standby) {
+    cluster
+        .store()
+        .write(
+            DocumentKey.node(node.name()), new NodeDocument(standby, false, new TreeMap<>(), null));
+  }
+
+  private static void ticket(SimulatedCluster cluster, TicketStatus status) {
+    cluster.store().write(DocumentKey.CONFIG, config(cluster).withTicket(TICKET, status));
+  }
+
+  private static ConfigDocument config(SimulatedCluster cluster) {
+    return Objects.requireNonNull(
+        Objects.requireNonNull(cluster.stored(DocumentKey.CONFIG)).as(ConfigDocument.class));
+  }
+}

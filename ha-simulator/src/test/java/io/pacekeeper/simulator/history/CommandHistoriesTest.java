@@ -1,0 +1,179 @@
+package io.pacekeeper.simulator.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
+import io.pacekeeper.api.LossPolicy;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.PlanDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.testkit.chaos.Chaos;
+import io.pacekeeper.testkit.invariant.Happening;
+import io.pacekeeper.testkit.invariant.NobodyIsFencedWithoutCause;
+import io.pacekeeper.testkit.invariant.NothingForbiddenBegins;
+import io.pacekeeper.testkit.simulation.RandomFeatures;
+import io.pacekeeper.testkit.simulation.SeededRandom;
+import io.pacekeeper.testkit.simulation.SimulatedCluster;
+import io.pacekeeper.testkit.simulation.SimulatedResources;
+import io.pacekeeper.testkit.simulation.SimulationOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Random histories with administrators' commands, tickets, external resources and succession plans.
+ * It takes the options of {@code SimulationTest}.
+ */
+class CommandHistoriesTest {
+  private static final Long SEED = Long.getLong("pacekeeper.seed");
+
+  /** What the histories contained. */
+  private enum Seen {
+    COMMAND,
+    SUCCESS,
+    PLAN_USED
+  }
+
+  private final Multiset<Seen> seen = ConcurrentHashMultiset.create();
+
+  @Test
+  void nothingBeginsThatASuccessfulCommandHasForbidden() {
+    long from = Long.getLong("pacekeeper.from", 1);
+    long histories =
+        Long.getLong(
+            "pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 2_000 : 40);
+    LongStream seeds =
+        SEED == null ? LongStream.range(from, from + histories) : LongStream.of(SEED);
+
+    assertThat(seeds.parallel().mapToObj(this::failure).flatMap(Optional::stream).toList())
+        .isEmpty();
+
+    System.out.println(histories + " histories: " + seen);
+    if (SEED == null) {
+      assertThat(seen.count(Seen.SUCCESS)).isGreaterThan(seen.count(Seen.COMMAND) / 2);
+      assertThat(seen.count(Seen.PLAN_USED)).isGreaterThan((int) (histories / 50));
+    }
+  }
+
+  private Optional<String> failure(long seed) {
+    SeededRandom random = new SeededRandom(seed);
+    boolean racing = seed % 4 != 0;
+    SimulatedCluster cluster = new SimulatedCluster(options(random, racing), random);
+    cluster.history().keep(new NothingForbiddenBegins());
+    cluster.history().keep(new NobodyIsFencedWithoutCause());
+    cluster.history().keep((happening, world) -> count(happening));
+    List<String> lines = new ArrayList<>();
+    if (SEED != null) {
+      cluster.history().listen(lines::add);
+    }
+    try {
+      run(cluster, random, racing);
+      return Optional.empty();
+    } catch (RuntimeException | Error e) {
+      return Optional.of("-Dpacekeeper.seed=" + seed + " writes this history to target: " + e);
+    } finally {
+      if (SEED != null) {
+        lines.add(0, cluster.options().toString());
+        write(Path.of("target", "commands-" + seed + ".log"), lines);
+      }
+    }
+  }
+
+  private static SimulationOptions options(SeededRandom random, boolean racing) {
+    SimulationOptions drawn =
+        random.chance(racing ? 0.9 : 0.3)
+            ? SimulationOptions.small(random)
+            : SimulationOptions.draw(random);
+    return drawn.with(
+        drawn.nodes(),
+        new SimulatedResources(
+            drawn.resources().once(),
+            RandomFeatures.addTo(
+                drawn.resources().definitions(), List.of(RandomCommands.TICKET), random)));
+  }
+
+  private static void run(SimulatedCluster cluster, SeededRandom random, boolean racing) {
+    // A node with an external resource has no plan.
+    if (random.chance(racing ? 0.2 : 0.6)) {
+      LossPolicy policy =
+          random.pick(List.of(LossPolicy.STOP, LossPolicy.FREEZE, LossPolicy.FENCE));
+      cluster.hosts().declare("address1", address -> address.ticket(RandomCommands.TICKET, policy));
+    }
+    RandomCommands commands = new RandomCommands(cluster);
+    cluster.skipWarmup();
+    cluster.configure();
+    commands.grantTicket();
+    cluster.startAll();
+    Chaos chaos = new Chaos(cluster);
+    if (racing) {
+      raceWithPlan(cluster, chaos, commands);
+    } else {
+      forbidAmidFaults(cluster, chaos, commands);
+    }
+    commands.end();
+    chaos.end();
+    cluster.hosts().behave();
+    commands.grantTicket();
+    cluster.runUntil(Duration.ofSeconds(90), () -> cluster.unrest(Duration.ZERO) == null);
+    assertThat(cluster.unrest(Duration.ZERO)).as("90 s after the last fault").isNull();
+  }
+
+  /** A node with a plan dies or leaves at nearly the same time as a command is written. */
+  private static void raceWithPlan(SimulatedCluster cluster, Chaos chaos, RandomCommands commands) {
+    SeededRandom random = cluster.random();
+    cluster.runUntil(
+        Duration.ofSeconds(5),
+        () ->
+            cluster.store().log().documents().keySet().stream()
+                .anyMatch(key -> key.kind() == DocumentKey.Kind.PLAN));
+    chaos.race();
+    cluster.queue().after(random.between(0, 300_000_000), commands::issue);
+    cluster.runFor(Duration.ofMillis(random.chance(0.1) ? 4_000 : 400));
+  }
+
+  private static void forbidAmidFaults(
+      SimulatedCluster cluster, Chaos chaos, RandomCommands commands) {
+    SeededRandom random = cluster.random();
+    cluster.runFor(Duration.ofMillis(random.between(0, 2_000)));
+    if (random.chance(0.7)) {
+      // Slow and failing operations make others wait on their node.
+      cluster.happen(new Happening.Fault("services misbehave"));
+      cluster.behaviour().misbehave(random.pick(List.of(0.0, 0.2)), 0, 0.4);
+    }
+    chaos.begin();
+    cluster.hosts().misbehave();
+    commands.begin();
+    cluster.runFor(Duration.ofMillis(random.between(2_000, 10_000)));
+  }
+
+  private void count(Happening happening) {
+    if (happening instanceof Happening.CommandIssued) {
+      seen.add(Seen.COMMAND);
+    } else if (happening instanceof Happening.CommandSucceeded) {
+      seen.add(Seen.SUCCESS);
+    } else if (happening instanceof Happening.Written written) {
+      for (Happening.Change change : written.changes()) {
+        Stored after = change.after();
+        if (after != null && after.document() instanceof PlanDocument plan && plan.isUsed()) {
+          seen.add(Seen.PLAN_USED);
+        }
+      }
+    }
+  }
+
+  private static void write(Path file, List<String> lines) {
+    try {
+      Files.write(file, lines);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package io.pacekeeper.simulator.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.simulator.history.ServiceRecording.Verdict;
+import io.pacekeeper.testkit.chaos.Chaos;
+import io.pacekeeper.testkit.simulation.SeededRandom;
+import io.pacekeeper.testkit.simulation.SimulatedCluster;
+import io.pacekeeper.testkit.simulation.SimulationOptions;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The time line of the page against what the services did, in histories with random faults. It
+ * takes the options of {@code SimulationTest}.
+ */
+class TimelineHistoriesTest {
+  @Test
+  void barsAndStripesFollowWhatRan() {
+    Long seed = Long.getLong("pacekeeper.seed");
+    long from = Long.getLong("pacekeeper.from", 1);
+    long histories =
+        Long.getLong("pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 200 : 2);
+    List<Verdict> verdicts =
+        (seed == null ? LongStream.range(from, from + histories) : LongStream.of(seed))
+            .mapToObj(TimelineHistoriesTest::run)
+            .toList();
+
+    int drawn = verdicts.stream().mapToInt(Verdict::drawn).sum();
+    int blank = verdicts.stream().mapToInt(Verdict::blank).sum();
+    System.out.println(verdicts.size() + " time lines: " + drawn + " drawn, " + blank + " blank");
+    assertThat(verdicts.stream().flatMap(verdict -> verdict.mistakes().stream())).isEmpty();
+    if (seed == null) {
+      assertThat(blank).as("samples without bar or stripe").isLessThan(drawn / 3);
+    }
+  }
+
+  private static Verdict run(long seed) {
+    SeededRandom random = new SeededRandom(seed);
+    SimulationOptions options =
+        seed % 2 == 0 ? SimulationOptions.small(random) : SimulationOptions.draw(random);
+    SimulatedCluster cluster = new SimulatedCluster(options, random);
+    if (seed % 3 == 0) {
+      cluster.hosts().declareAddresses();
+    }
+    if (Long.getLong("pacekeeper.seed") != null) {
+      cluster.history().listen(System.out::println);
+    }
+    ServiceRecording recording = new ServiceRecording(cluster);
+    cluster.skipWarmup();
+    cluster.configure();
+    cluster.startAll();
+    cluster.runFor(Duration.ofSeconds(5));
+    Chaos chaos = new Chaos(cluster);
+    chaos.begin();
+    cluster.hosts().misbehave();
+    cluster.runFor(Duration.ofSeconds(30));
+    chaos.end();
+    cluster.hosts().behave();
+    cluster.runUntil(Duration.ofSeconds(90), () -> cluster.unrest(Duration.ofSeconds(2)) == null);
+
+    Verdict verdict = recording.compare();
+    return new Verdict(
+        verdict.mistakes().stream().limit(2).map(one -> "seed " + seed + ": " + one).toList(),
+        verdict.drawn(),
+        verdict.blank());
+  }
+}

@@ -1,0 +1,73 @@
+package io.pacekeeper.simulator.life;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.simulator.life.RandomLife.Kind;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Random lives of a cluster that nobody repairs. {@code -Dpacekeeper.lives=N} and {@code
+ * -Dpacekeeper.from=SEED} choose the lives, {@code -Dpacekeeper.events=GROW,CRASH} what happens in
+ * them. {@code -Dpacekeeper.seed=SEED} replays one and prints its history.
+ */
+class LivesTest {
+  private static final @Nullable String EVENTS = System.getProperty("pacekeeper.events");
+  private static final @Nullable Long SEED = Long.getLong("pacekeeper.seed");
+  private static final int SHOWN = 5;
+
+  @Test
+  void whatCanRunRunsAndTheStatusTellsTheTruth() {
+    long from = Long.getLong("pacekeeper.from", 1);
+    long lives =
+        Long.getLong("pacekeeper.lives", Boolean.getBoolean("pacekeeper.thorough") ? 100 : 5);
+    LongStream seeds = SEED == null ? LongStream.range(from, from + lives) : LongStream.of(SEED);
+
+    List<String> failures =
+        seeds.parallel().mapToObj(LivesTest::failure).filter(Objects::nonNull).toList();
+
+    assertThat(failures.size())
+        .withFailMessage(
+            "%s lives failed%n%s",
+            failures.size(), failures.stream().limit(SHOWN).collect(Collectors.joining("\n\n")))
+        .isZero();
+  }
+
+  private static @Nullable String failure(long seed) {
+    Life life = new Life(seed);
+    if (SEED != null) {
+      life.cluster.history().listen(System.out::println);
+    }
+    try {
+      new RandomLife(life, seed, kinds()).live();
+      return null;
+    } catch (RuntimeException | AssertionError e) {
+      String what =
+          "seed %s, at %s s: %s%n%s%nreplay: mvn -q test -pl ha-simulator -am -Dtest=LivesTest -Dsurefire.failIfNoSpecifiedTests=false -Dpacekeeper.seed=%s%s"
+              .formatted(
+                  seed,
+                  life.now().toSeconds(),
+                  e instanceof AssertionError ? e.getMessage() : e,
+                  String.join("\n", life.story()),
+                  seed,
+                  EVENTS == null ? "" : " -Dpacekeeper.events=" + EVENTS);
+      if (SEED != null) {
+        throw new AssertionError(what + "\n" + life.status().toText(), e);
+      }
+      return what;
+    }
+  }
+
+  private static Set<Kind> kinds() {
+    return EVENTS == null
+        ? EnumSet.allOf(Kind.class)
+        : Stream.of(EVENTS.split(",")).map(Kind::valueOf).collect(Collectors.toSet());
+  }
+}

@@ -1,0 +1,86 @@
+package io.pacekeeper.simulator.scheduler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.cib.Overrides;
+import io.pacekeeper.core.cib.Prohibitions;
+import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.scheduler.Scheduler;
+import io.pacekeeper.core.scheduler.Transition.ResourceAction;
+import io.pacekeeper.testkit.simulation.SeededRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** If the DC ordered what a node takes for forbidden, that resource would never start or stop. */
+class ProhibitionsAgreeWithTheSchedulerTest {
+  private static final int CLUSTERS =
+      Integer.getInteger(
+          "scheduler.clusters", Boolean.getBoolean("pacekeeper.thorough") ? 20_000 : 200);
+
+  private static final List<String> SETTINGS =
+      List.of(
+          "is-managed=false", "maintenance=true", "target-role=Stopped", "target-role=Unpromoted");
+
+  @Test
+  void theSchedulerDecidesNothingThatANodeWouldDrop() {
+    assertThat(
+            LongStream.rangeClosed(1, CLUSTERS)
+                .parallel()
+                .mapToObj(ProhibitionsAgreeWithTheSchedulerTest::disagreements)
+                .flatMap(List::stream))
+        .isEmpty();
+  }
+
+  private static List<String> disagreements(long seed) {
+    SeededRandom random = new SeededRandom(seed);
+    RandomCluster cluster =
+        seed % 4 == 0 ? RandomCluster.any(seed) : RandomCluster.withAllFeatures(seed);
+    List<String> found = new ArrayList<>();
+    for (int change = 0; change < 4; change++) {
+      cluster.carryOutSome(cluster.decide());
+      cluster.happen();
+      cluster.happen();
+      Cib cib = withSettings(cluster.cib(), random);
+      for (var action : Scheduler.schedule(cib, RandomCluster.NOW).actions()) {
+        if (action instanceof ResourceAction one
+            && prohibitions(cib, cib.nodes().get(one.node()))
+                .forbids(one.operation(), InstanceName.resource(one.resource()))) {
+          found.add("seed " + seed + ", change " + change + ": " + one);
+        }
+      }
+    }
+    return found;
+  }
+
+  private static Cib withSettings(Cib cib, SeededRandom random) {
+    SortedMap<String, ResourceDefinition> resources = new TreeMap<>(cib.resources());
+    resources.replaceAll(
+        (id, definition) -> {
+          String[] setting = random.pick(SETTINGS).split("=");
+          boolean possible = definition.isPromotable() || !setting[1].equals("Unpromoted");
+          return possible && random.chance(0.15)
+              ? Overrides.apply(definition, setting[0], setting[1])
+              : definition;
+        });
+    return cib.withResources(resources);
+  }
+
+  private static Prohibitions prohibitions(Cib cib, NodeState node) {
+    return Prohibitions.of(
+        new EffectiveResources(
+            cib.options(), cib.resources(), cib.circles(), List.of(), null, cib.tickets()),
+        node.name(),
+        new NodeDocument(node.standby(), node.maintenance(), node.attributes(), null),
+        null,
+        RandomCluster.NOW);
+  }
+}
