@@ -30,6 +30,7 @@
     <module>ha-policy</module>
     <module>ha-core</module>
     <module>ha-runtime</module>
+    <module>ha-store</module>
     <module>ha-zookeeper</module>
     <module>ha-testkit</module>
     <module>ha-simulator</module>

@@ -87,6 +87,11 @@
       </dependency>
       <dependency>
         <groupId>io.pacekeeper</groupId>
+        <artifactId>ha-store</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pacekeeper</groupId>
         <artifactId>ha-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>io.pacekeeper</groupId>
-      <artifactId>ha-runtime</artifactId>
+      <artifactId>ha-store</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

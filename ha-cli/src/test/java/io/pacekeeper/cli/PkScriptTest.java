@@ -34,6 +34,7 @@ class PkScriptTest {
           "ha-policy",
           "ha-core",
           "ha-runtime",
+          "ha-store",
           "ha-zookeeper",
           "integrations/ha-agents",
           "integrations/ha-pacemaker",

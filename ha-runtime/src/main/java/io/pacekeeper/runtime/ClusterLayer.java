@@ -137,6 +137,11 @@ public interface ClusterLayer extends AutoCloseable {
         new Input.Proved(question.request(), false, "its cluster is not protected by anything"));
   }
 
+  /** Returns the kind of the store, such as {@code ZooKeeper}. The status shows it. */
+  default String stack() {
+    return "custom";
+  }
+
   /**
    * Returns why there is no connection, as a sentence about the node that calls it "it"; null if
    * there is one, or nothing is known. May try to connect, which takes a few seconds at most.

@@ -43,7 +43,12 @@ public final class LayerConnections implements Administration.Connections {
     try (ClusterLayer layer = layers.get()) {
       StoreConnection store =
           new StoreConnection(
-              layer::execute, "the cluster's store", layer::whyDisconnected, timeout, waiting);
+              layer::execute,
+              layer.stack(),
+              "the cluster's store",
+              layer::whyDisconnected,
+              timeout,
+              waiting);
       layer.start(store);
       store.awaitConnected();
       return work.apply(store);

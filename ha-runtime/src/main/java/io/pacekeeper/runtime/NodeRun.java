@@ -223,7 +223,12 @@ final class NodeRun {
 
   /** Reads the cluster's state from its store. */
   ClusterView view() {
-    return ClusterView.of(reader.read(settings.readTimeout()), settings.clock().now().wall());
+    return ClusterView.of(
+        stack(), reader.read(settings.readTimeout()), settings.clock().now().wall());
+  }
+
+  String stack() {
+    return layer.stack();
   }
 
   /** Makes the node leave. Returns immediately; further calls have no effect. */

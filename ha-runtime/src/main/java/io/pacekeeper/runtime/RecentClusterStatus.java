@@ -57,7 +57,7 @@ final class RecentClusterStatus {
   }
 
   /** Returns the status, or nothing if a node that knows this much cannot tell it. */
-  Optional<ClusterStatus> get(@Nullable LocalView view) {
+  Optional<ClusterStatus> get(@Nullable LocalView view, String stack) {
     if (view == null || !view.isInTouch()) {
       made = null;
       return Optional.empty();
@@ -68,7 +68,7 @@ final class RecentClusterStatus {
             ? SECOND
             : Math.max(MIN_READ_INTERVAL, view.knowledge().members().size() * SECOND);
     Moment now = clock.get();
-    Attempt attempt = attempt(documents, interval, now);
+    Attempt attempt = attempt(stack, documents, interval, now);
     try {
       long left = Math.max(0, TIMEOUT - (now.nanos() - attempt.begunNanos()));
       made = attempt.task().get(left, TimeUnit.NANOSECONDS);
@@ -89,7 +89,7 @@ final class RecentClusterStatus {
   // The documents are copied after each change, so the same object says that nothing changed.
   @SuppressWarnings("ReferenceEquality")
   private synchronized Attempt attempt(
-      @Nullable List<Stored> documents, long interval, Moment now) {
+      String stack, @Nullable List<Stored> documents, long interval, Moment now) {
     Attempt last = newest;
     if (last != null
         && (!last.task().isDone()
@@ -99,7 +99,9 @@ final class RecentClusterStatus {
     Callable<Made> making =
         () -> {
           ClusterStatus status =
-              documents == null ? store.get() : ClusterView.of(documents, now.wall()).status();
+              documents == null
+                  ? store.get()
+                  : ClusterView.of(stack, documents, now.wall()).status();
           Made result = new Made(status, now.nanos());
           made = result; // For the next caller, if this one has stopped waiting.
           return result;

@@ -246,7 +246,7 @@ final class RuntimeNode implements HaNode {
 
   @Override
   public Optional<ClusterStatus> recentStatus() {
-    return recent.get(view);
+    return Optional.ofNullable(run).flatMap(current -> recent.get(view, current.stack()));
   }
 
   @Override

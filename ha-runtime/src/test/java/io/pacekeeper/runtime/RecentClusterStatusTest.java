@@ -56,7 +56,7 @@ class RecentClusterStatusTest {
         .pollDelay(Duration.ZERO)
         .untilAsserted(
             () ->
-                assertThat(recent.get(view).map(ClusterStatus::lastUpdated))
+                assertThat(recent.get(view, "ZooKeeper").map(ClusterStatus::lastUpdated))
                     .contains(Instant.ofEpochSecond(second)));
   }
 
@@ -71,13 +71,16 @@ class RecentClusterStatusTest {
   void aStatusWhoseThreadIsMissingOrDiesIsUnknownUntilTheNextOne() {
     LocalView view = view(null, true, 1);
     try (var shortage = new ThreadShortage(RecentClusterStatus.class)) {
-      assertThatCode(() -> assertThat(recent.get(view)).isEmpty()).doesNotThrowAnyException();
+      assertThatCode(() -> assertThat(recent.get(view, "ZooKeeper")).isEmpty())
+          .doesNotThrowAnyException();
     }
     whileReading =
         () -> {
           throw new OutOfMemoryError("planted by a test");
         };
-    await().pollDelay(Duration.ZERO).until(() -> recent.get(view).isEmpty() && reads.get() == 1);
+    await()
+        .pollDelay(Duration.ZERO)
+        .until(() -> recent.get(view, "ZooKeeper").isEmpty() && reads.get() == 1);
 
     whileReading = () -> {};
     seconds = 10;
@@ -101,9 +104,9 @@ class RecentClusterStatusTest {
   void aNodeThatIsCutOffDoesNotRepeatWhatItKnew() {
     awaitStatusOf(0, view(List.of(), true, 1));
 
-    assertThat(recent.get(view(List.of(), false, 1))).isEmpty();
-    assertThat(recent.get(view(List.of(), true, 0))).isEmpty();
-    assertThat(recent.get(null)).isEmpty();
+    assertThat(recent.get(view(List.of(), false, 1), "ZooKeeper")).isEmpty();
+    assertThat(recent.get(view(List.of(), true, 0), "ZooKeeper")).isEmpty();
+    assertThat(recent.get(null, "ZooKeeper")).isEmpty();
   }
 
   @Test
@@ -114,9 +117,9 @@ class RecentClusterStatusTest {
     whileReading = () -> Uninterruptibles.awaitUninterruptibly(answer);
     try {
       seconds = 10;
-      assertThat(recent.get(view)).isPresent();
+      assertThat(recent.get(view, "ZooKeeper")).isPresent();
       seconds = 200;
-      assertThat(recent.get(view)).isEmpty();
+      assertThat(recent.get(view, "ZooKeeper")).isEmpty();
     } finally {
       answer.countDown();
     }
@@ -132,6 +135,6 @@ class RecentClusterStatusTest {
         };
     seconds = 10;
 
-    await().pollDelay(Duration.ZERO).until(() -> recent.get(view).isEmpty());
+    await().pollDelay(Duration.ZERO).until(() -> recent.get(view, "ZooKeeper").isEmpty());
   }
 }

@@ -24,6 +24,11 @@ public final class InMemoryLayer implements ClusterLayer {
   }
 
   @Override
+  public String stack() {
+    return "memory";
+  }
+
+  @Override
   public boolean comparesLeases() {
     return true;
   }

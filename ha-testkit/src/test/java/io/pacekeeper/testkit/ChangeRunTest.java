@@ -70,6 +70,7 @@ class ChangeRunTest {
               }
               layer.execute(effect);
             },
+            layer.stack(),
             "the store",
             () -> null,
             Duration.ofSeconds(30),

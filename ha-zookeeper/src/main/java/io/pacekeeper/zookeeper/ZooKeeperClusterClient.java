@@ -1,6 +1,5 @@
 package io.pacekeeper.zookeeper;
 
-import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.HaException;
@@ -10,19 +9,19 @@ import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
-import io.pacekeeper.core.document.ConfigDocument;
-import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.runtime.admin.Administration;
 import io.pacekeeper.runtime.admin.StoreConnection;
-import io.pacekeeper.zookeeper.connection.Credentials;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.ClusterFollower;
+import io.pacekeeper.store.Credentials;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.store.BlockingLayer;
+import io.pacekeeper.zookeeper.store.ZooKeeperLayer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -30,17 +29,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to a cluster that lives in ZooKeeper, for tools: reads what is stored and changes
- * what administrators say, and takes no part. Safe for use by several threads. Whatever cannot be
- * done is a {@link HaException} of one sentence.
+ * A tool's connection to a cluster in ZooKeeper: it reads and changes documents, and is no node.
+ * Thread-safe. Every failure is a {@link HaException} of one sentence.
  */
 @ToolApi
-public final class ZooKeeperClusterClient implements AutoCloseable {
-  private static final int MAX_ATTEMPTS = 10;
+public final class ZooKeeperClusterClient implements ClusterClient {
 
   private final ZooKeeperOptions options;
   private final String cluster;
@@ -84,12 +80,17 @@ public final class ZooKeeperClusterClient implements AutoCloseable {
     return new Builder(connectString);
   }
 
-  /** Returns the name of the cluster. */
+  @Override
   public String cluster() {
     return cluster;
   }
 
-  /** Returns whether ZooKeeper lets this connection read the cluster now. */
+  @Override
+  public boolean isOpen() {
+    return access().isOpen();
+  }
+
+  @Override
   public boolean mayRead() {
     return layer.mayRead();
   }
@@ -111,7 +112,7 @@ public final class ZooKeeperClusterClient implements AutoCloseable {
         null);
   }
 
-  /** Returns the connection on which Pacekeeper's own tools carry out verbs. */
+  @Override
   public StoreConnection store() {
     return layer.store();
   }
@@ -124,21 +125,6 @@ public final class ZooKeeperClusterClient implements AutoCloseable {
   /** Returns how nodes are asked to prove that they hold the cluster's credentials. */
   public HostProofs hostProofs() {
     return new HostProofs(options, layer, this);
-  }
-
-  /** Returns all documents of the cluster, read in one session after a sync. */
-  public List<Stored> documents() {
-    return layer.store().read();
-  }
-
-  /** Returns the cluster as its documents show it now. */
-  public ClusterView view() {
-    return layer.store().view();
-  }
-
-  /** Returns the cluster's status now. */
-  public ClusterStatus status() {
-    return view().status();
   }
 
   /**
@@ -173,61 +159,6 @@ public final class ZooKeeperClusterClient implements AutoCloseable {
   }
 
   /**
-   * Changes a document, and tries again when somebody else writes it meanwhile.
-   *
-   * @param key which document
-   * @param absent what it says if it is not there
-   * @param change returns what it is to say; called again with what others wrote. If that is equal
-   *     to what it says, nothing is written
-   * @return whether anything was written
-   * @throws HaException if it cannot be read, or was not written
-   */
-  public <D extends Document> boolean change(DocumentKey key, D absent, UnaryOperator<D> change) {
-    boolean uncertain = false;
-    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-      Stored stored = read(key);
-      D before = stored == null ? absent : readable(stored, absent);
-      D after = change.apply(before);
-      if (after.equals(before)) {
-        return uncertain;
-      }
-      Transaction.Step step =
-          stored == null
-              ? new Transaction.Create(key, after)
-              : new Transaction.Set(key, stored.version(), after);
-      CommitResult result = commit(Transaction.of(step));
-      if (result instanceof CommitResult.Written) {
-        return true;
-      }
-      uncertain |= result instanceof CommitResult.Unknown;
-      layer.store().awaitConnected();
-    }
-    throw new HaException(
-        "%s could not be changed in %s attempts: other clients keep changing it"
-            .formatted(key.path(), MAX_ATTEMPTS));
-  }
-
-  @SuppressWarnings("unchecked")
-  private static <D extends Document> D readable(Stored stored, D absent) {
-    Document document = stored.document();
-    if (document == null || !absent.getClass().isInstance(document)) {
-      throw new HaException(
-          "%s cannot be read, so nothing was changed: %s"
-              .formatted(stored.key().path(), stored.problem()));
-    }
-    return (D) document;
-  }
-
-  /**
-   * Returns a document as it reads now, or null if it is not there.
-   *
-   * @throws HaException if there is no answer
-   */
-  public @Nullable Stored read(DocumentKey key) {
-    return find(documents(), key);
-  }
-
-  /**
    * Puts a node in standby or takes it out, whoever else claims that it be.
    *
    * @param node the node's name; one that the cluster knows
@@ -248,61 +179,33 @@ public final class ZooKeeperClusterClient implements AutoCloseable {
   }
 
   /**
-   * Throws unless the cluster works at a {@link FeatureSet}: what is said with a newer one, nodes
-   * of an older version would not heed.
-   *
-   * @throws HaException if it works at an older one, with what has to be done
-   */
-  public void requireFeatureSet(int needed) {
-    Stored stored = read(DocumentKey.CONFIG);
-    ConfigDocument config = stored == null ? null : stored.as(ConfigDocument.class);
-    if (config != null && config.featureSet() < needed) {
-      throw new HaException(
-          "the cluster is at feature set %s, and this needs %s: upgrade all nodes first"
-              .formatted(config.featureSet(), needed));
-    }
-  }
-
-  /**
    * Throws unless the cluster knows a node.
    *
    * @throws HaException with the nodes that there are
    */
   public void requireNode(String node) {
-    requireNode(node, documents());
-  }
-
-  /**
-   * Has a callback called, from now on, whenever anything may have changed, leases included, and
-   * after each reconnection. It runs on the connection's thread and must return at once: let it
-   * wake up somebody who then reads.
-   */
-  public void watch(Runnable onChange) {
-    layer.store().watch(Objects.requireNonNull(onChange, "onChange"));
-  }
-
-  /** Begins to follow the cluster, by a connection of its own that is to be closed. */
-  public LiveCluster follow() {
-    return new LiveCluster(options, timeout);
-  }
-
-  /** Ends the connection. */
-  @Override
-  public void close() {
-    layer.close();
-  }
-
-  private static void requireNode(String node, List<Stored> documents) {
     TreeSet<String> nodes = new TreeSet<>();
-    documents.stream().map(stored -> stored.key().node()).forEach(nodes::add);
+    documents().stream().map(stored -> stored.key().node()).forEach(nodes::add);
     nodes.remove("");
     if (!nodes.contains(node)) {
       throw new HaException("unknown node " + node + known("nodes", nodes));
     }
   }
 
-  private static @Nullable Stored find(List<Stored> documents, DocumentKey key) {
-    return documents.stream().filter(stored -> stored.key().equals(key)).findFirst().orElse(null);
+  /** Begins to follow the cluster on another connection, which the caller must close. */
+  public LiveCluster follow() {
+    return new LiveCluster(follower());
+  }
+
+  @Override
+  public ClusterFollower follower() {
+    return new ClusterFollower(
+        BlockingLayer.name(options), timeout, filter -> new ZooKeeperLayer(options, filter));
+  }
+
+  @Override
+  public void close() {
+    layer.close();
   }
 
   private static String known(String what, Collection<String> names) {

@@ -14,7 +14,7 @@ import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.zookeeper.connection.Credentials;
+import io.pacekeeper.store.Credentials;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.fixture.LayerUser;
 import io.pacekeeper.zookeeper.fixture.TlsServer;

@@ -343,7 +343,7 @@ class LiveClusterTest {
           .containsExactly(
               Map.entry(
                   "node1",
-                  "node1 has not renewed its lease for 2000 ms or longer: if it does not soon, its"
+                  "node1 has not renewed its lease for 2s or longer: if it does not soon, its"
                       + " services are started elsewhere"));
       assertThat(sight.status().warnings()).containsAll(sight.silent().values());
       write(DocumentKey.lease(name(1)), lease(1, lease));

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HostDocument;
 import io.pacekeeper.core.document.Transaction.Create;
-import io.pacekeeper.zookeeper.connection.Credentials;
+import io.pacekeeper.store.Credentials;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import io.pacekeeper.zookeeper.fixture.LayerUser;

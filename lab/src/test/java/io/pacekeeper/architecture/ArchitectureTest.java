@@ -36,6 +36,7 @@ class ArchitectureTest {
   private static final String MICROMETER = "io.pacekeeper.micrometer..";
   private static final String SPRING = "io.pacekeeper.spring..";
   private static final String RUNTIME = "io.pacekeeper.runtime..";
+  private static final String STORE = "io.pacekeeper.store..";
   private static final String ZOOKEEPER = "io.pacekeeper.zookeeper..";
   private static final String TESTKIT = "io.pacekeeper.testkit..";
   private static final String CLI = "io.pacekeeper.cli..";
@@ -75,6 +76,7 @@ class ArchitectureTest {
             MICROMETER,
             SPRING,
             RUNTIME,
+            STORE,
             ZOOKEEPER,
             TESTKIT,
             CLI,
@@ -180,6 +182,22 @@ class ArchitectureTest {
         .check(CLASSES);
   }
 
+  /** Only the commands that start, check or protect a ZooKeeper may know it. */
+  @Test
+  void pkWorksWithAnyStore() {
+    noClasses()
+        .that()
+        .resideInAPackage(CLI)
+        .and()
+        .resideOutsideOfPackages("..cli.demo", "..cli.access")
+        .and()
+        .haveSimpleNameNotStartingWith("ZooKeeper")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(ZOOKEEPER, "org.apache.zookeeper..")
+        .check(CLASSES);
+  }
+
   @Test
   void micrometerIsKnownToItsModuleToTheOneForSpringAndToPkAlone() {
     noClasses()
@@ -203,10 +221,10 @@ class ArchitectureTest {
   }
 
   @Test
-  void jacksonIsKnownToTheZooKeeperLayerAndTheToolsAlone() {
+  void jacksonIsKnownToTheStoresAndTheToolsAlone() {
     noClasses()
         .that()
-        .resideOutsideOfPackages(ZOOKEEPER, CLI, WEB)
+        .resideOutsideOfPackages(STORE, ZOOKEEPER, CLI, WEB)
         .should()
         .dependOnClassesThat()
         .resideInAPackage("com.fasterxml..")
@@ -252,6 +270,8 @@ class ArchitectureTest {
         .definedBy(SPRING)
         .layer("runtime")
         .definedBy(RUNTIME)
+        .layer("store")
+        .definedBy(STORE)
         .layer("zookeeper")
         .definedBy(ZOOKEEPER)
         .layer("testkit")
@@ -271,15 +291,17 @@ class ArchitectureTest {
         .whereLayer("agents")
         .mayOnlyAccessLayers("api", "core", "runtime")
         .whereLayer("web")
-        .mayOnlyAccessLayers("api", "policy", "core", "runtime", "zookeeper")
+        .mayOnlyAccessLayers("api", "policy", "core", "runtime", "store")
         .whereLayer("micrometer")
         .mayOnlyAccessLayers("api")
         .whereLayer("spring")
         .mayOnlyAccessLayers("api", "micrometer", "runtime", "zookeeper", "web")
         .whereLayer("runtime")
         .mayOnlyAccessLayers("api", "policy", "core")
-        .whereLayer("zookeeper")
+        .whereLayer("store")
         .mayOnlyAccessLayers("api", "policy", "core", "runtime")
+        .whereLayer("zookeeper")
+        .mayOnlyAccessLayers("api", "policy", "core", "runtime", "store")
         .whereLayer("testkit")
         .mayOnlyAccessLayers("api", "policy", "core", "runtime")
         .whereLayer("programs")

@@ -23,6 +23,7 @@ class SourcesTest {
           "ha-policy",
           "ha-core",
           "ha-runtime",
+          "ha-store",
           "ha-zookeeper",
           "ha-testkit",
           "ha-simulator",

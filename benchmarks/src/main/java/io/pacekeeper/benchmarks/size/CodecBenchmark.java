@@ -2,8 +2,8 @@ package io.pacekeeper.benchmarks.size;
 
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.zookeeper.json.DocumentFormat;
-import io.pacekeeper.zookeeper.json.JsonReader;
+import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.JsonReader;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

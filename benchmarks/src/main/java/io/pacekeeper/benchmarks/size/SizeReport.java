@@ -1,8 +1,8 @@
 package io.pacekeeper.benchmarks.size;
 
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.store.json.DocumentFormat;
 import io.pacekeeper.zookeeper.json.DocumentChunks;
-import io.pacekeeper.zookeeper.json.DocumentFormat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -11,6 +11,7 @@ import io.pacekeeper.core.document.AccessDocument.Role;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.zookeeper.ClusterAccess;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.io.PrintWriter;
@@ -50,6 +51,16 @@ public final class AccessCommand extends CommandGroup {
             : "; %s access lists rewritten".formatted(lists);
   }
 
+  /** Connects to the cluster. Roles and proofs are built on ZooKeeper's access lists. */
+  static ZooKeeperClusterClient connect(RootCommand pk) {
+    ClusterClient client = pk.connect();
+    if (client instanceof ZooKeeperClusterClient zooKeeper) {
+      return zooKeeper;
+    }
+    client.close();
+    throw new HaException("this command works only with ZooKeeper: use the tools of your store");
+  }
+
   /** {@code pk access list}. */
   @Command(name = "list", description = "Shows the role of each user.")
   static final class Listing implements Callable<Integer> {
@@ -58,7 +69,7 @@ public final class AccessCommand extends CommandGroup {
 
     @Override
     public Integer call() {
-      try (ZooKeeperClusterClient client = parent.pk.connect()) {
+      try (ZooKeeperClusterClient client = connect(parent.pk)) {
         PrintWriter out = spec.commandLine().getOut();
         ClusterAccess access = client.access();
         if (access.isOpen()) {
@@ -123,7 +134,7 @@ public final class AccessCommand extends CommandGroup {
     @Override
     public Integer call() throws Exception {
       Role wanted = role(role);
-      try (ZooKeeperClusterClient client = parent.pk.connect()) {
+      try (ZooKeeperClusterClient client = connect(parent.pk)) {
         // Before anybody is asked for a password in vain.
         client.access().roles();
         char[] password =
@@ -174,7 +185,7 @@ public final class AccessCommand extends CommandGroup {
 
     @Override
     public Integer call() throws Exception {
-      try (ZooKeeperClusterClient client = parent.pk.connect()) {
+      try (ZooKeeperClusterClient client = connect(parent.pk)) {
         ChangeNote note = CommandAuthor.note(spec, user);
         ClusterAccess.Change change =
             CommandInput.checked(() -> client.access().revoke(user, note));
@@ -214,7 +225,7 @@ public final class AccessCommand extends CommandGroup {
 
     @Override
     public Integer call() throws Exception {
-      try (ZooKeeperClusterClient client = parent.pk.connect()) {
+      try (ZooKeeperClusterClient client = connect(parent.pk)) {
         boolean open = client.access().isOpen();
         if (open && !force) {
           requireProofs(client);

@@ -57,7 +57,7 @@ public final class HostCommand extends CommandGroup {
     @Override
     public Integer call() throws InterruptedException {
       Duration limit = CommandInput.duration("--wait", timeout);
-      try (ZooKeeperClusterClient client = parent.pk.connect()) {
+      try (ZooKeeperClusterClient client = AccessCommand.connect(parent.pk)) {
         List<HostProofs.Result> results = new ArrayList<>();
         client.hostProofs().ask(nodes, CommandAuthor.name(), limit, results::add);
         results.sort(Comparator.comparingInt(result -> nodes.indexOf(result.node())));

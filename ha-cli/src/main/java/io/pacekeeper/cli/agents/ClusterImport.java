@@ -24,8 +24,8 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient.CommitResult;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.ClusterClient.WriteResult;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -78,7 +78,7 @@ public final class ClusterImport implements Callable<Integer> {
     }
     RootCommand pk = (RootCommand) spec.root().userObject();
     String name = pk.settings().cluster();
-    try (ZooKeeperClusterClient client = name == null ? pk.connect() : pk.connectToNew(name)) {
+    try (ClusterClient client = name == null ? pk.connect() : pk.connectToNew(name)) {
       write(client, imported, out);
     }
     return ExitStatus.DONE;
@@ -89,7 +89,7 @@ public final class ClusterImport implements Callable<Integer> {
     lines.forEach(line -> out.println("  * " + line));
   }
 
-  private void write(ZooKeeperClusterClient client, ImportedCluster imported, PrintWriter out) {
+  private void write(ClusterClient client, ImportedCluster imported, PrintWriter out) {
     List<Stored> documents = client.documents();
     ClusterView view = ClusterView.of(documents, Instant.now());
     Map<DocumentKey, Stored> stored = Maps.uniqueIndex(documents, Stored::key);
@@ -118,7 +118,7 @@ public final class ClusterImport implements Callable<Integer> {
                 steps.add(new Transaction.Create(key, settings));
               }
             });
-    if (!(client.commit(new Transaction(steps)) instanceof CommitResult.Written)) {
+    if (client.write(new Transaction(steps)) != WriteResult.WRITTEN) {
       throw new HaException(
           "the cluster changed, or did not answer: see pk resource config, and try again");
     }

@@ -3,13 +3,13 @@ package io.pacekeeper.cli.agents;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.cli.shared.CommandInput;
-import io.pacekeeper.cli.shared.ConnectionSettings;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.LocalHost;
 import io.pacekeeper.cli.shared.Logging;
 import io.pacekeeper.cli.shared.RootCommand;
+import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.runtime.external.AgentSettings;
-import io.pacekeeper.zookeeper.ZooKeeperNode;
+import io.pacekeeper.store.StoreSettings;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -90,7 +90,7 @@ public final class HostRun implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ConnectionSettings connection = ((RootCommand) spec.root().userObject()).settings();
+    StoreSettings connection = ((RootCommand) spec.root().userObject()).settings();
     if (connection.credentials() == null && !noCredentials) {
       throw new HaException(
           "without credentials, anyone who reaches ZooKeeper can run programs on this host:"
@@ -136,21 +136,24 @@ public final class HostRun implements Callable<Integer> {
     return address;
   }
 
-  private ZooKeeperNode.Builder builder(ConnectionSettings connection) {
+  private NodeBuilder<?> builder(StoreSettings connection) {
+    if (connection.cluster() == null) {
+      throw new HaException(
+          "the cluster has no name: use --cluster NAME, or set PACEKEEPER_CLUSTER");
+    }
     String name = node == null ? LocalHost.name() : node;
     if (name == null) {
       throw new HaException("the name of this host is unknown: give one with --node");
     }
     Path place = new AgentSettings(true, folder).root();
     return connection
-        .node()
+        .provider()
+        .node(connection, CommandInput.duration("--session-timeout", sessionTimeout), place)
         .node(name)
         .application("pk-host", 1)
         .hostAgents(true)
         .agentFolder(place)
-        .companionLog(place)
         .lease(CommandInput.duration("--lease", lease))
-        .sessionTimeout(CommandInput.duration("--session-timeout", sessionTimeout))
         .drainTimeout(CommandInput.duration("--drain-timeout", drainTimeout));
   }
 }

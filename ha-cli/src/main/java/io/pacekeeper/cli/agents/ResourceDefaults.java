@@ -8,7 +8,7 @@ import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.document.ConfigDocument;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -71,7 +71,7 @@ public final class ResourceDefaults implements Callable<Integer> {
           "changed the defaults",
           (edit, view) -> edit.set(ConfigDocument.ADMINISTRATOR, wanted));
     }
-    try (ZooKeeperClusterClient client = ConfigEdit.connect(spec)) {
+    try (ClusterClient client = ConfigEdit.connect(spec)) {
       Map<String, String> all =
           new ConfigEdit(ClusterLookup.config(client.view()))
               .settings(ConfigDocument.ADMINISTRATOR);

@@ -4,7 +4,7 @@ import io.pacekeeper.cli.agents.ClusterImport;
 import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.RootCommand;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -34,7 +34,7 @@ public final class ClusterCommand extends CommandGroup {
     return pk;
   }
 
-  ZooKeeperClusterClient connect() {
+  ClusterClient connect() {
     return pk.connect();
   }
 

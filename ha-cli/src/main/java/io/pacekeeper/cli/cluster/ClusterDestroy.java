@@ -1,5 +1,7 @@
 package io.pacekeeper.cli.cluster;
 
+import static io.pacekeeper.store.ClusterClient.MAX_ATTEMPTS;
+
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.ExitStatus;
@@ -10,8 +12,8 @@ import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.Participation;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient.CommitResult;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.ClusterClient.WriteResult;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +41,6 @@ import picocli.CommandLine.Spec;
             + " except the leases, the terms of its DCs and its access lists. This cannot be"
             + " undone.")
 final class ClusterDestroy implements Callable<Integer> {
-  private static final int MAX_ATTEMPTS = 10;
 
   @Spec private CommandSpec spec;
   @ParentCommand private ClusterCommand parent;
@@ -52,7 +53,7 @@ final class ClusterDestroy implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     Duration limit = wait.duration();
-    try (ZooKeeperClusterClient client = parent.connect()) {
+    try (ClusterClient client = parent.connect()) {
       PrintWriter out = spec.commandLine().getOut();
       ClusterSnapshot snapshot = ClusterSnapshot.of(client);
       snapshot.config();
@@ -86,8 +87,7 @@ final class ClusterDestroy implements Callable<Integer> {
   }
 
   /** Tells every node to leave, and lets no other join. */
-  private static Set<String> stopAll(
-      ZooKeeperClusterClient client, ChangeNote note, PrintWriter out) {
+  private static Set<String> stopAll(ClusterClient client, ChangeNote note, PrintWriter out) {
     Set<String> stopping = new LinkedHashSet<>();
     ParticipationChange.change(
         client,
@@ -117,7 +117,7 @@ final class ClusterDestroy implements Callable<Integer> {
   }
 
   /** Deletes the configuration last, because it keeps nodes from joining if this is interrupted. */
-  private static void delete(ZooKeeperClusterClient client, PrintWriter out) {
+  private static void delete(ClusterClient client, PrintWriter out) {
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       ClusterSnapshot snapshot = ClusterSnapshot.of(client);
       Stored config = snapshot.storedConfig();
@@ -128,13 +128,13 @@ final class ClusterDestroy implements Callable<Integer> {
       boolean done = true;
       for (String node : withTraces(snapshot)) {
         Transaction removal = NodeRemoval.transaction(snapshot, node);
-        boolean removed = removal == null || client.commit(removal) instanceof CommitResult.Written;
+        boolean removed = removal == null || client.write(removal) == WriteResult.WRITTEN;
         done &= removed;
         if (removed) {
           out.println(node + ": removed");
         }
       }
-      if (done && client.commit(last(snapshot, config)) instanceof CommitResult.Written) {
+      if (done && client.write(last(snapshot, config)) == WriteResult.WRITTEN) {
         return;
       }
     }

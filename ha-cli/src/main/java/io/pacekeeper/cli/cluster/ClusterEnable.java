@@ -5,7 +5,7 @@ import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.NodeSelection;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -30,7 +30,7 @@ abstract class ClusterEnable implements Callable<Integer> {
   @Override
   public final Integer call() {
     nodes.requireGiven(spec);
-    try (ZooKeeperClusterClient client = parent.connect()) {
+    try (ClusterClient client = parent.connect()) {
       ClusterSnapshot snapshot = ClusterSnapshot.of(client);
       List<String> names = snapshot.select(nodes);
       client.requireFeatureSet(ClusterStart.NEEDED);

@@ -14,7 +14,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HostDocument;
 import io.pacekeeper.core.document.Participation;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -65,7 +65,7 @@ final class ClusterNode extends CommandGroup {
     public Integer call() throws InterruptedException {
       Duration limit = wait.duration();
       CommandInput.checked(() -> Names.requireValid("node", node));
-      try (ZooKeeperClusterClient client = parent.cluster.connect()) {
+      try (ClusterClient client = parent.cluster.connect()) {
         PrintWriter out = spec.commandLine().getOut();
         client.requireFeatureSet(ClusterStart.NEEDED);
         ChangeNote note = CommandAuthor.note(spec, "node add " + node);
@@ -88,7 +88,7 @@ final class ClusterNode extends CommandGroup {
       return ExitStatus.DONE;
     }
 
-    private void add(ZooKeeperClusterClient client, ChangeNote note) {
+    private void add(ClusterClient client, ChangeNote note) {
       ParticipationChange.change(
           client,
           config -> {
@@ -167,7 +167,7 @@ final class ClusterNode extends CommandGroup {
     @Override
     public Integer call() throws InterruptedException {
       Duration limit = wait.duration();
-      try (ZooKeeperClusterClient client = parent.cluster.connect()) {
+      try (ClusterClient client = parent.cluster.connect()) {
         PrintWriter out = spec.commandLine().getOut();
         ClusterSnapshot snapshot = ClusterSnapshot.of(client);
         Stored lease = snapshot.stored(DocumentKey.lease(node));
@@ -229,8 +229,7 @@ final class ClusterNode extends CommandGroup {
       }
     }
 
-    private void confirm(ZooKeeperClusterClient client, PrintWriter out)
-        throws InterruptedException {
+    private void confirm(ClusterClient client, PrintWriter out) throws InterruptedException {
       ManualConfirmation confirmation = new ManualConfirmation(client, node);
       out.println(
           "%s: unclean; checking for %s ms whether it renews its lease"

@@ -1,5 +1,7 @@
 package io.pacekeeper.cli.cluster;
 
+import static io.pacekeeper.store.ClusterClient.MAX_ATTEMPTS;
+
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.Names;
 import io.pacekeeper.cli.shared.CommandAuthor;
@@ -14,8 +16,8 @@ import io.pacekeeper.core.document.Participation;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.protocol.FeatureSet;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient.CommitResult;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.ClusterClient.WriteResult;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +43,6 @@ import picocli.CommandLine.Spec;
       "Their JVMs wait for pk cluster start unless you use --enable or --start."
     })
 final class ClusterSetup implements Callable<Integer> {
-  private static final int MAX_ATTEMPTS = 10;
 
   @Spec private CommandSpec spec;
   @ParentCommand private ClusterCommand parent;
@@ -66,7 +67,7 @@ final class ClusterSetup implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     Duration limit = wait.duration();
     requireNames();
-    try (ZooKeeperClusterClient client = parent.pk().connectToNew(name)) {
+    try (ClusterClient client = parent.pk().connectToNew(name)) {
       PrintWriter out = spec.commandLine().getOut();
       ChangeNote note = CommandAuthor.note(spec, "setup of " + String.join(", ", nodes));
       boolean made = setUp(client, note);
@@ -102,7 +103,7 @@ final class ClusterSetup implements Callable<Integer> {
   }
 
   /** Returns whether it made the cluster; false if somebody began to, with the same nodes. */
-  private boolean setUp(ZooKeeperClusterClient client, ChangeNote note) {
+  private boolean setUp(ClusterClient client, ChangeNote note) {
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       ClusterSnapshot snapshot = ClusterSnapshot.of(client);
       if (snapshot.storedConfig() != null) {
@@ -111,9 +112,9 @@ final class ClusterSetup implements Callable<Integer> {
       }
       requireNobody(snapshot);
       ConfigDocument config = config(snapshot, note);
-      CommitResult result =
-          client.commit(Transaction.of(new Transaction.Create(DocumentKey.CONFIG, config)));
-      if (result instanceof CommitResult.Written) {
+      WriteResult result =
+          client.write(Transaction.of(new Transaction.Create(DocumentKey.CONFIG, config)));
+      if (result == WriteResult.WRITTEN) {
         return true;
       }
       Stored stored = client.read(DocumentKey.CONFIG);
@@ -126,8 +127,7 @@ final class ClusterSetup implements Callable<Integer> {
   }
 
   /** A cluster of these nodes that nobody has been in is one of which the setup was interrupted. */
-  private void continueWith(
-      ZooKeeperClusterClient client, ClusterSnapshot snapshot, ChangeNote note) {
+  private void continueWith(ClusterClient client, ClusterSnapshot snapshot, ChangeNote note) {
     ConfigDocument config = snapshot.config();
     SortedMap<String, Integer> listed = config.nodes();
     if (listed == null) {

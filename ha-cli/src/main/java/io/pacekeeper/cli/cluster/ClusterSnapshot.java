@@ -13,7 +13,7 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ final class ClusterSnapshot {
     read.forEach(stored -> documents.put(stored.key(), stored));
   }
 
-  static ClusterSnapshot of(ZooKeeperClusterClient client) {
+  static ClusterSnapshot of(ClusterClient client) {
     return new ClusterSnapshot(client.cluster(), client.documents());
   }
 

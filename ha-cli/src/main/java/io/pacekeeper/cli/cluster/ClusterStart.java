@@ -3,7 +3,7 @@ package io.pacekeeper.cli.cluster;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.NodeSelection;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -33,7 +33,7 @@ abstract class ClusterStart implements Callable<Integer> {
   public final Integer call() throws InterruptedException {
     nodes.requireGiven(spec);
     Duration limit = wait.duration();
-    try (ZooKeeperClusterClient client = parent.connect()) {
+    try (ClusterClient client = parent.connect()) {
       List<String> names = ClusterSnapshot.of(client).select(nodes);
       client.requireFeatureSet(NEEDED);
       String what = spec.name() + " " + String.join(", ", names);

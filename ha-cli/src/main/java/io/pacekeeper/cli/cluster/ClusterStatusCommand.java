@@ -5,7 +5,7 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.HostDocument;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -28,7 +28,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    try (ZooKeeperClusterClient client = parent.connect()) {
+    try (ClusterClient client = parent.connect()) {
       ClusterSnapshot snapshot = ClusterSnapshot.of(client);
       ConfigDocument config = snapshot.config();
       PrintWriter out = spec.commandLine().getOut();

@@ -8,8 +8,8 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.LeaseObservation;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient.CommitResult;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.ClusterClient.WriteResult;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
  * renewed for its length and margin.
  */
 final class LeaseExpiryWait {
-  private final ZooKeeperClusterClient client;
+  private final ClusterClient client;
   private final PrintWriter out;
   private final Semaphore changes = new Semaphore(0);
   private final Map<String, LeaseObservation> seen = new TreeMap<>();
@@ -37,7 +37,7 @@ final class LeaseExpiryWait {
    * @param stopping the nodes of which it tells when they have stopped, beside those that it has to
    *     wait for
    */
-  LeaseExpiryWait(ZooKeeperClusterClient client, Set<String> stopping, PrintWriter out) {
+  LeaseExpiryWait(ClusterClient client, Set<String> stopping, PrintWriter out) {
     this.client = client;
     this.out = out;
     this.untold = new LinkedHashSet<>(stopping);
@@ -106,15 +106,15 @@ final class LeaseExpiryWait {
               .formatted(node, node));
     }
     LeaseDocument ended = held == null ? LeaseDocument.ofNobody(config.options().maxLease()) : held;
-    CommitResult result =
-        client.commit(
+    WriteResult result =
+        client.write(
             Transaction.of(
                     new Transaction.Set(
                         DocumentKey.lease(node),
                         lease.version(),
                         ended.with(LeaseDocument.State.REVOKED)))
                 .restingOn(lease));
-    if (result instanceof CommitResult.Written) {
+    if (result == WriteResult.WRITTEN) {
       out.println(node + ": its lease was not renewed, and has been revoked");
       untold.remove(node);
     }

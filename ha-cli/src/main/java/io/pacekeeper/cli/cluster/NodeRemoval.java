@@ -1,5 +1,7 @@
 package io.pacekeeper.cli.cluster;
 
+import static io.pacekeeper.store.ClusterClient.MAX_ATTEMPTS;
+
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -11,8 +13,8 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient.CommitResult;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.ClusterClient.WriteResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -24,13 +26,12 @@ import org.jspecify.annotations.Nullable;
  * record are left to the DC, which knows when they can go.
  */
 final class NodeRemoval {
-  private static final int MAX_ATTEMPTS = 10;
 
-  private final ZooKeeperClusterClient client;
+  private final ClusterClient client;
   private final String node;
   private final ChangeNote note;
 
-  NodeRemoval(ZooKeeperClusterClient client, String node, ChangeNote note) {
+  NodeRemoval(ClusterClient client, String node, ChangeNote note) {
     this.client = client;
     this.node = node;
     this.note = note;
@@ -51,7 +52,7 @@ final class NodeRemoval {
       ClusterSnapshot snapshot = ClusterSnapshot.of(client);
       requireOver(snapshot, force);
       Transaction removal = transaction(snapshot, node);
-      if (removal == null || client.commit(removal) instanceof CommitResult.Written) {
+      if (removal == null || client.write(removal) == WriteResult.WRITTEN) {
         return;
       }
     }

@@ -5,7 +5,7 @@ import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Participation;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.util.Collection;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -63,10 +63,7 @@ final class ParticipationChange {
 
   /** Has the JVMs of these nodes take part or not, all in one change. */
   static void want(
-      ZooKeeperClusterClient client,
-      Collection<NodeSnapshot> snapshot,
-      boolean started,
-      ChangeNote note) {
+      ClusterClient client, Collection<NodeSnapshot> snapshot, boolean started, ChangeNote note) {
     change(
         client,
         config -> {
@@ -82,7 +79,7 @@ final class ParticipationChange {
    * @return whether anything was written
    */
   @SuppressWarnings("ReferenceEquality") // Any other that says the same was read.
-  static boolean change(ZooKeeperClusterClient client, UnaryOperator<ConfigDocument> change) {
+  static boolean change(ClusterClient client, UnaryOperator<ConfigDocument> change) {
     ConfigDocument absent = ConfigDocument.EMPTY.withNodes(null);
     return client.change(
         DocumentKey.CONFIG,

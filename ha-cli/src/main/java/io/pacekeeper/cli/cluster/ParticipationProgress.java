@@ -4,7 +4,7 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.HostDocument;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ final class ParticipationProgress {
   private static final Duration LASTS = Duration.ofSeconds(1);
   private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
 
-  private final ZooKeeperClusterClient client;
+  private final ClusterClient client;
   private final PrintWriter out;
   private final ChangeNote note;
   private final Semaphore changes = new Semaphore(0);
@@ -46,7 +46,7 @@ final class ParticipationProgress {
 
   private final List<String> failed = new ArrayList<>();
 
-  ParticipationProgress(ZooKeeperClusterClient client, PrintWriter out, ChangeNote note) {
+  ParticipationProgress(ClusterClient client, PrintWriter out, ChangeNote note) {
     this.client = client;
     this.out = out;
     this.note = note;

@@ -11,7 +11,7 @@ import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SortedMap;
@@ -27,8 +27,7 @@ final class ConfigChange {
    *
    * @throws HaException for the first invalid setting
    */
-  static ConfigDocument of(
-      ZooKeeperClusterClient client, ConfigDocument before, ConfigFile wanted) {
+  static ConfigDocument of(ClusterClient client, ConfigDocument before, ConfigFile wanted) {
     ClusterView view = client.view();
     SortedMap<String, String> properties = new TreeMap<>(wanted.properties());
     DeclaredProperties.ofAdministrators(before)

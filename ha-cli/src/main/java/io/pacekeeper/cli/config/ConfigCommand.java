@@ -13,8 +13,8 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient.CommitResult;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.ClusterClient.WriteResult;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ public final class ConfigCommand extends CommandGroup {
 
   /** The configuration as it is stored. */
   private record Current(@Nullable Stored stored, ConfigDocument config, ConfigFile file) {
-    static Current of(ZooKeeperClusterClient client) {
+    static Current of(ClusterClient client) {
       Stored stored = client.read(DocumentKey.CONFIG);
       ConfigDocument read = stored == null ? null : stored.as(ConfigDocument.class);
       if (stored != null && read == null) {
@@ -70,7 +70,7 @@ public final class ConfigCommand extends CommandGroup {
 
     @Override
     public Integer call() {
-      try (ZooKeeperClusterClient client = parent.pk.connect()) {
+      try (ClusterClient client = parent.pk.connect()) {
         spec.commandLine().getOut().println(Current.of(client).file().toJson());
       }
       return ExitStatus.DONE;
@@ -92,7 +92,7 @@ public final class ConfigCommand extends CommandGroup {
     @Override
     public Integer call() {
       ConfigFile wanted = ConfigFile.read(file);
-      try (ZooKeeperClusterClient client = parent.pk.connect()) {
+      try (ClusterClient client = parent.pk.connect()) {
         requireCluster(file, wanted, client);
         List<String> differences = differences(Current.of(client).file(), wanted);
         PrintWriter out = spec.commandLine().getOut();
@@ -106,7 +106,7 @@ public final class ConfigCommand extends CommandGroup {
     }
   }
 
-  private static void requireCluster(Path file, ConfigFile wanted, ZooKeeperClusterClient client) {
+  private static void requireCluster(Path file, ConfigFile wanted, ClusterClient client) {
     if (!wanted.cluster().equals(client.cluster())) {
       throw new HaException(
           "%s belongs to cluster %s, not to %s"
@@ -157,7 +157,7 @@ public final class ConfigCommand extends CommandGroup {
     @Override
     public final Integer call() {
       ConfigFile read = ConfigFile.read(file);
-      try (ZooKeeperClusterClient client = parent.pk.connectToUpToDate()) {
+      try (ClusterClient client = parent.pk.connectToUpToDate()) {
         requireCluster(file, read, client);
         Current current = Current.of(client);
         if (requiresNewest() && current.file().version() != read.version()) {
@@ -194,22 +194,22 @@ public final class ConfigCommand extends CommandGroup {
       out.println("Nothing changed.");
     }
 
-    private void write(ZooKeeperClusterClient client, Current current, ConfigDocument changed) {
+    private void write(ClusterClient client, Current current, ConfigDocument changed) {
       ChangeNote note = CommandAuthor.note(spec, "applied " + file.getFileName());
       ConfigDocument noted = changed.with(note);
       Stored stored = current.stored();
-      CommitResult result =
-          client.commit(
+      WriteResult result =
+          client.write(
               Transaction.of(
                   stored == null
                       ? new Transaction.Create(DocumentKey.CONFIG, noted)
                       : new Transaction.Set(DocumentKey.CONFIG, stored.version(), noted)));
-      if (result instanceof CommitResult.Written) {
+      if (result == WriteResult.WRITTEN) {
         return;
       }
       Current now = Current.of(client);
       if (!now.config().equals(noted)) {
-        if (result instanceof CommitResult.Unknown) {
+        if (result == WriteResult.UNKNOWN) {
           throw new HaException(
               "the connection was lost, so it is not known whether the file was applied; check with"
                   + " pk config diff "

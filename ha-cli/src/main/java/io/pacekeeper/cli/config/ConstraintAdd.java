@@ -19,7 +19,7 @@ import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -188,7 +188,7 @@ final class ConstraintAdd {
       CommandSpec spec, String of, String on, String id, AddedConstraint added) {
     CommandInput.checked(() -> Names.requireValid("constraint", id));
     RootCommand pk = (RootCommand) spec.root().userObject();
-    try (ZooKeeperClusterClient client = pk.connectToUpToDate()) {
+    try (ClusterClient client = pk.connectToUpToDate()) {
       ClusterView view = client.view();
       ResourceTarget target = ResourceTarget.of(view, of);
       ResourceTarget whole = target.whole(view);

@@ -16,7 +16,7 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +52,7 @@ public final class ConstraintCommand extends CommandGroup {
     super("list");
   }
 
-  ZooKeeperClusterClient connect() {
+  ClusterClient connect() {
     return pk.connect();
   }
 
@@ -159,7 +159,7 @@ public final class ConstraintCommand extends CommandGroup {
     public Integer call() {
       // What is not possible is said before anybody is asked for anything.
       location(id, Instant.now());
-      try (ZooKeeperClusterClient client = parent.parent.pk.connectToUpToDate()) {
+      try (ClusterClient client = parent.parent.pk.connectToUpToDate()) {
         ClusterView view = client.view();
         // Nodes of every version heed the constraint of a group's first member.
         String of = ResourceTarget.of(view, resource).first().id();

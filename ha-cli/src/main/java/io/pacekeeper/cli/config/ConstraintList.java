@@ -8,7 +8,7 @@ import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.util.HashSet;
 import java.util.List;
@@ -51,7 +51,7 @@ final class ConstraintList implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    try (ZooKeeperClusterClient client = parent.connect()) {
+    try (ClusterClient client = parent.connect()) {
       ClusterView view = client.view();
       List<ConstraintEntry> all = selected(view);
       PrintWriter out = spec.commandLine().getOut();

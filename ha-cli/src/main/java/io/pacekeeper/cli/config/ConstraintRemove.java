@@ -12,7 +12,7 @@ import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -39,7 +39,7 @@ final class ConstraintRemove implements Callable<Integer> {
   public Integer call() {
     ChangeNote note = CommandAuthor.note(spec, "constraints removed: " + String.join(", ", ids));
     RootCommand pk = (RootCommand) spec.root().userObject();
-    try (ZooKeeperClusterClient client = pk.connectToUpToDate()) {
+    try (ClusterClient client = pk.connectToUpToDate()) {
       ClusterView view = client.view();
       ConfigDocument config = ClusterLookup.config(view);
       requireKnown(ConstraintEntry.of(view));

@@ -14,7 +14,7 @@ import io.pacekeeper.core.cib.IneffectiveSettings;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.List;
@@ -66,7 +66,7 @@ public final class PropertyCommand extends CommandGroup {
     @Override
     public Integer call() {
       Collection<ClusterProperty> named = named(names);
-      try (ZooKeeperClusterClient client = parent.pk.connect()) {
+      try (ClusterClient client = parent.pk.connect()) {
         ClusterView view = client.view();
         ConfigDocument config = ClusterLookup.config(view);
         ClusterOptions options = config.options();

@@ -10,7 +10,7 @@ import io.pacekeeper.core.cib.Tickets;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.SortedMap;
@@ -52,7 +52,7 @@ public final class TicketCommand extends CommandGroup {
 
     @Override
     public Integer call() {
-      try (ZooKeeperClusterClient client = parent.pk.connect()) {
+      try (ClusterClient client = parent.pk.connect()) {
         ClusterView view = client.view();
         ConfigDocument config = ClusterLookup.config(view);
         SortedMap<String, List<String>> known = Tickets.known(view.cib());

@@ -12,7 +12,7 @@ import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,7 +85,7 @@ public final class FenceCommand extends CommandGroup {
     @Override
     public Integer call() throws InterruptedException {
       Duration limit = timeout == null ? null : CommandInput.duration("--wait", timeout);
-      try (ZooKeeperClusterClient client = parent.pk.connect()) {
+      try (ClusterClient client = parent.pk.connect()) {
         ManualFencing request = new ManualFencing(client, node, spec.commandLine().getOut());
         FencingDocument.Request put = request.put(action.wanted(), CommandAuthor.name());
         if (limit != null) {
@@ -107,7 +107,7 @@ public final class FenceCommand extends CommandGroup {
 
     @Override
     public Integer call() {
-      try (ZooKeeperClusterClient client = parent.pk.connect()) {
+      try (ClusterClient client = parent.pk.connect()) {
         new ManualFencing(client, node, spec.commandLine().getOut()).withdraw();
       }
       return ExitStatus.DONE;
@@ -127,7 +127,7 @@ public final class FenceCommand extends CommandGroup {
 
     @Override
     public Integer call() {
-      try (ZooKeeperClusterClient client = parent.pk.connect()) {
+      try (ClusterClient client = parent.pk.connect()) {
         SortedMap<Instant, String> lines = new TreeMap<>();
         for (Stored stored : client.documents()) {
           String name = stored.key().node();
@@ -227,7 +227,7 @@ public final class FenceCommand extends CommandGroup {
     @Override
     public Integer call() throws InterruptedException {
       PrintWriter out = spec.commandLine().getOut();
-      try (ZooKeeperClusterClient client = parent.pk.connect()) {
+      try (ClusterClient client = parent.pk.connect()) {
         ManualConfirmation confirmation = new ManualConfirmation(client, node);
         long millis = confirmation.watchFor().toMillis();
         if (!force

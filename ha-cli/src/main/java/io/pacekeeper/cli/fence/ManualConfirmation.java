@@ -13,8 +13,8 @@ import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient.CommitResult;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.ClusterClient.WriteResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,10 +32,10 @@ public final class ManualConfirmation {
   /** What the lease's own period leaves out: a slow server, a slow disk. */
   private static final Duration GRACE = Duration.ofMillis(500);
 
-  private final ZooKeeperClusterClient client;
+  private final ClusterClient client;
   private final String node;
 
-  public ManualConfirmation(ZooKeeperClusterClient client, String node) {
+  public ManualConfirmation(ClusterClient client, String node) {
     this.client = client;
     this.node = node;
   }
@@ -74,8 +74,7 @@ public final class ManualConfirmation {
     if (member != null && shown != null && shown.incarnation().equals(lease.incarnation())) {
       steps.add(new Transaction.Delete(member.key(), member.version()));
     }
-    if (!(client.commit(new Transaction(steps).restingOn(seen.stored()))
-        instanceof CommitResult.Written)) {
+    if (client.write(new Transaction(steps).restingOn(seen.stored())) != WriteResult.WRITTEN) {
       throw new HaException(
           "nothing was confirmed: the data of "
               + node

@@ -1,5 +1,7 @@
 package io.pacekeeper.cli.fence;
 
+import static io.pacekeeper.store.ClusterClient.MAX_ATTEMPTS;
+
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.cli.shared.DisplayText;
@@ -16,8 +18,8 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.fencing.FencingSetup;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient.CommitResult;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.ClusterClient.WriteResult;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,13 +36,12 @@ import org.jspecify.annotations.Nullable;
  * must end up dead; otherwise its process, by way of its lease and its companion.
  */
 final class ManualFencing {
-  private static final int MAX_ATTEMPTS = 10;
 
-  private final ZooKeeperClusterClient client;
+  private final ClusterClient client;
   private final String node;
   private final PrintWriter out;
 
-  ManualFencing(ZooKeeperClusterClient client, String node, PrintWriter out) {
+  ManualFencing(ClusterClient client, String node, PrintWriter out) {
     this.client = client;
     this.node = node;
     this.out = out;
@@ -68,7 +69,7 @@ final class ManualFencing {
       Request request = request(known.request(), lease, device, setup, wanted, by);
       Transaction.Step step = write(key, stored, known.requesting(request));
       if (request.equals(known.request())
-          || client.commit(Transaction.of(step)) instanceof CommitResult.Written) {
+          || client.write(Transaction.of(step)) == WriteResult.WRITTEN) {
         out.println(
             "%s will be fenced, incarnation %s: %s"
                 .formatted(node, request.incarnation(), means(setup, request, lease)));
@@ -90,7 +91,7 @@ final class ManualFencing {
         throw new HaException("there is no request to fence " + node);
       }
       Transaction.Step step = write(stored.key(), stored, known.withdrawn());
-      if (client.commit(Transaction.of(step)) instanceof CommitResult.Written) {
+      if (client.write(Transaction.of(step)) == WriteResult.WRITTEN) {
         out.println(node + " will not be fenced; if its lease was already ended, it stays so");
         return;
       }

@@ -1,13 +1,15 @@
 package io.pacekeeper.cli.fence;
 
+import static io.pacekeeper.store.ClusterClient.MAX_ATTEMPTS;
+
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient.CommitResult;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.ClusterClient.WriteResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,12 +31,11 @@ final class TokenBase {
   /** The terms that must be left, so that nobody uses them up by mistyping a token. */
   private static final long MIN_TOKENS_LEFT = 1_000_000;
 
-  private static final int MAX_ATTEMPTS = 10;
   private static final long MAX_NUMBER = 0xFFFF_FFFFL;
 
-  private final ZooKeeperClusterClient client;
+  private final ClusterClient client;
 
-  TokenBase(ZooKeeperClusterClient client) {
+  TokenBase(ClusterClient client) {
     this.client = client;
   }
 
@@ -64,13 +65,13 @@ final class TokenBase {
       wanted = above == null ? before.term() + DEFAULT_TERMS : base(above, before.term());
       requireRoom(wanted);
       TermDocument after = new TermDocument(wanted, before.node(), before.incarnation());
-      CommitResult result =
-          client.commit(
+      WriteResult result =
+          client.write(
               Transaction.of(new Transaction.Set(DocumentKey.TERM, stored.version(), after)));
-      if (result instanceof CommitResult.Written) {
+      if (result == WriteResult.WRITTEN) {
         return new OrderNumber(wanted, MAX_NUMBER);
       }
-      wanted = result instanceof CommitResult.Unknown ? wanted : -1;
+      wanted = result == WriteResult.UNKNOWN ? wanted : -1;
     }
     throw new HaException(
         "the base could not be raised in "

@@ -4,7 +4,7 @@ import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.core.document.OrderNumber;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
@@ -54,7 +54,7 @@ public final class TokenCommand extends CommandGroup {
     public Integer call() {
       String token = above;
       OrderNumber largest = token == null ? null : parse(token);
-      try (ZooKeeperClusterClient client = parent.pk.connect()) {
+      try (ClusterClient client = parent.pk.connect()) {
         OrderNumber base = new TokenBase(client).raise(largest);
         PrintWriter out = spec.commandLine().getOut();
         out.println("every new token is larger than " + base.token() + " (" + base + ")");
@@ -67,7 +67,7 @@ public final class TokenCommand extends CommandGroup {
       return ExitStatus.DONE;
     }
 
-    private static String smaller(ZooKeeperClusterClient client, OrderNumber base) {
+    private static String smaller(ClusterClient client, OrderNumber base) {
       return client.status().resources().stream()
           .flatMap(
               resource ->

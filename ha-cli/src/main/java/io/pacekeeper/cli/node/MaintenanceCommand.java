@@ -6,7 +6,7 @@ import io.pacekeeper.cli.shared.ReleaseOptions;
 import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.cli.shared.VerbRunner;
 import io.pacekeeper.core.admin.Claimable;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -38,7 +38,7 @@ public final class MaintenanceCommand extends CommandGroup {
 
     @Override
     public Integer call() {
-      try (ZooKeeperClusterClient client = parent.pk.connect()) {
+      try (ClusterClient client = parent.pk.connect()) {
         return new VerbRunner(spec)
             .run(client, options.verb(Claimable.CLUSTER_MAINTENANCE, List.of(client.cluster())));
       }
@@ -57,7 +57,7 @@ public final class MaintenanceCommand extends CommandGroup {
 
     @Override
     public Integer call() {
-      try (ZooKeeperClusterClient client = parent.pk.connect()) {
+      try (ClusterClient client = parent.pk.connect()) {
         return new VerbRunner(spec)
             .run(client, options.verb(Claimable.CLUSTER_MAINTENANCE, List.of(client.cluster())));
       }

@@ -10,7 +10,7 @@ import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.cli.shared.VerbRunner;
 import io.pacekeeper.core.admin.Claimable;
 import io.pacekeeper.core.admin.ClusterLookup;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -37,11 +37,11 @@ import picocli.CommandLine.Spec;
 public final class NodeCommand extends CommandGroup {
   @ParentCommand private RootCommand pk;
 
-  ZooKeeperClusterClient connect() {
+  ClusterClient connect() {
     return pk.connect();
   }
 
-  private static List<String> names(ZooKeeperClusterClient client, NodeSelection nodes) {
+  private static List<String> names(ClusterClient client, NodeSelection nodes) {
     return nodes.of(
         client.view().cib().nodes().keySet(),
         name -> ClusterLookup.requireNode(client.documents(), name));
@@ -69,7 +69,7 @@ public final class NodeCommand extends CommandGroup {
     public Integer call() {
       nodes.requireGiven(spec);
       VerbRunner runner = new VerbRunner(spec, timeout());
-      try (ZooKeeperClusterClient client = parent.connect()) {
+      try (ClusterClient client = parent.connect()) {
         return runner.run(client, options.verb(state, names(client, nodes)));
       }
     }
@@ -92,7 +92,7 @@ public final class NodeCommand extends CommandGroup {
     public final Integer call() {
       nodes.requireGiven(spec);
       int status = ExitStatus.DONE;
-      try (ZooKeeperClusterClient client = parent.connect()) {
+      try (ClusterClient client = parent.connect()) {
         for (String node : names(client, nodes)) {
           try {
             new VerbRunner(spec).run(client, options.verb(state, List.of(node)));

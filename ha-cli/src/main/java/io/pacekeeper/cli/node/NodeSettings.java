@@ -11,7 +11,7 @@ import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +66,7 @@ abstract class NodeSettings<V> implements Callable<Integer> {
     SortedMap<String, String> wanted = CommandInput.pairs(settings == null ? List.of() : settings);
     // A name is checked even if its value is only removed.
     wanted.forEach(this::parse);
-    try (ZooKeeperClusterClient client = parent.connect()) {
+    try (ClusterClient client = parent.connect()) {
       String name = node;
       if (name != null) {
         ClusterLookup.requireNode(client.documents(), name);
@@ -83,7 +83,7 @@ abstract class NodeSettings<V> implements Callable<Integer> {
     return ExitStatus.DONE;
   }
 
-  private void set(ZooKeeperClusterClient client, String name, Map<String, String> wanted) {
+  private void set(ClusterClient client, String name, Map<String, String> wanted) {
     ChangeNote note =
         CommandAuthor.note(
             spec, "%s of %s: %s".formatted(kind, name, DisplayText.settings(wanted)));
@@ -122,7 +122,7 @@ abstract class NodeSettings<V> implements Callable<Integer> {
   abstract V parse(String name, String value);
 
   /** Throws if the cluster has nodes that are too old for these values. */
-  void requireSupport(ZooKeeperClusterClient client) {}
+  void requireSupport(ClusterClient client) {}
 
   abstract SortedMap<String, V> values(NodeDocument document);
 

@@ -8,7 +8,7 @@ import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.util.SortedMap;
 import picocli.CommandLine.Command;
@@ -42,7 +42,7 @@ final class NodeUtilization extends NodeSettings<Integer> {
   }
 
   @Override
-  void requireSupport(ZooKeeperClusterClient client) {
+  void requireSupport(ClusterClient client) {
     client.requireFeatureSet(FeatureSet.PLACEMENT);
   }
 

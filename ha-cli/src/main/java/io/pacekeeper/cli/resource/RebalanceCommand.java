@@ -6,7 +6,7 @@ import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.cli.shared.VerbRunner;
 import io.pacekeeper.core.admin.Rebalance;
 import io.pacekeeper.core.scheduler.Rebalancing.Move;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -55,7 +55,7 @@ public final class RebalanceCommand implements Callable<Integer> {
           spec.commandLine(), "--max-moves must be 1 or more, not " + most);
     }
     PrintWriter out = spec.commandLine().getOut();
-    try (ZooKeeperClusterClient client = pk.connect()) {
+    try (ClusterClient client = pk.connect()) {
       List<Move> moves = new Rebalance(most).moves(client.view());
       Rebalance.describe(moves).forEach(out::println);
       out.flush();

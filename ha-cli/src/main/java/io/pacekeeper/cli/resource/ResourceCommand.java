@@ -16,7 +16,7 @@ import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.core.admin.Activities;
 import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -72,12 +72,12 @@ public final class ResourceCommand extends CommandGroup {
   }
 
   /** Connects to a cluster, and throws if any node is too old for directives and requests. */
-  ZooKeeperClusterClient connect() {
+  ClusterClient connect() {
     return pk.connectToUpToDate();
   }
 
   /** Connects to a cluster with nodes of any version. */
-  ZooKeeperClusterClient connectToAny() {
+  ClusterClient connectToAny() {
     return pk.connect();
   }
 
@@ -92,7 +92,7 @@ public final class ResourceCommand extends CommandGroup {
 
     @Override
     public Integer call() {
-      try (ZooKeeperClusterClient client = parent.pk.connect()) {
+      try (ClusterClient client = parent.pk.connect()) {
         ClusterView view = client.view();
         PrintWriter out = spec.commandLine().getOut();
         ResourceTarget.of(view, resource).ids().forEach(id -> show(view, id, out));
@@ -136,7 +136,7 @@ public final class ResourceCommand extends CommandGroup {
 
     @Override
     public Integer call() {
-      try (ZooKeeperClusterClient client = parent.pk.connect()) {
+      try (ClusterClient client = parent.pk.connect()) {
         ClusterView view = client.view();
         ResourceTarget target = target(view);
         String first = target == null ? resource : target.first().id();

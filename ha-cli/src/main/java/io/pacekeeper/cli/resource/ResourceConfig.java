@@ -16,7 +16,7 @@ import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +57,7 @@ final class ResourceConfig implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    try (ZooKeeperClusterClient client = parent.connectToAny()) {
+    try (ClusterClient client = parent.connectToAny()) {
       ClusterView view = client.view();
       ConfigDocument config = ClusterLookup.config(view);
       List<ResourceTarget> targets = ResourceList.targets(view, resources);

@@ -23,7 +23,7 @@ import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.scheduler.Inspection.Held;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +65,7 @@ final class ResourceDelete implements Callable<Integer> {
   @Override
   public Integer call() {
     Duration limit = CommandInput.duration("--wait", wait);
-    try (ZooKeeperClusterClient client = ConfigEdit.connect(spec)) {
+    try (ClusterClient client = ConfigEdit.connect(spec)) {
       ClusterView view = client.view();
       List<String> ids =
           resources.stream()

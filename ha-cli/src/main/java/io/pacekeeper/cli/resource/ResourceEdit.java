@@ -18,7 +18,7 @@ import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,7 @@ public final class ResourceEdit {
       String resource,
       SortedMap<String, String> wanted) {
     boolean known = wanted.keySet().stream().noneMatch(name -> name.startsWith("op."));
-    try (ZooKeeperClusterClient client = known ? parent.connectToAny() : parent.connect()) {
+    try (ClusterClient client = known ? parent.connectToAny() : parent.connect()) {
       ResourceTarget target = ResourceTarget.of(client.view(), resource);
       if (wanted.keySet().stream().anyMatch(name -> name.startsWith(Overrides.UTILIZATION))) {
         target.single("whose capacity is that of its members");
@@ -225,7 +225,7 @@ public final class ResourceEdit {
       if (of != null && !wanted.isEmpty()) {
         change(parent, spec, of, wanted);
       }
-      try (ZooKeeperClusterClient client = parent.connectToAny()) {
+      try (ClusterClient client = parent.connectToAny()) {
         show(client.view());
       }
       return ExitStatus.DONE;
@@ -314,7 +314,7 @@ public final class ResourceEdit {
     }
 
     private boolean isAdministered() {
-      try (ZooKeeperClusterClient client = parent.connectToAny()) {
+      try (ClusterClient client = parent.connectToAny()) {
         return ClusterLookup.config(client.view()).administered().resources().containsKey(resource);
       }
     }

@@ -12,7 +12,7 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -40,7 +40,7 @@ final class ResourceForget implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    try (ZooKeeperClusterClient client = parent.connectToAny()) {
+    try (ClusterClient client = parent.connectToAny()) {
       ClusterView view = client.view();
       // All of them are unused before anything is changed.
       ClusterLookup.config(view);
@@ -55,7 +55,7 @@ final class ResourceForget implements Callable<Integer> {
   }
 
   /** Returns whether there was anything to remove. */
-  private boolean forget(ZooKeeperClusterClient client, String resource) {
+  private boolean forget(ClusterClient client, String resource) {
     AtomicBoolean found = new AtomicBoolean();
     ChangeNote note = CommandAuthor.note(spec, "forget " + resource);
     client.change(

@@ -6,7 +6,7 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,7 +39,7 @@ final class ResourceList implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    try (ZooKeeperClusterClient client = parent.connectToAny()) {
+    try (ClusterClient client = parent.connectToAny()) {
       ClusterView view = client.view();
       PrintWriter out = spec.commandLine().getOut();
       List<ResourceTarget> targets = targets(view, resources);

@@ -8,7 +8,7 @@ import io.pacekeeper.core.admin.AskNodes;
 import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.document.NodeRequest.Kind;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -129,7 +129,7 @@ final class ResourceRepair {
         throw new ParameterException(
             spec.commandLine(), "unknown operation '" + operation + "'; operations: monitor, stop");
       }
-      try (ZooKeeperClusterClient client = parent.connect()) {
+      try (ClusterClient client = parent.connect()) {
         ClusterView view = client.view();
         String id =
             ResourceTarget.of(view, resource).single("which has no " + operation + " of its own");

@@ -12,7 +12,7 @@ import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class ConfigEdit {
   }
 
   /** Connects to the cluster of a command. */
-  public static ZooKeeperClusterClient connect(CommandSpec spec) {
+  public static ClusterClient connect(CommandSpec spec) {
     return ((RootCommand) spec.root().userObject()).connectToUpToDate();
   }
 
@@ -44,7 +44,7 @@ public final class ConfigEdit {
    */
   public static int apply(
       CommandSpec spec, String what, BiConsumer<ConfigEdit, ClusterView> change) {
-    try (ZooKeeperClusterClient client = connect(spec)) {
+    try (ClusterClient client = connect(spec)) {
       boolean changed =
           client.change(
               DocumentKey.CONFIG,

@@ -1,7 +1,7 @@
 package io.pacekeeper.cli.shared;
 
 import io.pacekeeper.runtime.admin.ConfirmationWait;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.function.Predicate;
@@ -16,18 +16,17 @@ public final class Confirmations {
   private Confirmations() {}
 
   /** Waits for all nodes. */
-  public static void await(CommandSpec spec, ZooKeeperClusterClient client) {
+  public static void await(CommandSpec spec, ClusterClient client) {
     awaitAffected(spec, client, node -> true);
   }
 
   /** Waits for these nodes. */
-  public static void await(
-      CommandSpec spec, ZooKeeperClusterClient client, Collection<String> nodes) {
+  public static void await(CommandSpec spec, ClusterClient client, Collection<String> nodes) {
     awaitAffected(spec, client, nodes::contains);
   }
 
   private static void awaitAffected(
-      CommandSpec spec, ZooKeeperClusterClient client, Predicate<String> affected) {
+      CommandSpec spec, ClusterClient client, Predicate<String> affected) {
     PrintWriter out = spec.commandLine().getOut();
     out.flush();
     ConfirmationWait.await(

@@ -3,7 +3,7 @@ package io.pacekeeper.cli.shared;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.runtime.file.FileProblem;
 import io.pacekeeper.runtime.file.TextFile;
-import io.pacekeeper.zookeeper.connection.Credentials;
+import io.pacekeeper.store.Credentials;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -1,9 +1,11 @@
 package io.pacekeeper.cli.shared;
 
 import io.pacekeeper.core.admin.ConfigChecks;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.StoreSettings;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -13,10 +15,12 @@ import picocli.CommandLine.Spec;
 
 /** The root of all commands: its options select the cluster and the credentials. */
 public abstract class RootCommand extends CommandGroup {
+  private static final String DEFAULT_ADDRESS = "localhost:2181";
+
   @Spec private CommandSpec spec;
 
   @Option(
-      names = "--zookeeper",
+      names = {"--zookeeper", "--store"},
       paramLabel = "HOST:PORT,...",
       scope = ScopeType.INHERIT,
       description = "The ZooKeeper servers. Default: $$PACEKEEPER_ZOOKEEPER, or localhost:2181.")
@@ -94,18 +98,18 @@ public abstract class RootCommand extends CommandGroup {
   }
 
   /** Connects to the cluster that the options, the environment and the defaults name. */
-  public ZooKeeperClusterClient connect() {
-    return settings().connect();
+  public ClusterClient connect() {
+    return CommandInput.checked(() -> settings().connect());
   }
 
   /** Returns the cluster that the options and the environment name, and how it is reached. */
-  public ConnectionSettings settings() {
+  public StoreSettings settings() {
     return settings(setting(cluster, "PACEKEEPER_CLUSTER"));
   }
 
   /** Connects to a cluster, and throws if any node is too old for directives and requests. */
-  public ZooKeeperClusterClient connectToUpToDate() {
-    ZooKeeperClusterClient client = connect();
+  public ClusterClient connectToUpToDate() {
+    ClusterClient client = connect();
     try {
       client.requireFeatureSet(ConfigChecks.CLAIMS_AND_REQUESTS);
       return client;
@@ -120,21 +124,23 @@ public abstract class RootCommand extends CommandGroup {
    *
    * @param name the cluster's name, whatever the environment says
    */
-  public ZooKeeperClusterClient connectToNew(String name) {
+  public ClusterClient connectToNew(String name) {
     if (cluster != null && !cluster.equals(name)) {
       throw new ParameterException(
           spec.commandLine(), "--cluster %s does not match the name %s".formatted(cluster, name));
     }
-    return settings(name).connectToNew();
+    StoreSettings settings = settings(name);
+    return CommandInput.checked(() -> settings.provider().connect(settings, true));
   }
 
-  private ConnectionSettings settings(@Nullable String name) {
-    return new ConnectionSettings(
-        setting(zooKeeper, "PACEKEEPER_ZOOKEEPER"),
+  private StoreSettings settings(@Nullable String name) {
+    return new StoreSettings(
+        Objects.requireNonNullElse(setting(zooKeeper, "PACEKEEPER_ZOOKEEPER"), DEFAULT_ADDRESS),
         setting(chroot, "PACEKEEPER_CHROOT"),
         name,
         new CredentialSource(environment, prompt).credentials(credentialsFile, askCredentials),
-        timeout);
+        timeout(),
+        Map.of());
   }
 
   /** Returns the value of {@code --timeout}, or null if there is none. */

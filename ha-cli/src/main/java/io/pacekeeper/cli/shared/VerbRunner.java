@@ -3,7 +3,7 @@ package io.pacekeeper.cli.shared;
 import io.pacekeeper.core.admin.Requester;
 import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.runtime.admin.ChangeRun;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -33,13 +33,13 @@ public final class VerbRunner {
 
   /** Connects to the cluster of the command, carries out a verb, and returns the exit status. */
   public int run(Verb verb) {
-    try (ZooKeeperClusterClient client = root().connect()) {
+    try (ClusterClient client = root().connect()) {
       return run(client, verb);
     }
   }
 
   /** Carries out a verb, and returns the exit status. Ctrl-C undoes the step in progress. */
-  public int run(ZooKeeperClusterClient client, Verb verb) {
+  public int run(ClusterClient client, Verb verb) {
     Requester caller =
         new Requester(
             CommandAuthor.name(),

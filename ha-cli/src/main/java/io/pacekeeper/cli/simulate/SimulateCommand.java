@@ -11,7 +11,7 @@ import io.pacekeeper.core.policy.simulate.Change.TicketEvent;
 import io.pacekeeper.pacemaker.CibLimits;
 import io.pacekeeper.pacemaker.CibLimits.UnknownElements;
 import io.pacekeeper.runtime.file.FileProblem;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.DirectoryStream;
@@ -198,7 +198,7 @@ public final class SimulateCommand implements Callable<Integer> {
   }
 
   private SimulationResult live(List<Change> changes) {
-    try (ZooKeeperClusterClient client = pk.connect()) {
+    try (ClusterClient client = pk.connect()) {
       return SimulationFile.named(
           "cluster " + client.cluster(), () -> SimulatedCluster.of(client.view(), changes));
     }

@@ -10,7 +10,7 @@ import io.pacekeeper.pacemaker.InvalidCibException;
 import io.pacekeeper.pacemaker.input.PlainInput;
 import io.pacekeeper.runtime.SavedInput;
 import io.pacekeeper.runtime.file.FileProblem;
-import io.pacekeeper.zookeeper.SavedInputs;
+import io.pacekeeper.store.json.SavedInputFormat;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,7 +44,7 @@ final class SimulationFile {
       }
       simulated =
           first == '{' || first == '['
-              ? ofSavedInput(name, SavedInputs.read(buffered), changes)
+              ? ofSavedInput(name, SavedInputFormat.read(buffered), changes)
               : ofCib(name, new CibReader(limits), buffered, changes);
     } catch (InvalidCibException e) {
       throw new HaException(name + ": " + e.getMessage() + option(e.limit()), e);

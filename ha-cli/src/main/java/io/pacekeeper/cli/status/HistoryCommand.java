@@ -13,7 +13,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.status.ClusterHistory;
 import io.pacekeeper.core.status.ClusterHistory.Event;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -66,7 +66,7 @@ public final class HistoryCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Instant from = since == null ? null : from(since, Instant.now());
-    try (ZooKeeperClusterClient client = pk.connect()) {
+    try (ClusterClient client = pk.connect()) {
       List<Stored> documents = client.documents();
       ClusterView view = ClusterView.of(documents, Instant.now());
       ClusterHistory history = ClusterHistory.of(documents);

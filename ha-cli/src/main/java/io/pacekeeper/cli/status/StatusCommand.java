@@ -6,8 +6,8 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.LocalHost;
 import io.pacekeeper.cli.shared.RootCommand;
-import io.pacekeeper.zookeeper.LiveCluster;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.ClusterFollower;
 import java.io.PrintWriter;
 import java.time.ZoneId;
 import java.util.concurrent.Callable;
@@ -59,7 +59,7 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    try (ZooKeeperClusterClient client = pk.connect()) {
+    try (ClusterClient client = pk.connect()) {
       if (watch) {
         follow(client);
       }
@@ -78,8 +78,8 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   /** Shows the status each time something changes, until the thread is interrupted. */
-  private void follow(ZooKeeperClusterClient client) throws InterruptedException {
-    try (LiveCluster live = client.follow()) {
+  private void follow(ClusterClient client) throws InterruptedException {
+    try (ClusterFollower live = client.follower()) {
       while (true) {
         try {
           show(client.cluster(), live.next().status());
@@ -131,7 +131,7 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-      try (ZooKeeperClusterClient client = parent.pk.connect()) {
+      try (ClusterClient client = parent.pk.connect()) {
         ClusterStatus status = client.status();
         String localHost = LocalHost.name();
         String here = localHost == null ? "localhost" : localHost;

@@ -7,6 +7,7 @@ import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.Logging;
 import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.runtime.file.TextFile;
+import io.pacekeeper.store.StoreSettings;
 import io.pacekeeper.web.ClusterPage;
 import io.pacekeeper.web.PageServer;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -142,13 +144,17 @@ public final class WebCommand implements Callable<Integer> {
   }
 
   private ClusterPage page() {
+    StoreSettings store = pk.settings();
     ClusterPage.Builder builder =
-        pk.settings()
-            .page()
+        ClusterPage.builder(store.address())
             .allowChanges(changes)
             .maxViewers(maxViewers)
             .sessionLength(CommandInput.duration("--session-length", sessionLength))
             .idleTimeout(CommandInput.duration("--idle-timeout", idleTimeout));
+    // The page gets no credentials: each visitor logs in.
+    Optional.ofNullable(store.chroot()).ifPresent(builder::chroot);
+    Optional.ofNullable(store.cluster()).ifPresent(builder::cluster);
+    Optional.ofNullable(store.timeout()).ifPresent(builder::timeout);
     hosts.forEach(builder::host);
     proxies.forEach(builder::trustedProxy);
     return builder.build();

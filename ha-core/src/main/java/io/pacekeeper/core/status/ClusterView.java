@@ -48,13 +48,19 @@ public final class ClusterView {
     this.documents = documents;
   }
 
+  /** Creates the view of a cluster in ZooKeeper. See {@link #of(String, Collection, Instant)}. */
+  public static ClusterView of(Collection<Stored> documents, Instant now) {
+    return of("ZooKeeper", documents, now);
+  }
+
   /**
    * Creates the view of a cluster.
    *
+   * @param stack the kind of its store, which the status shows
    * @param documents all its documents, read in one session after a sync
    * @param now when that was
    */
-  public static ClusterView of(Collection<Stored> documents, Instant now) {
+  public static ClusterView of(String stack, Collection<Stored> documents, Instant now) {
     DocumentSet set = new DocumentSet(documents);
     ConfigDocument read = set.get(DocumentKey.CONFIG, ConfigDocument.class);
     ConfigDocument config = read == null ? ConfigDocument.EMPTY : read;
@@ -70,7 +76,8 @@ public final class ClusterView {
       facts.put(node, reading.facts());
     }
     Cib cib = CibAssembly.assemble(effective, facts, now);
-    ClusterStatus status = new StatusAssembly(set, config, effective, nodes, cib, now).assemble();
+    ClusterStatus status =
+        new StatusAssembly(set, config, effective, nodes, cib, now).assemble(stack);
     return new ClusterView(cib, status, now, set);
   }
 
@@ -143,7 +150,7 @@ public final class ClusterView {
                 before.created(),
                 changed,
                 null));
-    return of(all, now);
+    return of(status.stack(), all, now);
   }
 
   /**

@@ -91,12 +91,12 @@ record StatusAssembly(
     return read == null ? DirectivesDocument.EMPTY : read;
   }
 
-  ClusterStatus assemble() {
+  ClusterStatus assemble(String stack) {
     Map<String, List<Activity>> active = activities();
     WantedInstances wanted = new WantedInstances(cib, config, idle, active, now);
     Warnings warnings = warnings();
     return new ClusterStatus(
-        "ZooKeeper",
+        stack,
         dc(),
         now,
         lastChange(),

@@ -27,6 +27,7 @@ public final class StoreConnection implements Consumer<Input.FromLayer> {
   private static final Effect.Interest EVERYTHING = new Effect.Interest("", true);
 
   private final Consumer<Effect.ToLayer> layer;
+  private final String stack;
   private final String store;
   private final Supplier<@Nullable String> whyDisconnected;
   private final Duration timeout;
@@ -40,16 +41,19 @@ public final class StoreConnection implements Consumer<Input.FromLayer> {
    * Creates a connection. Start the layer with it as the mailbox.
    *
    * @param layer executes requests
+   * @param stack the kind of the store
    * @param store names the store in messages
    * @param timeout how long connecting and each request may take
    */
   public StoreConnection(
       Consumer<Effect.ToLayer> layer,
+      String stack,
       String store,
       Supplier<@Nullable String> whyDisconnected,
       Duration timeout,
       Waiting waiting) {
     this.layer = layer;
+    this.stack = stack;
     this.store = store;
     this.whyDisconnected = whyDisconnected;
     this.timeout = timeout;
@@ -84,7 +88,7 @@ public final class StoreConnection implements Consumer<Input.FromLayer> {
   /** Reads the cluster. */
   public ClusterView view() {
     List<Stored> documents = read();
-    return ClusterView.of(documents, waiting.now().wall());
+    return ClusterView.of(stack, documents, waiting.now().wall());
   }
 
   /** Writes all of a transaction or nothing, once. */
@@ -104,19 +108,19 @@ public final class StoreConnection implements Consumer<Input.FromLayer> {
   }
 
   private <T> T await(
-      CompletableFuture<T> future, String complaint, Supplier<@Nullable String> cause) {
+      CompletableFuture<T> future, String problem, Supplier<@Nullable String> cause) {
     try {
       if (waiting.until(future, timeout)) {
         return future.get();
       }
       String why = cause.get();
       throw new HaException(
-          complaint + " within " + Durations.format(timeout) + (why == null ? "" : ": " + why));
+          problem + " within " + Durations.format(timeout) + (why == null ? "" : ": " + why));
     } catch (ExecutionException e) {
-      throw e.getCause() instanceof HaException told ? told : new HaException(complaint, e);
+      throw e.getCause() instanceof HaException told ? told : new HaException(problem, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new HaException(complaint + ": interrupted while waiting", e);
+      throw new HaException(problem + ": interrupted while waiting", e);
     }
   }
 

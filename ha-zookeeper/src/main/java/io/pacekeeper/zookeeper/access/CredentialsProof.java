@@ -1,6 +1,6 @@
 package io.pacekeeper.zookeeper.access;
 
-import io.pacekeeper.zookeeper.connection.Credentials;
+import io.pacekeeper.store.Credentials;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

@@ -20,6 +20,7 @@ public final class CompanionClassPath {
   private static final List<String> NEEDED =
       List.of(
           "io.pacekeeper.zookeeper.CompanionMain",
+          "io.pacekeeper.store.json.DocumentFormat",
           "io.pacekeeper.runtime.companion.CompanionProgram",
           "io.pacekeeper.core.document.LeaseDocument",
           "io.pacekeeper.api.Names",

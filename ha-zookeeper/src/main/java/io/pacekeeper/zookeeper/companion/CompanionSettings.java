@@ -1,6 +1,6 @@
 package io.pacekeeper.zookeeper.companion;
 
-import io.pacekeeper.zookeeper.connection.Credentials;
+import io.pacekeeper.store.Credentials;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import java.time.Duration;
 import java.util.ArrayList;

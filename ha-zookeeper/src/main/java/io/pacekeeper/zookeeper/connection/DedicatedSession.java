@@ -1,5 +1,6 @@
 package io.pacekeeper.zookeeper.connection;
 
+import io.pacekeeper.store.Credentials;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -125,7 +126,7 @@ public final class DedicatedSession implements AutoCloseable {
             options.clientConfig());
     Credentials credentials = options.credentials();
     if (credentials != null) {
-      zooKeeper.addAuthInfo(Credentials.SCHEME, credentials.token());
+      zooKeeper.addAuthInfo(Identity.DIGEST, credentials.token());
     }
     next.zooKeeper = zooKeeper;
     handle = next;

@@ -1,5 +1,6 @@
 package io.pacekeeper.zookeeper.connection;
 
+import io.pacekeeper.store.Credentials;
 import java.nio.charset.StandardCharsets;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.pacekeeper.zookeeper.connection;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.runtime.log.SafeLog;
 import io.pacekeeper.runtime.thread.Persistent;
+import io.pacekeeper.store.Credentials;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -271,7 +272,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
         Credentials credentials = options.credentials();
         if (credentials != null) {
           // Before anybody hears of the handle, so that no request goes ahead of it.
-          zooKeeper.addAuthInfo(Credentials.SCHEME, credentials.token());
+          zooKeeper.addAuthInfo(Identity.DIGEST, credentials.token());
         }
       } catch (RuntimeException | Error e) {
         handle.failed = true;

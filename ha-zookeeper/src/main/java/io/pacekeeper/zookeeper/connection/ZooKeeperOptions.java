@@ -2,6 +2,7 @@ package io.pacekeeper.zookeeper.connection;
 
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.Names;
+import io.pacekeeper.store.Credentials;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;

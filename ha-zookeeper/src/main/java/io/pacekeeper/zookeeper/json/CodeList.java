@@ -2,6 +2,8 @@ package io.pacekeeper.zookeeper.json;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableSortedSet;
+import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.JsonReader;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 

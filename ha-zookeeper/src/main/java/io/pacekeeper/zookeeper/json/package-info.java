@@ -1,5 +1,5 @@
 /**
- * Reads and writes the cluster's documents as JSON, and splits large ones.
+ * Splits the JSON of documents that are too large for one znode.
  *
  * <p>Internal: not for applications; may change in any release.
  */

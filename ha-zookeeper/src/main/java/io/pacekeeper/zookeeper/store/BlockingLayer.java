@@ -26,6 +26,7 @@ public final class BlockingLayer implements AutoCloseable {
     this.store =
         new StoreConnection(
             layer::execute,
+            layer.stack(),
             name(options),
             () -> ConnectionTrial.explain(options),
             timeout,
@@ -60,7 +61,7 @@ public final class BlockingLayer implements AutoCloseable {
     return layer.errors();
   }
 
-  /** Returns that this is nobody to the cluster. */
+  /** Returns the message for a denied permission. */
   public String permissionDenied() {
     return layer.errors().describe(Code.NOAUTH);
   }
@@ -146,7 +147,8 @@ public final class BlockingLayer implements AutoCloseable {
     layer.close();
   }
 
-  private static String name(ZooKeeperOptions options) {
+  /** Returns how messages name the store. */
+  public static String name(ZooKeeperOptions options) {
     return "ZooKeeper at " + options.connectString();
   }
 }

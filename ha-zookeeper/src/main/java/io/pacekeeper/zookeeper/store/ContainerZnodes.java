@@ -2,11 +2,11 @@ package io.pacekeeper.zookeeper.store;
 
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.store.json.DocumentFormat;
 import io.pacekeeper.zookeeper.access.AccessLists;
 import io.pacekeeper.zookeeper.access.AccessTracker;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
-import io.pacekeeper.zookeeper.json.DocumentFormat;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.protocol.FeatureSet;
-import io.pacekeeper.zookeeper.json.UnknownFields;
+import io.pacekeeper.store.json.UnknownFields;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.pacekeeper.zookeeper.store;
 
 import io.pacekeeper.core.document.Document;
+import io.pacekeeper.store.json.DocumentFormat;
 import io.pacekeeper.zookeeper.json.DocumentChunks;
-import io.pacekeeper.zookeeper.json.DocumentFormat;
 import io.pacekeeper.zookeeper.json.DocumentParts;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -8,6 +8,8 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.runtime.ClusterLayer;
 import io.pacekeeper.runtime.log.SafeLog;
+import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.JacksonCheck;
 import io.pacekeeper.zookeeper.access.AccessTracker;
 import io.pacekeeper.zookeeper.access.CredentialsProof;
 import io.pacekeeper.zookeeper.access.OperatorDocuments;
@@ -16,8 +18,6 @@ import io.pacekeeper.zookeeper.connection.ConnectionTrial.Finding;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
 import io.pacekeeper.zookeeper.connection.ZooKeeperConnection;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
-import io.pacekeeper.zookeeper.json.DocumentFormat;
-import io.pacekeeper.zookeeper.json.JacksonCheck;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -176,6 +176,11 @@ public final class ZooKeeperLayer implements ClusterLayer {
             "ha-zookeeper-proof");
     thread.setDaemon(true);
     thread.start();
+  }
+
+  @Override
+  public String stack() {
+    return "ZooKeeper";
   }
 
   @Override

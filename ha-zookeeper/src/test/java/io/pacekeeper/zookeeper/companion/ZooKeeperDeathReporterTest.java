@@ -18,7 +18,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.runtime.companion.DeathReporter;
-import io.pacekeeper.zookeeper.connection.Credentials;
+import io.pacekeeper.store.Credentials;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import io.pacekeeper.zookeeper.fixture.LayerUser;

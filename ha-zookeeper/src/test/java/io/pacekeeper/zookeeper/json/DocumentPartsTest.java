@@ -13,6 +13,8 @@ import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.JsonReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

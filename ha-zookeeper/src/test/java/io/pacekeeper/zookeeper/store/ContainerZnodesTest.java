@@ -3,8 +3,8 @@ package io.pacekeeper.zookeeper.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.store.Credentials;
 import io.pacekeeper.zookeeper.access.AccessTracker;
-import io.pacekeeper.zookeeper.connection.Credentials;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.document.Transaction.Create;
-import io.pacekeeper.zookeeper.connection.Credentials;
+import io.pacekeeper.store.Credentials;
 import io.pacekeeper.zookeeper.connection.Identity;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;

@@ -2,7 +2,7 @@ package io.pacekeeper.web;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.zookeeper.LiveCluster;
+import io.pacekeeper.store.ClusterFollower;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -96,13 +96,13 @@ final class ClusterFeed {
   }
 
   private void read(Session session) {
-    try (LiveCluster cluster = session.client.follow()) {
+    try (ClusterFollower cluster = session.client.follower()) {
       while (true) {
         try {
-          LiveCluster.Sight sight = cluster.next();
+          ClusterFollower.Snapshot seen = cluster.next();
           publish(
-              sight.cluster(),
-              ClusterParts.of(session.client.cluster(), sight.cluster(), sight.status()),
+              seen.cluster(),
+              ClusterParts.of(session.client.cluster(), seen.cluster(), seen.status()),
               null);
         } catch (HaException e) {
           cutOff(String.valueOf(e.getMessage()));

@@ -1,15 +1,18 @@
 package io.pacekeeper.web;
 
 import io.pacekeeper.api.Durations;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.StoreSettings;
 import jakarta.servlet.Servlet;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The page of a cluster. It has no rights of its own: people log in with their ZooKeeper
@@ -54,9 +57,12 @@ public final class ClusterPage implements AutoCloseable {
   /** Builds a page. Every setting has a default. */
   public static final class Builder {
     private final String servers;
-    private final List<Consumer<ZooKeeperClusterClient.Builder>> connection = new ArrayList<>();
+    private final Map<String, String> properties = new HashMap<>();
     private final Set<String> hosts = new HashSet<>();
     private final List<TrustedProxy> proxies = new ArrayList<>();
+    private @Nullable String cluster;
+    private @Nullable String chroot;
+    private @Nullable Duration timeout;
     private boolean changes;
     private Duration sessionLength = Duration.ofHours(8);
     private Duration idleTimeout = Duration.ofMinutes(30);
@@ -68,25 +74,25 @@ public final class ClusterPage implements AutoCloseable {
 
     /** Names the cluster. By default it is the only one that is there. */
     public Builder cluster(String name) {
-      connection.add(client -> client.cluster(name));
+      cluster = Objects.requireNonNull(name, "name");
       return this;
     }
 
     /** Sets the path below which clusters are. Default {@code /pacekeeper}. */
     public Builder chroot(String path) {
-      connection.add(client -> client.chroot(path));
+      chroot = Objects.requireNonNull(path, "path");
       return this;
     }
 
     /** Sets how long ZooKeeper may take to answer. Default 10 seconds. */
     public Builder timeout(Duration timeout) {
-      connection.add(client -> client.timeout(timeout));
+      this.timeout = Objects.requireNonNull(timeout, "timeout");
       return this;
     }
 
     /** Sets a property of ZooKeeper's client, such as one for TLS. */
     public Builder property(String name, String value) {
-      connection.add(client -> client.property(name, value));
+      properties.put(name, value);
       return this;
     }
 
@@ -153,15 +159,14 @@ public final class ClusterPage implements AutoCloseable {
       }
       PageSettings settings =
           new PageSettings(
-              servers,
-              List.copyOf(connection),
+              new StoreSettings(servers, chroot, cluster, null, timeout, properties),
               Set.copyOf(hosts),
               List.copyOf(proxies),
               changes,
               sessionLength,
               idleTimeout,
               maxViewers);
-      settings.client();
+      settings.store().provider().check(settings.store());
       return new ClusterPage(settings);
     }
 

@@ -1,6 +1,6 @@
 package io.pacekeeper.web;
 
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +11,7 @@ final class Session {
    */
   final @Nullable String user;
 
-  final ZooKeeperClusterClient client;
+  final ClusterClient client;
 
   /**
    * Whether changes are allowed, and judged by who asks rather than by a certificate of this
@@ -24,7 +24,7 @@ final class Session {
   private volatile long checkedNanos = begunNanos;
   private volatile boolean ended;
 
-  Session(@Nullable String user, ZooKeeperClusterClient client, boolean mayChange) {
+  Session(@Nullable String user, ClusterClient client, boolean mayChange) {
     this.user = user;
     this.client = client;
     this.mayChange = mayChange;

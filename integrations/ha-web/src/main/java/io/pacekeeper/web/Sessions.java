@@ -1,7 +1,9 @@
 package io.pacekeeper.web;
 
 import com.google.common.cache.CacheBuilder;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.Credentials;
+import io.pacekeeper.store.StoreSettings;
 import jakarta.servlet.http.HttpServletResponse;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -67,7 +69,8 @@ final class Sessions {
       // ZooKeeper would accept any password.
       throw new Refusal(HttpServletResponse.SC_FORBIDDEN, "noPasswords");
     }
-    Session session = open(user, settings.client().credentials(user, password.toCharArray()));
+    Session session =
+        open(user, settings.store().with(Credentials.of(user, password.toCharArray())));
     if (session == null) {
       throw new Refusal(HttpServletResponse.SC_FORBIDDEN, "wrongLogin", user);
     }
@@ -100,7 +103,7 @@ final class Sessions {
   private @Nullable Session anonymous() {
     current();
     Session known = sessions.get(ANONYMOUS);
-    Session opened = known == null ? open(null, settings.client()) : null;
+    Session opened = known == null ? open(null, settings.store()) : null;
     if (opened == null) {
       return known;
     }
@@ -112,14 +115,13 @@ final class Sessions {
     return known;
   }
 
-  private @Nullable Session open(@Nullable String user, ZooKeeperClusterClient.Builder builder) {
-    ZooKeeperClusterClient client = builder.connect();
+  private @Nullable Session open(@Nullable String user, StoreSettings store) {
+    ClusterClient client = store.connect();
     Session session = null;
     try {
       if (client.mayRead()) {
         session =
-            new Session(
-                user, client, settings.changes() && (user != null || client.access().isOpen()));
+            new Session(user, client, settings.changes() && (user != null || client.isOpen()));
       }
       return session;
     } finally {

@@ -1,0 +1,157 @@
+package io.pacekeeper.store;
+
+import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.Document;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.protocol.FeatureSet;
+import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.runtime.admin.StoreConnection;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A tool's connection to a cluster: it reads and changes documents, and is no node. Thread-safe.
+ * Every failure is a {@link HaException} of one sentence.
+ */
+public interface ClusterClient extends AutoCloseable {
+  /** How often a write is tried while other clients keep changing its document. */
+  int MAX_ATTEMPTS = 10;
+
+  /** The result of a transaction. */
+  enum WriteResult {
+    WRITTEN,
+    /** Nothing was written, because a document has changed. Read again and decide anew. */
+    CONFLICT,
+    /** There was no answer. The transaction may have been written, or may still be. */
+    UNKNOWN
+  }
+
+  /** Returns the name of the cluster. */
+  String cluster();
+
+  /** Returns the connection that reads and writes documents. */
+  StoreConnection store();
+
+  /** Begins to follow the cluster on another connection, which the caller must close. */
+  ClusterFollower follower();
+
+  /** Returns whether the store lets this connection read the cluster now. */
+  boolean mayRead();
+
+  /** Returns whether everybody who can reach the store may change the cluster. */
+  boolean isOpen();
+
+  /** Ends the connection. */
+  @Override
+  void close();
+
+  /** Returns all documents of the cluster, with every write that was complete before the call. */
+  default List<Stored> documents() {
+    return store().read();
+  }
+
+  /** Returns a document, or null if it does not exist. */
+  default @Nullable Stored read(DocumentKey key) {
+    return documents().stream().filter(stored -> stored.key().equals(key)).findFirst().orElse(null);
+  }
+
+  /** Returns the cluster as its documents show it now. */
+  default ClusterView view() {
+    return store().view();
+  }
+
+  /** Returns the cluster's status now. */
+  default ClusterStatus status() {
+    return view().status();
+  }
+
+  /**
+   * Calls a callback from now on whenever a document may have changed, leases included, and after
+   * each reconnection. It runs on the connection's thread and must return at once, so it should
+   * only wake the thread that reads.
+   */
+  default void watch(Runnable onChange) {
+    store().watch(Objects.requireNonNull(onChange, "onChange"));
+  }
+
+  /**
+   * Writes all of a transaction or nothing, and does not try again.
+   *
+   * @throws HaException if it is not allowed, or too large
+   */
+  default WriteResult write(Transaction transaction) {
+    Input.FromLayer answer = store().commit(transaction);
+    if (answer instanceof Input.Refused refused) {
+      throw new HaException(refused.reason());
+    } else if (answer instanceof Input.Committed) {
+      return WriteResult.WRITTEN;
+    }
+    return answer instanceof Input.Conflicted ? WriteResult.CONFLICT : WriteResult.UNKNOWN;
+  }
+
+  /**
+   * Changes a document, and tries again if somebody else writes it meanwhile.
+   *
+   * @param absent stands for the document if it does not exist
+   * @param change returns the new document; may be called several times. If it returns an equal
+   *     document, nothing is written
+   * @return whether anything was written
+   * @throws HaException if the document cannot be read, or was not written
+   */
+  default <D extends Document> boolean change(DocumentKey key, D absent, UnaryOperator<D> change) {
+    boolean uncertain = false;
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      Stored stored = read(key);
+      D before = stored == null ? absent : readable(stored, absent);
+      D after = change.apply(before);
+      if (after.equals(before)) {
+        return uncertain;
+      }
+      Transaction.Step step =
+          stored == null
+              ? new Transaction.Create(key, after)
+              : new Transaction.Set(key, stored.version(), after);
+      WriteResult result = write(Transaction.of(step));
+      if (result == WriteResult.WRITTEN) {
+        return true;
+      }
+      uncertain |= result == WriteResult.UNKNOWN;
+      store().awaitConnected();
+    }
+    throw new HaException(
+        "%s could not be changed in %s attempts: other clients keep changing it"
+            .formatted(key.path(), MAX_ATTEMPTS));
+  }
+
+  @SuppressWarnings("unchecked")
+  private static <D extends Document> D readable(Stored stored, D absent) {
+    Document document = stored.document();
+    if (document == null || !absent.getClass().isInstance(document)) {
+      throw new HaException(
+          "%s cannot be read, so nothing was changed: %s"
+              .formatted(stored.key().path(), stored.problem()));
+    }
+    return (D) document;
+  }
+
+  /**
+   * Throws if the cluster's {@link FeatureSet} is older than a change needs. Older nodes would
+   * ignore the change.
+   */
+  default void requireFeatureSet(int needed) {
+    Stored stored = read(DocumentKey.CONFIG);
+    ConfigDocument config = stored == null ? null : stored.as(ConfigDocument.class);
+    if (config != null && config.featureSet() < needed) {
+      throw new HaException(
+          "the cluster is at feature set %s, and this needs %s: upgrade all nodes first"
+              .formatted(config.featureSet(), needed));
+    }
+  }
+}

@@ -1,0 +1,292 @@
+package io.pacekeeper.store;
+
+import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Effect.Interest;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.runtime.Clock;
+import io.pacekeeper.runtime.ClusterLayer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows a cluster on a connection of its own. It reads all documents once, and then only those
+ * that change. It does not read a lease that is renewed on time. Thread-safe.
+ */
+public final class ClusterFollower implements AutoCloseable {
+  private static final Interest EVERYTHING = new Interest("", true);
+
+  /** How long to wait after a change, so that related changes are shown together. */
+  private static final Duration SETTLING = Duration.ofMillis(30);
+
+  /** How often everything is read again, in case a notification was missed. */
+  private static final Duration RESYNC = Duration.ofMinutes(10);
+
+  private static final Duration RETRY = Duration.ofSeconds(1);
+  private static final Duration MAX_LOOK = Duration.ofSeconds(1);
+
+  private final String store;
+  private final Duration timeout;
+  private final ClusterLayer layer;
+  private final Clock clock = Clock.system();
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Condition news = lock.newCondition();
+
+  // All below are guarded by the lock.
+  private final SortedMap<DocumentKey, Stored> documents = new TreeMap<>();
+  private final LeaseRenewals renewals = new LeaseRenewals();
+  private final Set<DocumentKey> touched = new HashSet<>();
+  private boolean connected;
+  private boolean complete;
+  private boolean changed;
+  private long request;
+  private long readAtNanos = System.nanoTime();
+  private @Nullable String problem;
+  private @Nullable String thrown;
+  private SortedMap<String, String> warned = new TreeMap<>();
+
+  /**
+   * Begins to follow a cluster.
+   *
+   * @param store names the store in messages
+   * @param timeout how long connecting may take
+   * @param layers creates the connection. That must call the given filter for each write that it is
+   *     notified of, and need not read the document if the filter returns false
+   */
+  public ClusterFollower(
+      String store, Duration timeout, Function<Predicate<DocumentKey>, ClusterLayer> layers) {
+    this.store = store;
+    this.timeout = timeout;
+    this.layer = layers.apply(this::isToBeRead);
+    layer.start(this::take);
+    layer.execute(new Effect.Watch(EVERYTHING));
+  }
+
+  /**
+   * The cluster at one moment.
+   *
+   * @param cluster the cluster
+   * @param silent a warning for each node whose lease is about to end
+   */
+  public record Snapshot(ClusterView cluster, SortedMap<String, String> silent) {
+    public Snapshot {
+      silent = Collections.unmodifiableSortedMap(new TreeMap<>(silent));
+    }
+
+    /** Returns the status with these warnings, which the DC may not have yet. */
+    public ClusterStatus status() {
+      ClusterStatus status = cluster.status();
+      List<Warning> warnings = new ArrayList<>(status.warningDetails());
+      silent.forEach(
+          (node, text) -> {
+            warnings.removeIf(one -> one.kind() == Warning.Kind.LEASE && node.equals(one.node()));
+            warnings.add(new Warning(Warning.Kind.LEASE, node, text));
+          });
+      return status.withWarningDetails(warnings);
+    }
+  }
+
+  /**
+   * Waits until the cluster has changed, and returns it.
+   *
+   * @throws HaException once for each reason why the cluster cannot be read. The follower keeps
+   *     trying, so call this again
+   */
+  public Snapshot next() throws InterruptedException {
+    List<Stored> seen;
+    SortedMap<String, String> warnings;
+    lock.lockInterruptibly();
+    try {
+      awaitNews();
+      seen = List.copyOf(documents.values());
+      warnings = warned;
+    } finally {
+      lock.unlock();
+    }
+    return new Snapshot(ClusterView.of(layer.stack(), seen, clock.now().wall()), warnings);
+  }
+
+  private void awaitNews() throws InterruptedException {
+    long began = System.nanoTime();
+    long now = began;
+    lookAt(now);
+    while (!complete || !changed) {
+      throwNewProblem(now - began);
+      news.awaitNanos(Math.min(nanosUntilDue(now), MAX_LOOK.toNanos()));
+      now = System.nanoTime();
+      lookAt(now);
+    }
+    settle();
+    changed = false;
+    thrown = null;
+    problem = null;
+  }
+
+  /** Throws if the cluster cannot be read, once for each reason. */
+  private void throwNewProblem(long waitedNanos) {
+    String reason = problem;
+    if (reason == null && !connected && waitedNanos - timeout.toNanos() >= 0) {
+      reason = store + " cannot be reached";
+    }
+    if (reason != null && !reason.equals(thrown)) {
+      thrown = reason;
+      throw new HaException(reason);
+    }
+  }
+
+  /** Does what is due at this time. */
+  private void lookAt(long now) {
+    renewals.fallenSilent(now).forEach(node -> refresh(DocumentKey.lease(node)));
+    SortedMap<String, String> warnings = renewals.warnings(now);
+    if (!warnings.equals(warned)) {
+      warned = warnings;
+      changed = true;
+    }
+    if (connected && now - readAtNanos >= 0) {
+      readAll();
+    }
+  }
+
+  private long nanosUntilDue(long now) {
+    long next = Math.min(renewals.nextNanos(now), RESYNC.toNanos());
+    return connected ? Math.max(1, Math.min(next, readAtNanos - now)) : next;
+  }
+
+  private void settle() throws InterruptedException {
+    long left = SETTLING.toNanos();
+    while (left > 0) {
+      left = news.awaitNanos(left);
+    }
+  }
+
+  private void readAll() {
+    readAtNanos = System.nanoTime() + RESYNC.toNanos();
+    touched.clear();
+    layer.execute(new Effect.Read(++request, EVERYTHING));
+  }
+
+  private void refresh(DocumentKey key) {
+    layer.execute(new Effect.Refresh(Set.of(key)));
+  }
+
+  /** Returns whether a changed document must be read. Runs on the layer's thread. */
+  private boolean isToBeRead(DocumentKey key) {
+    if (key.kind() == Kind.MEMBER || key.kind() == Kind.FENCING) {
+      // What ends a lease often changes these with it.
+      refresh(DocumentKey.lease(key.node()));
+    }
+    if (key.kind() != Kind.LEASE) {
+      return true;
+    }
+    lock.lock();
+    try {
+      return renewals.written(key.node(), System.nanoTime());
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Runs on the layer's thread. */
+  private void take(Input.FromLayer input) {
+    lock.lock();
+    try {
+      if (input instanceof Input.Connected) {
+        connected = true;
+        renewals.clear();
+        readAll();
+      } else if (input instanceof Input.Disconnected) {
+        connected = false;
+        complete = false;
+        problem = "the connection to " + store + " was lost";
+      } else if (input instanceof Input.NotAdmitted refusal) {
+        problem = refusal.reason();
+      } else if (input instanceof Input.Changed read) {
+        touched.add(read.stored().key());
+        put(read.stored());
+      } else if (input instanceof Input.Removed removed) {
+        touched.add(removed.key());
+        changed |= documents.remove(removed.key()) != null;
+        forgetBeat(removed.key());
+      } else if (input instanceof Input.ReadDone done && done.request() == request) {
+        readDone(done);
+      } else if (input instanceof Input.ReadFailed failed && failed.request() == request) {
+        problem = failed.reason();
+        readAtNanos = System.nanoTime() + RETRY.toNanos();
+      }
+      news.signalAll();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void put(Stored stored) {
+    Stored before = documents.get(stored.key());
+    if (before != null && before.modified() > stored.modified()) {
+      return;
+    }
+    documents.put(stored.key(), stored);
+    boolean same =
+        before != null
+            && before.owner() == stored.owner()
+            && Objects.equals(before.document(), stored.document())
+            && Objects.equals(before.problem(), stored.problem());
+    changed |= !same;
+    if (stored.key().kind() == Kind.LEASE) {
+      renewals.read(stored.key().node(), stored.as(LeaseDocument.class), System.nanoTime());
+    }
+  }
+
+  /** A document that changed during the read is read again: it may be newer, or gone. */
+  private void readDone(Input.ReadDone done) {
+    Set<DocumentKey> present = new HashSet<>();
+    for (Stored stored : done.documents()) {
+      present.add(stored.key());
+      put(stored);
+    }
+    List<DocumentKey> gone =
+        documents.keySet().stream()
+            .filter(key -> !present.contains(key) && !touched.contains(key))
+            .toList();
+    documents.keySet().removeAll(gone);
+    gone.forEach(this::forgetBeat);
+    Set<DocumentKey> again = new HashSet<>(touched);
+    touched.clear();
+    changed |= !complete || !gone.isEmpty();
+    complete = true;
+    problem = null;
+    if (!again.isEmpty()) {
+      layer.execute(new Effect.Refresh(again));
+    }
+  }
+
+  private void forgetBeat(DocumentKey key) {
+    if (key.kind() == Kind.LEASE) {
+      renewals.read(key.node(), null, System.nanoTime());
+    }
+  }
+
+  /** Ends the connection. */
+  @Override
+  public void close() {
+    layer.close();
+  }
+}

@@ -1,0 +1,132 @@
+package io.pacekeeper.store;
+
+import io.pacekeeper.runtime.file.FileProblem;
+import io.pacekeeper.runtime.file.TextFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/**
+ * A name and a password by which a client authenticates to the store. {@link #toString} shows
+ * neither.
+ */
+public final class Credentials {
+
+  /** The environment variable that has {@code user:password}. */
+  public static final String VARIABLE = "PACEKEEPER_CREDENTIALS";
+
+  /** The environment variable that names a file that has it. */
+  public static final String FILE_VARIABLE = "PACEKEEPER_CREDENTIALS_FILE";
+
+  private final byte[] token;
+
+  private Credentials(byte[] token) {
+    this.token = token;
+  }
+
+  /**
+   * Takes a name and a password; keeps a copy.
+   *
+   * @throws IllegalArgumentException if the name is empty or has a colon, or the password is empty
+   */
+  public static Credentials of(String user, char[] password) {
+    if (user.isEmpty() || user.contains(":")) {
+      throw new IllegalArgumentException(
+          "the user of the credentials must have a name without a colon, but it is '" + user + "'");
+    }
+    if (password.length == 0) {
+      throw new IllegalArgumentException("the password of the user " + user + " is empty");
+    }
+    var encoded = StandardCharsets.UTF_8.encode(CharBuffer.wrap(password));
+    byte[] name = (user + ":").getBytes(StandardCharsets.UTF_8);
+    byte[] token = Arrays.copyOf(name, name.length + encoded.remaining());
+    encoded.get(token, name.length, encoded.remaining());
+    return new Credentials(token);
+  }
+
+  /** Takes {@code user:password} as it is sent. */
+  public static Credentials ofToken(byte[] token) {
+    return new Credentials(token.clone());
+  }
+
+  /**
+   * Reads {@code user:password}, whatever white space is around it.
+   *
+   * @param where where it is from, for the message, which does not show it
+   * @throws IllegalArgumentException if it is not written so
+   */
+  public static Credentials parse(String where, char[] text) {
+    int from = 0;
+    int end = text.length;
+    while (end > 0 && Character.isWhitespace(text[end - 1])) {
+      end--;
+    }
+    while (from < end && Character.isWhitespace(text[from])) {
+      from++;
+    }
+    int colon = from;
+    boolean oneLine = true;
+    for (int i = end - 1; i >= from; i--) {
+      colon = text[i] == ':' ? i : colon;
+      oneLine &= text[i] != '\n';
+    }
+    if (colon == from || colon == end - 1 || !oneLine) {
+      throw new IllegalArgumentException(where + " must contain one line: user:password");
+    }
+    char[] password = Arrays.copyOfRange(text, colon + 1, end);
+    try {
+      return of(new String(text, from, colon - from).strip(), password);
+    } finally {
+      Arrays.fill(password, ' ');
+    }
+  }
+
+  /**
+   * Reads a file that has {@code user:password} in one line.
+   *
+   * @throws IllegalArgumentException if it cannot be read, or is not written so
+   */
+  public static Credentials read(Path file) {
+    try {
+      return parse("the credentials file " + file, TextFile.read(file).toCharArray());
+    } catch (IOException e) {
+      throw new IllegalArgumentException(
+          "the credentials file " + file + " cannot be read: " + FileProblem.reason(e), e);
+    }
+  }
+
+  /** Returns the name of the user. */
+  public String user() {
+    return new String(token, 0, colon(), StandardCharsets.UTF_8);
+  }
+
+  private int colon() {
+    int colon = 0;
+    while (token[colon] != ':') {
+      colon++;
+    }
+    return colon;
+  }
+
+  /** Returns a copy of the password. */
+  public char[] password() {
+    int from = colon() + 1;
+    var decoded = StandardCharsets.UTF_8.decode(ByteBuffer.wrap(token, from, token.length - from));
+    char[] password = new char[decoded.remaining()];
+    decoded.get(password);
+    return password;
+  }
+
+  /** Returns {@code user:password} as it is sent. */
+  public byte[] token() {
+    return token.clone();
+  }
+
+  @Override
+  public String toString() {
+    return "Credentials[...]";
+  }
+}

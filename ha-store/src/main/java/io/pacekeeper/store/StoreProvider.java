@@ -1,0 +1,34 @@
+package io.pacekeeper.store;
+
+import io.pacekeeper.runtime.NodeBuilder;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/**
+ * A kind of store, as the tools see it. A module offers one through {@link
+ * java.util.ServiceLoader}. Each method throws an {@link IllegalArgumentException} for a setting
+ * that the store does not understand.
+ */
+public interface StoreProvider {
+  /** Returns what addresses of this store have before {@code ://}. */
+  String scheme();
+
+  /** Checks the settings without connecting. */
+  void check(StoreSettings settings);
+
+  /**
+   * Connects to a cluster.
+   *
+   * @param create whether to make room for a cluster that does not exist yet
+   * @throws io.pacekeeper.api.HaException if the store or the cluster cannot be reached in time
+   */
+  ClusterClient connect(StoreSettings settings, boolean create);
+
+  /**
+   * Returns a builder of a node of the cluster.
+   *
+   * @param sessionTimeout how long the store keeps the session of a silent node
+   * @param companionLog the folder in which the node's companion logs
+   */
+  NodeBuilder<?> node(StoreSettings settings, Duration sessionTimeout, Path companionLog);
+}

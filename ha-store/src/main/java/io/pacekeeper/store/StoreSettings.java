@@ -1,0 +1,66 @@
+package io.pacekeeper.store;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.ServiceLoader;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says how to reach a cluster. What is null has the store's default.
+ *
+ * @param address ZooKeeper's servers as {@code host:port,host:port}, or {@code scheme://...} for
+ *     another store
+ * @param chroot the path in the store that holds the clusters
+ * @param cluster the cluster's name; by default the only cluster there is
+ * @param credentials who connects
+ * @param timeout how long connecting and each request may take
+ * @param properties options of the store's client library
+ */
+public record StoreSettings(
+    String address,
+    @Nullable String chroot,
+    @Nullable String cluster,
+    @Nullable Credentials credentials,
+    @Nullable Duration timeout,
+    Map<String, String> properties) {
+  private static final Pattern SCHEME = Pattern.compile("([a-z][a-z0-9]*)://.*");
+  private static final String DEFAULT_SCHEME = "zookeeper";
+
+  public StoreSettings {
+    properties = Map.copyOf(properties);
+  }
+
+  /** Returns a copy with these credentials. */
+  public StoreSettings with(Credentials other) {
+    return new StoreSettings(address, chroot, cluster, other, timeout, properties);
+  }
+
+  /**
+   * Returns the store that the address names.
+   *
+   * @throws IllegalArgumentException if its module is not on the class path
+   */
+  public StoreProvider provider() {
+    Matcher named = SCHEME.matcher(address);
+    String scheme = named.matches() ? named.group(1) : DEFAULT_SCHEME;
+    for (StoreProvider provider :
+        ServiceLoader.load(StoreProvider.class, StoreProvider.class.getClassLoader())) {
+      if (provider.scheme().equals(scheme)) {
+        return provider;
+      }
+    }
+    throw new IllegalArgumentException(
+        named.matches()
+            ? "there is no store of the kind '%s': for ZooKeeper, write the servers as host:port,host:port"
+                .formatted(scheme)
+            : "the store ZooKeeper was not found: add io.pacekeeper:ha-zookeeper, and keep its"
+                + " META-INF/services if you merge jars");
+  }
+
+  /** Connects to the cluster. See {@link StoreProvider#connect}. */
+  public ClusterClient connect() {
+    return provider().connect(this, false);
+  }
+}

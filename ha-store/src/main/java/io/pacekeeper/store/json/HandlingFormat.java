@@ -1,0 +1,64 @@
+package io.pacekeeper.store.json;
+
+import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.ClonePolicy;
+import io.pacekeeper.api.MigrationPolicy;
+import io.pacekeeper.api.MultipleActive;
+import io.pacekeeper.api.ResourceHandling;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How live migration, notifications, multiple-active and external agents are written in a
+ * resource's definition.
+ */
+final class HandlingFormat {
+  private HandlingFormat() {}
+
+  static void write(JsonWriter out, ResourceHandling handling) {
+    out.word("multipleActive", handling.multipleActive(), MultipleActive.STOP_START)
+        .text("notifyTimeout", handling.notifyTimeout());
+    writeAgent(out, handling.agent());
+    MigrationPolicy migration = handling.migration();
+    if (migration != null) {
+      out.object(
+          "migration",
+          JsonWriter.empty()
+              .text("toTimeout", migration.toTimeout())
+              .text("fromTimeout", migration.fromTimeout()));
+    }
+  }
+
+  /**
+   * Reads what fits the way the resource is cloned. An older node that changes the cloning keeps
+   * these fields without knowing them.
+   */
+  static ResourceHandling read(JsonReader resource, @Nullable ClonePolicy cloning) {
+    JsonReader migration = resource.objectOrNull("migration");
+    boolean canMigrate = cloning == null || (cloning.globallyUnique() && !cloning.isPromotable());
+    return new ResourceHandling(
+        resource.word("multipleActive", MultipleActive.class, MultipleActive.STOP_START),
+        migration == null || !canMigrate
+            ? null
+            : new MigrationPolicy(
+                migration.duration("toTimeout"), migration.duration("fromTimeout")),
+        resource.textOrNull("notifyTimeout") == null || cloning == null
+            ? null
+            : resource.duration("notifyTimeout"),
+        readAgent(resource));
+  }
+
+  static void writeAgent(JsonWriter out, @Nullable AgentDefinition agent) {
+    if (agent != null) {
+      out.object(
+          "agent",
+          JsonWriter.empty().text("name", agent.name()).texts("parameters", agent.parameters()));
+    }
+  }
+
+  static @Nullable AgentDefinition readAgent(JsonReader owner) {
+    JsonReader agent = owner.objectOrNull("agent");
+    return agent == null
+        ? null
+        : new AgentDefinition(agent.text("name"), agent.texts("parameters"));
+  }
+}

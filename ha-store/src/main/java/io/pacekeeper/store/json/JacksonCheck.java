@@ -1,0 +1,40 @@
+package io.pacekeeper.store.json;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.cfg.PackageVersion;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.core.document.TermDocument;
+
+/** Whether the class path has a Jackson that can write and read documents. */
+public final class JacksonCheck {
+  private JacksonCheck() {}
+
+  /**
+   * Throws if it has none.
+   *
+   * @throws HaException with the version that is there, and where it is
+   */
+  public static void require() {
+    try {
+      DocumentFormat.parse(
+          DocumentFormat.bytes(DocumentFormat.write(new TermDocument(1, "node1", "i1"))));
+    } catch (LinkageError e) {
+      throw new HaException(
+          "the class path has no usable Jackson: Pacekeeper needs jackson-databind 2.15 or newer,"
+              + " and jackson-core and jackson-annotations of the same version"
+              + found(),
+          e);
+    }
+  }
+
+  private static String found() {
+    try {
+      return ", but found "
+          + PackageVersion.VERSION
+          + " in "
+          + JsonNode.class.getProtectionDomain().getCodeSource().getLocation();
+    } catch (LinkageError e) {
+      return "";
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package io.pacekeeper.store.json;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A JSON object that is being written. What equals its default, is empty or is null is left out, so
+ * that documents stay small; names and order are those of the calls.
+ */
+public final class JsonWriter {
+  private final ObjectNode node;
+
+  private JsonWriter(ObjectNode node) {
+    this.node = node;
+  }
+
+  public static JsonWriter empty() {
+    return new JsonWriter(JsonNodeFactory.instance.objectNode());
+  }
+
+  /** Returns what was written already, to be put into something else. */
+  public static JsonWriter of(ObjectNode node) {
+    return new JsonWriter(node);
+  }
+
+  public ObjectNode node() {
+    return node;
+  }
+
+  /** Puts a text; numbers of orders, durations and times are texts, too. */
+  public JsonWriter text(String name, @Nullable Object value) {
+    if (value != null) {
+      node.put(name, value.toString());
+    }
+    return this;
+  }
+
+  /** Puts a text unless it is the default. */
+  public JsonWriter text(String name, Object value, Object absent) {
+    return value.equals(absent) ? this : text(name, value);
+  }
+
+  public JsonWriter number(String name, long value) {
+    node.put(name, value);
+    return this;
+  }
+
+  public JsonWriter number(String name, long value, long absent) {
+    return value == absent ? this : number(name, value);
+  }
+
+  public JsonWriter flag(String name, boolean value, boolean absent) {
+    if (value != absent) {
+      node.put(name, value);
+    }
+    return this;
+  }
+
+  /** Puts a constant as a word in small letters. */
+  public JsonWriter word(String name, Enum<?> value) {
+    node.put(name, wordOf(value));
+    return this;
+  }
+
+  public JsonWriter word(String name, Enum<?> value, Enum<?> absent) {
+    return value == absent ? this : word(name, value);
+  }
+
+  public static String wordOf(Enum<?> value) {
+    return value.name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Puts an object, empty or not. */
+  public JsonWriter object(String name, JsonWriter value) {
+    node.set(name, value.node);
+    return this;
+  }
+
+  /** Puts an object unless it is empty. */
+  JsonWriter objectUnlessEmpty(String name, JsonWriter value) {
+    return value.node.isEmpty() ? this : object(name, value);
+  }
+
+  /** Puts an object with an object for each entry, empty or not. */
+  public <T> JsonWriter objects(
+      String name, Map<String, T> entries, BiConsumer<JsonWriter, T> writer) {
+    JsonWriter all = empty();
+    entries.forEach(
+        (key, value) -> {
+          JsonWriter one = empty();
+          writer.accept(one, value);
+          all.object(key, one);
+        });
+    return object(name, all);
+  }
+
+  /** Puts an object of texts unless it is empty. */
+  public JsonWriter texts(String name, Map<String, String> entries) {
+    JsonWriter all = empty();
+    entries.forEach(all::text);
+    return objectUnlessEmpty(name, all);
+  }
+
+  /** Puts an object of whole numbers unless it is empty. */
+  JsonWriter numbers(String name, Map<String, Integer> entries) {
+    JsonWriter all = empty();
+    entries.forEach(all::number);
+    return objectUnlessEmpty(name, all);
+  }
+
+  /** Puts an array of objects unless it is empty. */
+  public <T> JsonWriter array(
+      String name, Collection<T> elements, BiConsumer<JsonWriter, T> writer) {
+    if (!elements.isEmpty()) {
+      var array = node.putArray(name);
+      for (T element : elements) {
+        JsonWriter one = empty();
+        writer.accept(one, element);
+        array.add(one.node);
+      }
+    }
+    return this;
+  }
+
+  /** Puts an array of texts unless it is empty. */
+  public JsonWriter textArray(String name, Collection<String> elements) {
+    if (!elements.isEmpty()) {
+      var array = node.putArray(name);
+      elements.forEach(array::add);
+    }
+    return this;
+  }
+
+  /** Puts an array of numbers unless it is empty. */
+  public JsonWriter numberArray(String name, Collection<Integer> elements) {
+    if (!elements.isEmpty()) {
+      var array = node.putArray(name);
+      elements.forEach(array::add);
+    }
+    return this;
+  }
+}

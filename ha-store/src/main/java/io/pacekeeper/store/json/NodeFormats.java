@@ -1,0 +1,165 @@
+package io.pacekeeper.store.json;
+
+import io.pacekeeper.api.Role;
+import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.core.document.ElectedDocument;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.MemberDocument.LeftAlone;
+import io.pacekeeper.core.document.MemberDocument.Published;
+import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.protocol.FeatureSet;
+import java.util.List;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** How the documents about a node's existence are written as JSON. */
+final class NodeFormats {
+  private NodeFormats() {}
+
+  static void write(JsonWriter out, NodeDocument node) {
+    out.flag("standby", !node.standby().isEmpty(), false)
+        .array("standbyClaims", named(node.standby()), AdministrationFormats::claim)
+        .flag("maintenance", !node.maintenance().isEmpty(), false)
+        .array("maintenanceClaims", named(node.maintenance()), AdministrationFormats::claim)
+        .texts("attributes", node.attributes())
+        .numbers("capacity", node.capacity());
+    AdministrationFormats.writeChanges(out, node.changes());
+  }
+
+  /** Returns nothing if there is nothing to say but that something is claimed. */
+  private static List<Claim> named(List<Claim> claims) {
+    return claims.equals(List.of(NodeDocument.unnamed())) ? List.of() : claims;
+  }
+
+  /**
+   * Reads who claims something. An older version writes only whether it is so, and leaves the
+   * claims as they were.
+   */
+  private static List<Claim> claims(JsonReader fields, String flag, String name) {
+    List<Claim> claims = fields.array(name, AdministrationFormats::claim);
+    if (!fields.flag(flag, false)) {
+      return List.of();
+    }
+    return claims.isEmpty() ? List.of(NodeDocument.unnamed()) : claims;
+  }
+
+  static NodeDocument node(JsonReader fields) {
+    return new NodeDocument(
+        claims(fields, "standby", "standbyClaims"),
+        claims(fields, "maintenance", "maintenanceClaims"),
+        fields.texts("attributes"),
+        AdministrationFormats.readChanges(fields),
+        fields.integers("capacity"));
+  }
+
+  static void write(JsonWriter out, MemberDocument member) {
+    out.text("incarnation", member.incarnation())
+        .text("host", member.host())
+        .number("pid", member.pid())
+        .text("version", member.version())
+        .text("joined", member.joined())
+        .texts("attributes", member.attributes())
+        .textArray("agents", member.agents())
+        .texts("devices", member.devices())
+        .text("obstacle", member.obstacle())
+        .text("process", member.process(), "")
+        .number("featureSet", member.featureSet(), FeatureSet.OLDEST)
+        .text("unguarded", member.unguarded())
+        .text("notice", member.notice())
+        .numbers("capacity", member.capacity())
+        .objectUnlessEmpty("leftAlone", leftAlone(member.leftAlone()));
+    if (!member.published().isEmpty()) {
+      out.objects("published", member.published(), NodeFormats::published);
+    }
+  }
+
+  private static void published(JsonWriter out, Published published) {
+    out.word("role", published.role(), Role.STARTED)
+        .number("token", published.token(), 0)
+        .texts("values", published.values());
+  }
+
+  private static Published published(JsonReader fields) {
+    return new Published(
+        fields.word("role", Role.class, Role.STARTED),
+        fields.number("token", 0),
+        fields.texts("values"));
+  }
+
+  private static JsonWriter leftAlone(LeftAlone leftAlone) {
+    return JsonWriter.empty()
+        .flag("everything", leftAlone.everything(), false)
+        .textArray("restless", leftAlone.restless());
+  }
+
+  private static LeftAlone leftAlone(@Nullable JsonReader fields) {
+    return fields == null
+        ? LeftAlone.NOTHING
+        : new LeftAlone(
+            fields.flag("everything", false), new TreeSet<>(fields.textArray("restless")));
+  }
+
+  static MemberDocument member(JsonReader fields) {
+    String process = fields.textOrNull("process");
+    return new MemberDocument(
+        fields.text("incarnation"),
+        fields.text("host"),
+        fields.number("pid"),
+        fields.text("version"),
+        fields.instant("joined"),
+        new TreeSet<>(fields.textArray("agents")),
+        fields.texts("attributes"),
+        fields.textOrNull("obstacle"),
+        fields.texts("devices"),
+        process == null ? "" : process,
+        fields.integer("featureSet", FeatureSet.OLDEST),
+        fields.textOrNull("unguarded"),
+        fields.textOrNull("notice"),
+        fields.integers("capacity"),
+        leftAlone(fields.objectOrNull("leftAlone")),
+        fields.objects("published", (service, published) -> published(published)));
+  }
+
+  static void write(JsonWriter out, LeaseDocument lease) {
+    out.word("state", lease.state())
+        .text("incarnation", lease.incarnation())
+        .text("length", lease.length())
+        .text("margin", lease.margin())
+        .word("host", lease.host(), LeaseDocument.Host.UNKNOWN)
+        .text("replacedBy", lease.replacedBy())
+        .number("renewed", lease.renewed(), 0)
+        .numbers("stoodBy", lease.stoodBy());
+  }
+
+  static LeaseDocument lease(JsonReader fields) {
+    return new LeaseDocument(
+        fields.word("state", LeaseDocument.State.class),
+        fields.text("incarnation"),
+        fields.duration("length"),
+        fields.duration("margin"),
+        fields.word("host", LeaseDocument.Host.class, LeaseDocument.Host.UNKNOWN),
+        fields.textOrNull("replacedBy"),
+        fields.number("renewed", 0),
+        fields.integers("stoodBy"));
+  }
+
+  static void write(JsonWriter out, TermDocument term) {
+    out.number("term", term.term())
+        .text("node", term.node())
+        .text("incarnation", term.incarnation());
+  }
+
+  static TermDocument term(JsonReader fields) {
+    return new TermDocument(fields.number("term"), fields.text("node"), fields.text("incarnation"));
+  }
+
+  static void write(JsonWriter out, ElectedDocument elected) {
+    out.number("term", elected.term()).text("incarnation", elected.incarnation());
+  }
+
+  static ElectedDocument elected(JsonReader fields) {
+    return new ElectedDocument(fields.number("term"), fields.text("incarnation"));
+  }
+}

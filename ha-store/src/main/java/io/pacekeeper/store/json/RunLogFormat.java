@@ -1,0 +1,96 @@
+package io.pacekeeper.store.json;
+
+import io.pacekeeper.core.runs.DepartedNode;
+import io.pacekeeper.core.runs.RunLog;
+import io.pacekeeper.core.runs.RunLog.LeaseStop;
+import io.pacekeeper.core.runs.RunLog.Run;
+import io.pacekeeper.core.runs.RunLog.Stamp;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the log of a node's runs is written as JSON. Times are milliseconds, because a failover waits
+ * for whoever reads them.
+ */
+final class RunLogFormat {
+  private RunLogFormat() {}
+
+  static void write(JsonWriter out, @Nullable RunLog log, String incarnation) {
+    if (log != null) {
+      out.object("log", log(log).text("by", incarnation));
+    }
+  }
+
+  /** After a rollback, an older version keeps the log of a former incarnation in its report. */
+  static @Nullable RunLog read(JsonReader report) {
+    JsonReader fields = report.objectOrNull("log");
+    if (fields == null) {
+      return null;
+    }
+    RunLog log = log(fields);
+    return fields.text("by").equals(report.text("incarnation")) ? log : null;
+  }
+
+  static void departed(JsonWriter out, DepartedNode departed) {
+    out.text("node", departed.node()).text("at", departed.at()).object("log", log(departed.log()));
+  }
+
+  static DepartedNode departed(JsonReader fields) {
+    return new DepartedNode(fields.text("node"), fields.instant("at"), log(fields.object("log")));
+  }
+
+  private static JsonWriter log(RunLog log) {
+    JsonWriter out =
+        JsonWriter.empty()
+            .number("begun", log.begun().toEpochMilli())
+            .number("completeFrom", log.completeFrom().toEpochMilli(), 0)
+            .array("runs", log.runs(), RunLogFormat::run)
+            .array(
+                "leaseStops",
+                log.leaseStops(),
+                (one, stop) ->
+                    one.number("at", stop.at().toEpochMilli()).text("text", stop.text()));
+    Stamp stamp = log.stamp();
+    return stamp == null
+        ? out
+        : out.object(
+            "stamp",
+            JsonWriter.empty()
+                .number("at", stamp.at().toEpochMilli())
+                .number("leaseVersion", stamp.leaseVersion())
+                .text("renewEvery", stamp.renewEvery()));
+  }
+
+  private static RunLog log(JsonReader fields) {
+    JsonReader stamp = fields.objectOrNull("stamp");
+    return new RunLog(
+        time(fields, "begun"),
+        Instant.ofEpochMilli(fields.number("completeFrom", 0)),
+        fields.array("runs", RunLogFormat::run),
+        fields.array("leaseStops", stop -> new LeaseStop(time(stop, "at"), stop.text("text"))),
+        stamp == null
+            ? null
+            : new Stamp(
+                time(stamp, "at"), stamp.integer("leaseVersion"), stamp.duration("renewEvery")));
+  }
+
+  private static void run(JsonWriter out, Run run) {
+    out.text("resource", run.resource())
+        .number("from", run.from().toEpochMilli())
+        .number("until", run.until().toEpochMilli())
+        .number("over", run.over().toEpochMilli(), run.until().toEpochMilli());
+  }
+
+  private static Run run(JsonReader fields) {
+    Instant until = time(fields, "until");
+    return new Run(
+        fields.text("resource"),
+        time(fields, "from"),
+        until,
+        Instant.ofEpochMilli(fields.number("over", until.toEpochMilli())));
+  }
+
+  private static Instant time(JsonReader fields, String name) {
+    return Instant.ofEpochMilli(fields.number(name));
+  }
+}

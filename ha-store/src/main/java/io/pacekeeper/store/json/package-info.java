@@ -1,0 +1,11 @@
+/**
+ * Reads and writes the cluster's documents as JSON.
+ *
+ * <p>Internal: not for applications; may change in any release.
+ */
+@NullMarked
+@ToolApi
+package io.pacekeeper.store.json;
+
+import io.pacekeeper.api.ToolApi;
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,61 @@
+package io.pacekeeper.zookeeper;
+
+import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.runtime.NodeBuilder;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.StoreProvider;
+import io.pacekeeper.store.StoreSettings;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Offers ZooKeeper to {@code pk} and the web page. */
+@ToolApi
+public final class ZooKeeperProvider implements StoreProvider {
+  @Override
+  public String scheme() {
+    return "zookeeper";
+  }
+
+  @Override
+  public void check(StoreSettings settings) {
+    client(settings);
+  }
+
+  @Override
+  public ClusterClient connect(StoreSettings settings, boolean create) {
+    ZooKeeperClusterClient.Builder builder = client(settings);
+    return (create ? builder.creating() : builder).connect();
+  }
+
+  @Override
+  public NodeBuilder<?> node(StoreSettings settings, Duration sessionTimeout, Path companionLog) {
+    ZooKeeperNode.Builder builder = ZooKeeperNode.builder(servers(settings));
+    set(settings.chroot(), builder::chroot);
+    set(settings.cluster(), builder::cluster);
+    set(settings.credentials(), given -> builder.credentials(given.user(), given.password()));
+    settings.properties().forEach(builder::property);
+    return builder.sessionTimeout(sessionTimeout).companionLog(companionLog);
+  }
+
+  private static ZooKeeperClusterClient.Builder client(StoreSettings settings) {
+    ZooKeeperClusterClient.Builder builder = ZooKeeperClusterClient.builder(servers(settings));
+    set(settings.chroot(), builder::chroot);
+    set(settings.cluster(), builder::cluster);
+    set(settings.timeout(), builder::timeout);
+    set(settings.credentials(), given -> builder.credentials(given.user(), given.password()));
+    settings.properties().forEach(builder::property);
+    return builder;
+  }
+
+  private static String servers(StoreSettings settings) {
+    return settings.address().replaceFirst("^zookeeper://", "");
+  }
+
+  private static <T> void set(@Nullable T value, Consumer<T> option) {
+    if (value != null) {
+      option.accept(value);
+    }
+  }
+}
