@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The status of a cluster: its nodes, where its resources run, and what failed. {@link
- * HaNode#status} returns it. {@link #health} and {@link #ailments} sum it up.
+ * HaNode#status} returns it. {@link #health} and {@link #problems} sum it up.
  *
  * @param stack the kind of store that the cluster uses, such as {@code ZooKeeper}
  * @param dc the designated controller (DC), the node that makes the decisions, or null if none was
@@ -111,7 +111,7 @@ public record ClusterStatus(
         failures,
         fencing,
         warnings,
-        StatusHealth.onceEach(resources, stopAllResources));
+        StatusParts.onceEach(resources, stopAllResources));
   }
 
   /**
@@ -430,7 +430,7 @@ public record ClusterStatus(
     fencing = List.copyOf(fencing);
     warnings = List.copyOf(warnings);
     instances = List.copyOf(instances);
-    warningDetails = StatusHealth.withKinds(warnings, warningDetails);
+    warningDetails = StatusParts.withKinds(warnings, warningDetails);
   }
 
   /** Returns the health of the cluster. */
@@ -439,42 +439,34 @@ public record ClusterStatus(
   }
 
   /** Returns the reasons why the cluster is not healthy, worst first. Empty if it is healthy. */
+  public List<String> problems() {
+    return StatusHealth.of(this).problems();
+  }
+
+  /**
+   * Returns the same as {@link #problems}.
+   *
+   * @deprecated use {@link #problems}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The API has no dependency on ErrorProne's annotations.
   public List<String> ailments() {
-    return StatusHealth.of(this).ailments();
+    return problems();
   }
 
   /** Returns this status with another time, so that two statuses can be compared. */
   public ClusterStatus at(Instant moment) {
-    return copy(moment, warningDetails);
+    return StatusParts.copy(this, moment, warningDetails);
   }
 
   /** Returns this status with other warnings. Those that it has already keep their kinds. */
   public ClusterStatus withWarnings(List<String> others) {
-    return withWarningDetails(StatusHealth.withKinds(others, warningDetails));
+    return withWarningDetails(StatusParts.withKinds(others, warningDetails));
   }
 
   /** Returns this status with other warnings, which have kinds. */
   public ClusterStatus withWarningDetails(List<Warning> others) {
-    return copy(lastUpdated, others);
-  }
-
-  private ClusterStatus copy(Instant moment, List<Warning> allWarnings) {
-    return new ClusterStatus(
-        stack,
-        dc,
-        moment,
-        lastChange,
-        resourcesConfigured,
-        maintenanceMode,
-        maintenanceClaims,
-        stopAllResources,
-        nodes,
-        resources,
-        failures,
-        fencing,
-        allWarnings.stream().map(Warning::text).toList(),
-        instances,
-        allWarnings);
+    return StatusParts.copy(this, lastUpdated, others);
   }
 
   /**

@@ -1,18 +1,14 @@
 package io.pacekeeper.api;
 
-import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.ClusterStatus.Color;
 import io.pacekeeper.api.ClusterStatus.Dc;
 import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.api.ClusterStatus.Membership;
 import io.pacekeeper.api.ClusterStatus.NodeHealth;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
-import io.pacekeeper.api.ClusterStatus.Phase;
-import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.api.status.Warning;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -24,9 +20,9 @@ import java.util.Set;
  * Derives the health of a cluster from its status.
  *
  * @param health the health
- * @param ailments the reasons why the cluster is not healthy, worst first
+ * @param problems the reasons why the cluster is not healthy, worst first
  */
-record StatusHealth(Health health, List<String> ailments) {
+record StatusHealth(Health health, List<String> problems) {
   private static final int NAMED = 5;
 
   static StatusHealth of(ClusterStatus status) {
@@ -76,47 +72,13 @@ record StatusHealth(Health health, List<String> ailments) {
     add((int) warnings, "warning", degraded);
     Health health =
         !failed.isEmpty() ? Health.FAILED : degraded.isEmpty() ? Health.HEALTHY : Health.DEGRADED;
-    List<String> ailments = new ArrayList<>(failed);
-    ailments.addAll(degraded);
-    return new StatusHealth(health, List.copyOf(ailments));
+    List<String> problems = new ArrayList<>(failed);
+    problems.addAll(degraded);
+    return new StatusHealth(health, List.copyOf(problems));
   }
 
-  /** Counts resources of which nothing more is known than their status. */
-  static List<InstanceCount> onceEach(List<ResourceStatus> resources, boolean stopAll) {
-    List<InstanceCount> counts = new ArrayList<>();
-    for (ResourceStatus resource : resources) {
-      boolean wanted =
-          resource.application() != null
-              && resource.targetRole() != TargetRole.STOPPED
-              && resource.idleBecause() == null
-              && !stopAll;
-      int active = places(resource, Phase.STARTED);
-      int changing = places(resource, Phase.STARTING) + places(resource, Phase.STOPPING);
-      counts.add(
-          new InstanceCount(resource.id(), false, false, wanted ? 1 : 0, active, changing, null));
-    }
-    return counts;
-  }
-
-  /** Returns warnings with the kinds that are known of their texts. */
-  static List<Warning> withKinds(List<String> texts, List<Warning> known) {
-    Map<String, Warning> byText = new HashMap<>();
-    known.forEach(warning -> byText.put(warning.text(), warning));
-    return texts.stream()
-        .map(text -> byText.getOrDefault(text, new Warning(Warning.Kind.OTHER, null, text)))
-        .toList();
-  }
-
-  private static int places(ResourceStatus resource, Phase phase) {
-    return (int)
-        resource.active().stream()
-            .filter(Activity::confirmed)
-            .filter(one -> one.phase() == phase)
-            .count();
-  }
-
-  /** Resources without any instance share an ailment if they share the remedy. */
-  private static void addMissing(List<InstanceCount> counts, List<String> ailments) {
+  /** Resources without any instance share a problem if they share the remedy. */
+  private static void addMissing(List<InstanceCount> counts, List<String> problems) {
     Map<String, List<String>> absent = new LinkedHashMap<>();
     List<String> incomplete = new ArrayList<>();
     for (InstanceCount count : counts) {
@@ -134,9 +96,9 @@ record StatusHealth(Health health, List<String> ailments) {
     List<String> all = new ArrayList<>();
     absent.forEach((rest, names) -> all.add(subject(names) + " not " + rest));
     all.addAll(incomplete);
-    ailments.addAll(all.subList(0, Math.min(NAMED, all.size())));
+    problems.addAll(all.subList(0, Math.min(NAMED, all.size())));
     if (all.size() > NAMED) {
-      ailments.add("more resources lack instances");
+      problems.add("more resources lack instances");
     }
   }
 
@@ -147,9 +109,9 @@ record StatusHealth(Health health, List<String> ailments) {
     return named + more + (names.size() == 1 ? " is" : " are");
   }
 
-  private static void add(int count, String what, List<String> ailments) {
+  private static void add(int count, String what, List<String> problems) {
     if (count > 0) {
-      ailments.add(StatusText.count(count, what));
+      problems.add(StatusText.count(count, what));
     }
   }
 }

@@ -79,11 +79,11 @@ final class StatusText {
     }
     item(count(status.nodes().size(), "node") + " configured");
     item(count(status.resourcesConfigured(), "resource instance") + " configured");
-    List<String> ailments = status.ailments();
+    List<String> problems = status.problems();
     item(
         "Health: "
             + status.health().name().toLowerCase(Locale.ROOT)
-            + (ailments.isEmpty() ? "" : " (" + String.join("; ", ailments) + ")"));
+            + (problems.isEmpty() ? "" : " (" + String.join("; ", problems) + ")"));
     if (status.maintenanceMode()) {
       text.append("\n  *** The cluster is in maintenance: no resource is started or stopped")
           .append(claims("; wanted by", status.maintenanceClaims()))

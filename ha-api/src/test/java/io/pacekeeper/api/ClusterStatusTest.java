@@ -71,9 +71,17 @@ class ClusterStatusTest {
         warnings);
   }
 
-  private void expect(Health health, String... ailments) {
+  private void expect(Health health, String... problems) {
     assertThat(status().health()).isEqualTo(health);
-    assertThat(status().ailments()).containsExactly(ailments);
+    assertThat(status().problems()).containsExactly(problems);
+  }
+
+  @Test
+  @SuppressWarnings("deprecation")
+  void theFormerNameOfTheProblemsStillWorks() {
+    dcTakesPart = false;
+
+    assertThat(status().ailments()).containsExactly("there is no DC");
   }
 
   @Test
@@ -189,7 +197,7 @@ class ClusterStatusTest {
             details));
 
     assertThat(status().health()).isEqualTo(ClusterStatus.Health.DEGRADED);
-    assertThat(status().ailments()).containsExactly("the health of node1 is RED");
+    assertThat(status().problems()).containsExactly("the health of node1 is RED");
     assertThat(status().toText())
         .contains(
             "  * node1  online, health is RED  host1 pid 42, guarded, incarnation d754271b,"

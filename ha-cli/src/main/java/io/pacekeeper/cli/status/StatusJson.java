@@ -28,8 +28,8 @@ final class StatusJson {
     ObjectNode json = begin(cluster);
     json.put("stack", status.stack());
     json.put("health", DisplayText.word(status.health()));
-    ArrayNode ailments = json.putArray("ailments");
-    status.ailments().forEach(ailments::add);
+    status.problems().forEach(json.putArray("problems")::add);
+    status.problems().forEach(json.putArray("ailments")::add);
     json.set("dc", dc(status.dc()));
     json.put("lastUpdated", status.lastUpdated().toString());
     json.set("lastChange", change(status.lastChange()));

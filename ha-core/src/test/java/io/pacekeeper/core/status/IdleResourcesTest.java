@@ -56,7 +56,7 @@ class IdleResourcesTest {
             .status();
 
     assertThat(status.health()).isEqualTo(Health.DEGRADED);
-    assertThat(status.ailments()).containsExactly("1 warning");
+    assertThat(status.problems()).containsExactly("1 warning");
     assertThat(status.warningDetails())
         .extracting(Warning::kind)
         .containsExactly(Warning.Kind.NO_CODE);
@@ -121,7 +121,7 @@ class IdleResourcesTest {
             .status();
 
     assertThat(status.health()).isEqualTo(Health.FAILED);
-    assertThat(status.ailments())
+    assertThat(status.problems())
         .first()
         .isEqualTo("search is not active: see pk resource explain");
   }
@@ -161,7 +161,7 @@ class IdleResourcesTest {
     for (Resource.Builder follower : followers) {
       ClusterStatus status = withDisabled("cart", resource("cart"), follower);
 
-      assertThat(status.ailments()).as(follower.build().definition().toString()).isEmpty();
+      assertThat(status.problems()).as(follower.build().definition().toString()).isEmpty();
       assertThat(status.toText())
           .contains("* ledger  Stopped (depends on a disabled resource)\n")
           .contains("* cart    Stopped (disabled)");
@@ -173,13 +173,13 @@ class IdleResourcesTest {
     assertThat(
             withDisabled(
                     "cart", resource("cart").group("shop", 1), resource("ledger").group("shop", 2))
-                .ailments())
+                .problems())
         .isEmpty();
   }
 
   @Test
   void whatWouldRunWithoutADisabledResourceIsNotActive() {
-    assertThat(withDisabled("cart", resource("cart"), resource("ledger")).ailments())
+    assertThat(withDisabled("cart", resource("cart"), resource("ledger")).problems())
         .containsExactly("ledger is not active: see pk resource explain");
   }
 }

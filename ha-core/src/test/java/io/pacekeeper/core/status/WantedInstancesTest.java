@@ -101,8 +101,8 @@ class WantedInstancesTest {
     return documents.view().status();
   }
 
-  private void expect(Health health, String... ailments) {
-    assertThat(status().ailments()).containsExactly(ailments);
+  private void expect(Health health, String... problems) {
+    assertThat(status().problems()).containsExactly(problems);
     assertThat(status().health()).isEqualTo(health);
   }
 

@@ -26,7 +26,7 @@ record Judge(Model model, Witness witness) {
   /** Clocks drift, and a monitor takes its time. */
   private static final long MONITOR_SLACK_NANOS = 1_200_000_000;
 
-  /** How the ailments say that they name only the first services. */
+  /** How the problems say that they name only the first services. */
   private static final Pattern SHORTENED = Pattern.compile("and [0-9]+ more|more resources lack");
 
   /** What the store keeps of the nodes that it has forgotten last. */
@@ -121,14 +121,14 @@ record Judge(Model model, Witness witness) {
     if (model.services().stream().anyMatch(id -> missing.containsKey(id) || isDropped(id))) {
       most = Health.FAILED;
     }
-    String said = status.health() + " " + status.ailments() + " " + status.warnings();
+    String said = status.health() + " " + status.problems() + " " + status.warnings();
     if (status.health().compareTo(least) < 0 || status.health().compareTo(most) > 0) {
       return "Truth: %s is missing, but the status is %s"
           .formatted(missing.isEmpty() ? "nothing" : missing.keySet(), said);
     }
     for (String name : missing.keySet()) {
       // A warning will do only for a declaration that is not in force, and node10 is not node1.
-      String text = isOutdated(name) ? said : status.ailments().toString();
+      String text = isOutdated(name) ? said : status.problems().toString();
       if (!Pattern.compile("\\b" + name + "\\b").matcher(text).find()
           && !SHORTENED.matcher(text).find()) {
         return "Truth: %s is missing, but the status does not name it: %s".formatted(name, said);

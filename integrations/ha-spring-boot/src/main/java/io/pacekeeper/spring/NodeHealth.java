@@ -3,6 +3,7 @@ package io.pacekeeper.spring;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.LocalStatus;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -52,7 +53,11 @@ final class NodeHealth {
     node.joinProblem().ifPresent(problem -> details.put("joining", problem));
     Optional<ClusterStatus> cluster = node.recentStatus();
     details.put("clusterHealth", cluster.map(status -> status.health().name()).orElse("UNKNOWN"));
-    cluster.ifPresent(status -> details.put("ailments", status.ailments()));
+    if (cluster.isPresent()) {
+      List<String> problems = cluster.get().problems();
+      details.put("problems", problems);
+      details.put("ailments", problems); // The former name.
+    }
     if (closed.isCompletedExceptionally()) {
       details.put("problem", closed.handle((nothing, failure) -> failure.toString()).join());
     }

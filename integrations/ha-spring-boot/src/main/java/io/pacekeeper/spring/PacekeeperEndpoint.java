@@ -62,7 +62,8 @@ final class PacekeeperEndpoint {
     try {
       ClusterStatus status = node.status();
       result.put("health", status.health());
-      result.put("ailments", status.ailments());
+      result.put("problems", status.problems());
+      result.put("ailments", status.problems()); // The former name.
       result.put("status", status);
     } catch (HaException | IllegalStateException e) {
       result.put("problem", whyUnknown(e));

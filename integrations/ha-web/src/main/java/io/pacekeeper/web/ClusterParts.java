@@ -52,7 +52,7 @@ final class ClusterParts {
   record Head(
       String cluster,
       ClusterStatus.Health health,
-      List<String> ailments,
+      List<String> problems,
       List<String> warnings,
       ClusterStatus.@Nullable Dc dc,
       ClusterStatus.@Nullable Change change,
@@ -107,7 +107,7 @@ final class ClusterParts {
             new Head(
                 cluster,
                 status.health(),
-                status.ailments(),
+                status.problems(),
                 status.warnings(),
                 status.dc(),
                 status.lastChange(),

@@ -28,7 +28,7 @@ export function drawSummary() {
   document.title = `${text(state.problem ? 'cutOff' : head.health)} · ${head.cluster}`;
   byId('summary').dataset.health = head.health;
   fill(byId('name'), head.cluster);
-  fill(byId('health'), badge(head.health), `: ${head.ailments?.join('; ') ?? text('allRun')}.`);
+  fill(byId('health'), badge(head.health), `: ${head.problems?.join('; ') ?? text('allRun')}.`);
 
   const { change, dc } = head;
   const fact = (name, value) => el('div', el('dt', text(name)), el('dd', value));

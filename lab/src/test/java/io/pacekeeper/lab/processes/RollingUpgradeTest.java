@@ -129,7 +129,7 @@ class RollingUpgradeTest {
     patiently().untilAsserted(() -> assertThat(nodes()).as(this::status).hasSameElementsAs(living));
     patiently().untilAsserted(() -> assertThat(monitorIntervals()).noneMatch(this::isOften));
     patiently()
-        .untilAsserted(() -> assertThat(client.status().ailments()).as(this::status).isEmpty());
+        .untilAsserted(() -> assertThat(client.status().problems()).as(this::status).isEmpty());
     assertThat(active()).isEqualTo(before);
   }
 

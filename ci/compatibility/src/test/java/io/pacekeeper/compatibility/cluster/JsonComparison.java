@@ -15,6 +15,7 @@ final class JsonComparison {
   /** Sentences for people: they may be reworded, and have to be there. */
   private static final Set<String> WORDED =
       Set.of(
+          ".problems",
           ".ailments",
           ".warnings",
           ".summary",

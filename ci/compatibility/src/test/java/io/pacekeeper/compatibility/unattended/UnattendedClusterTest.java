@@ -198,7 +198,7 @@ class UnattendedClusterTest {
           .untilAsserted(
               () -> {
                 ClusterStatus status = client.status();
-                assertThat(status.ailments()).as(status::toText).isEmpty();
+                assertThat(status.problems()).as(status::toText).isEmpty();
                 assertThat(status.nodes())
                     .extracting(NodeStatus::name)
                     .containsExactlyInAnyOrderElementsOf(deployment.nodes());

@@ -117,7 +117,7 @@ class DatabaseOutageTest {
 
     attempts.clear();
     pass(300);
-    assertThat(view().status().ailments()).isEmpty();
+    assertThat(view().status().problems()).isEmpty();
     assertThat(attempts).isEmpty();
   }
 
@@ -295,7 +295,7 @@ class DatabaseOutageTest {
         .extracting(Attempt::node)
         .as("one failback")
         .containsExactly("n1", "n2", "n1", "n2");
-    assertThat(view().status().ailments()).isEmpty();
+    assertThat(view().status().problems()).isEmpty();
 
     cutOff.clear();
     cluster.node("n2").tell(new Input.LeaveRequested("test"));
@@ -348,7 +348,7 @@ class DatabaseOutageTest {
     pass(290);
     assertThat(view().status().failures()).hasSize(1);
     pass(20);
-    assertThat(view().status().ailments()).isEmpty();
+    assertThat(view().status().problems()).isEmpty();
   }
 
   static Stream<ResourceDefinition> settings() {

@@ -27,7 +27,7 @@ class RolloutHealthTest {
   private void expect(Health health, Warning.Kind... kinds) {
     TinyCluster cluster = deployments.cluster;
     ClusterStatus status = ClusterView.of(cluster.store.values(), cluster.now().wall()).status();
-    assertThat(status.health()).as("%s", status.ailments()).isEqualTo(health);
+    assertThat(status.health()).as("%s", status.problems()).isEqualTo(health);
     assertThat(status.warningDetails()).extracting(Warning::kind).containsExactly(kinds);
   }
 
@@ -74,6 +74,6 @@ class RolloutHealthTest {
                 cluster.store.get(DocumentKey.declared("n2")).document())
             .status();
 
-    assertThat(status.ailments()).containsExactly("1 warning");
+    assertThat(status.problems()).containsExactly("1 warning");
   }
 }
