@@ -9,6 +9,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -81,7 +82,7 @@ class PacekeeperAutoConfiguration {
     }
   }
 
-  /** The endpoint {@code pacekeeper} of the actuator. */
+  /** The endpoints of the actuator. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
   static class Actuator {
@@ -96,6 +97,18 @@ class PacekeeperAutoConfiguration {
     @ConditionalOnAvailableEndpoint
     PacekeeperEndpoint.Web pacekeeperWebEndpoint(PacekeeperEndpoint endpoint) {
       return new PacekeeperEndpoint.Web(endpoint);
+    }
+
+    @Bean
+    @ConditionalOnAvailableEndpoint
+    AdminEndpoint pacekeeperAdminEndpoint(HaNode node) {
+      return new AdminEndpoint(node);
+    }
+
+    @Bean
+    @ConditionalOnAvailableEndpoint(AdminEndpoint.class)
+    OperationInvokerAdvisor pacekeeperAdminParameters() {
+      return AdminEndpoint.allParameters();
     }
   }
 }

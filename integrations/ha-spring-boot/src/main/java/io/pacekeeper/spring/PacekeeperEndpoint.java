@@ -138,7 +138,7 @@ final class PacekeeperEndpoint {
     return node.name() + " is closed: restart the application";
   }
 
-  private static WebEndpointResponse<Object> problem(int status, String sentence) {
+  static WebEndpointResponse<Object> problem(int status, String sentence) {
     return new WebEndpointResponse<>(Map.of("problem", sentence), status);
   }
 

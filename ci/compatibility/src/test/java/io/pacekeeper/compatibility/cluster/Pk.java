@@ -5,18 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.reflect.Method;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The {@code pk} of this version, run in this JVM as somebody with the cluster's credentials.
+ * The {@code pk} of this version, run in this JVM.
  *
  * <p>Its main method ends the JVM, and a JVM for each command would take a second each. So this
  * calls what the main method calls, which applications cannot see.
  */
-record Pk(String zooKeeper, String chroot) {
+record Pk(String zooKeeper, String chroot, Map<String, String> credentials) {
   private static final Class<?>[] PARAMETERS = {
     Map.class, PrintWriter.class, PrintWriter.class, String[].class
   };
+
+  /** Creates one that has the credentials of the recorded cluster. */
+  Pk(String zooKeeper, String chroot) {
+    this(zooKeeper, chroot, Map.of("PACEKEEPER_CREDENTIALS", Shop.USER + ":" + Shop.PASSWORD));
+  }
 
   /** Runs a command that has to succeed, and returns what it printed. */
   String run(String... arguments) throws ReflectiveOperationException {
@@ -25,18 +31,11 @@ record Pk(String zooKeeper, String chroot) {
 
   /** Runs a command that has to end with a certain status, and returns what it printed. */
   String run(int status, String... arguments) throws ReflectiveOperationException {
-    Map<String, String> environment =
-        Map.of(
-            "PACEKEEPER_ZOOKEEPER",
-            zooKeeper,
-            "PACEKEEPER_CHROOT",
-            chroot,
-            "PACEKEEPER_CLUSTER",
-            Shop.CLUSTER,
-            "PACEKEEPER_CREDENTIALS",
-            Shop.USER + ":" + Shop.PASSWORD,
-            "PACEKEEPER_NEW_PASSWORD",
-            "a-password-for-somebody-else");
+    Map<String, String> environment = new HashMap<>(credentials);
+    environment.put("PACEKEEPER_ZOOKEEPER", zooKeeper);
+    environment.put("PACEKEEPER_CHROOT", chroot);
+    environment.put("PACEKEEPER_CLUSTER", Shop.CLUSTER);
+    environment.put("PACEKEEPER_NEW_PASSWORD", "a-password-for-somebody-else");
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     Method run = Class.forName("io.pacekeeper.cli.Pk").getDeclaredMethod("run", PARAMETERS);

@@ -1,0 +1,237 @@
+package io.pacekeeper.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.admin.Change;
+import io.pacekeeper.api.admin.ClusterAdmin;
+import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
+import jakarta.servlet.Filter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.security.Principal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/**
+ * Changes over HTTP, on a real application. The starters of both versions of Spring Boot run this.
+ */
+@Timeout(120)
+class AdminEndpointTest {
+  private static final HttpClient HTTP = HttpClient.newHttpClient();
+  private static final String USER_HEADER = "X-User";
+
+  private static EmbeddedZooKeeper server;
+  private static ConfigurableApplicationContext context;
+  private static HaNode node;
+
+  @Configuration(proxyBeanMethods = false)
+  @EnableAutoConfiguration
+  static class Application {
+    @Bean
+    Resource ledger() {
+      return Resource.whileOpen("ledger", activation -> () -> {}).build();
+    }
+
+    /** Stands for Spring Security, which sets the principal of a request in the same way. */
+    @Bean
+    Filter login() {
+      return (request, response, chain) ->
+          chain.doFilter(
+              new HttpServletRequestWrapper((HttpServletRequest) request) {
+                @Override
+                public @Nullable Principal getUserPrincipal() {
+                  String user = getHeader(USER_HEADER);
+                  return user == null ? null : () -> user;
+                }
+              },
+              response);
+    }
+  }
+
+  @BeforeAll
+  static void start(@TempDir Path folder) {
+    server = new EmbeddedZooKeeper(folder);
+    server.start();
+    context =
+        new SpringApplicationBuilder(Application.class)
+            .run(
+                "--server.port=0",
+                "--pacekeeper.servers=" + server.connectString(),
+                "--pacekeeper.node=node1",
+                "--pacekeeper.companion=off",
+                "--pacekeeper.startup-delay=0s",
+                "--management.endpoints.web.exposure.include=pacekeeperadmin",
+                "--management.endpoint.pacekeeperadmin.access=unrestricted");
+    node = context.getBean(HaNode.class);
+    await().atMost(Duration.ofMinutes(1)).until(() -> node.isActive("ledger"));
+  }
+
+  @AfterAll
+  static void stop() {
+    context.close();
+    server.close();
+  }
+
+  @Test
+  void aGetPreviewsAndChangesNothing() throws Exception {
+    assertThat(send(request("?verb=disable&resource=ledger")))
+        .startsWith("200 {\"preview\":[")
+        .containsIgnoringCase("stop");
+    assertThat(node.status().resources().get(0).stoppedClaims()).isEmpty();
+  }
+
+  @Test
+  void aPostChangesTheClusterInTheNameOfTheUser() throws Exception {
+    String disable =
+        "{'verb':'disable','resource':'ledger','reason':'audit','lasting':'1h','wait':'30s'}";
+
+    assertThat(send(post(disable).header(USER_HEADER, "ann"))).contains("\"changed\":true");
+
+    assertThat(node.isActive("ledger")).isFalse();
+    assertThat(node.status().resources().get(0).stoppedClaims())
+        .singleElement()
+        .satisfies(
+            claim -> {
+              assertThat(claim.owner() + ": " + claim.reason()).isEqualTo("ann: audit");
+              assertThat(claim.until()).isNotNull();
+            });
+    assertThat(send(post("{'verb':'enable','resource':'ledger','everybody':true,'wait':'30s'}")))
+        .startsWith("200 ");
+    assertThat(node.isActive("ledger")).isTrue();
+  }
+
+  @Test
+  void aUserCannotNameAnotherAuthor() throws Exception {
+    assertThat(send(post("{'verb':'cleanupAll','author':'bob'}").header(USER_HEADER, "ann")))
+        .startsWith("400 ")
+        .contains("does not take the parameter author");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          {'verb':'move','resource':'ledger','nod':'node2'}        | 400 | not take the parameter nod
+          {'verb':'move','resource':'ledger','lasting':'1h'}       | 400 | not take the parameter lasting
+          {'verb':'move','resource':'ledger','sticky':'yes'}       | 400 | must be true or false
+          {'verb':'move','resource':'ledger','node':null}          | 400 | must have exactly one value
+          {'verb':'enable','resource':'ledger','everybody':true,'owner':'ann'} | 400 | parameter owner
+          {'verb':'standby','node':'node1','wait':'soon'}          | 400 | parameter wait is invalid
+          {'verb':'standby'}                                       | 400 | parameter node is missing
+          {'verb':'rebalance','maxMoves':-1}                       | 400 | must be a whole number
+          {'verb':'fence','node':'node1'}                          | 400 | unknown verb
+          {'verb':'restart','resource':'ledgr'}                    | 404 | ledger
+          {'verb':'move','resource':'ledger'}                      | 409 | ledger
+          """)
+  void aWrongRequestIsRefusedAndChangesNothing(String body, int status, String problem)
+      throws Exception {
+    ClusterStatus.Change before = node.status().lastChange();
+
+    assertThat(send(post(body))).startsWith(status + " {\"problem\":").contains(problem);
+    assertThat(node.status().lastChange()).isEqualTo(before);
+  }
+
+  @Test
+  void aFormOfAnotherWebSiteCannotMakeAChange() throws Exception {
+    HttpRequest.Builder form =
+        request("?verb=standby&node=node1").POST(HttpRequest.BodyPublishers.noBody());
+
+    assertThat(send(form)).startsWith("415 ");
+    assertThat(send(form.header("Content-Type", "text/plain"))).startsWith("415 ");
+  }
+
+  @Test
+  void everyChangeOfClusterAdminIsAVerb() throws Exception {
+    for (Method method : ClusterAdmin.class.getMethods()) {
+      if (Change.class.isAssignableFrom(method.getReturnType())) {
+        assertThat(send(request("?verb=" + method.getName()))).doesNotContain("unknown verb");
+      }
+    }
+  }
+
+  @Test
+  void tooManyRequestsAtOnceAreRefused() {
+    // Each request makes the next one before it ends.
+    List<Integer> statuses = new ArrayList<>();
+    AtomicReference<AdminEndpoint> endpoint = new AtomicReference<>();
+    Runnable call =
+        () -> statuses.add(endpoint.get().preview(SecurityContext.NONE, Map.of()).getStatus());
+    InvocationHandler busy =
+        (proxy, method, arguments) -> {
+          call.run();
+          throw new IllegalStateException("the node is not started");
+        };
+    endpoint.set(
+        new AdminEndpoint(
+            (HaNode)
+                Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {HaNode.class}, busy)));
+
+    call.run();
+    call.run();
+
+    assertThat(statuses).hasSize(18).startsWith(429, 503).filteredOn(one -> one == 429).hasSize(2);
+  }
+
+  @Test
+  void exposingAllEndpointsDoesNotTurnItOn() {
+    new WebApplicationContextRunner()
+        .withUserConfiguration(PacekeeperAutoConfiguration.Actuator.class)
+        .withBean(HaNode.class, () -> node, bean -> bean.setDestroyMethodName(""))
+        .withPropertyValues("management.endpoints.web.exposure.include=*")
+        .run(
+            all ->
+                assertThat(all)
+                    .hasSingleBean(PacekeeperEndpoint.class)
+                    .doesNotHaveBean(AdminEndpoint.class));
+  }
+
+  private static HttpRequest.Builder post(String json) {
+    return request("")
+        .header("Content-Type", "application/json")
+        .POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')));
+  }
+
+  private static HttpRequest.Builder request(String query) {
+    String port = context.getEnvironment().getProperty("local.server.port");
+    return HttpRequest.newBuilder(
+        URI.create("http://127.0.0.1:" + port + "/actuator/pacekeeperadmin" + query));
+  }
+
+  private static String send(HttpRequest.Builder request) throws Exception {
+    HttpResponse<String> answer = HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    return answer.statusCode() + " " + answer.body();
+  }
+}

@@ -1,0 +1,105 @@
+package io.pacekeeper.spring;
+
+import static io.pacekeeper.spring.PacekeeperEndpoint.problem;
+
+import io.pacekeeper.api.ChangeRefusedException;
+import io.pacekeeper.api.ChangeRefusedException.Reason;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.admin.Change;
+import java.security.Principal;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.InvocationContext;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
+
+/**
+ * The endpoint {@code pacekeeperadmin} of the actuator: a GET previews a change, and a POST applies
+ * it. It can stop every service of the cluster, so it is off until its own access is set.
+ */
+@WebEndpoint(id = AdminEndpoint.ID, defaultAccess = Access.NONE)
+final class AdminEndpoint {
+  static final String ID = "pacekeeperadmin";
+
+  /** Each request has a session, and a ZooKeeper server allows 60 for a host by default. */
+  private static final int MAX_REQUESTS = 8;
+
+  private final HaNode node;
+  private final Semaphore requests = new Semaphore(MAX_REQUESTS);
+
+  AdminEndpoint(HaNode node) {
+    this.node = node;
+  }
+
+  /**
+   * Returns an advisor that hands all parameters to the operations below, as one map. The actuator
+   * would drop a misspelled parameter, and so move a resource to another node than the one meant.
+   */
+  static OperationInvokerAdvisor allParameters() {
+    return (endpoint, type, parameters, invoker) ->
+        !endpoint.toString().equals(ID)
+            ? invoker
+            : context ->
+                invoker.invoke(
+                    new InvocationContext(
+                        context.resolveArgument(SecurityContext.class),
+                        Map.of("parameters", context.getArguments())));
+  }
+
+  /** Returns what the cluster would do after a change. */
+  @ReadOperation
+  public WebEndpointResponse<Object> preview(
+      SecurityContext caller, Map<String, Object> parameters) {
+    return answer(() -> Map.of("preview", change(new AdminRequest(parameters), caller).preview()));
+  }
+
+  /** Applies a change. With the parameter {@code wait}, it also waits for the result. */
+  @WriteOperation
+  public WebEndpointResponse<Object> apply(SecurityContext caller, Map<String, Object> parameters) {
+    return answer(
+        () -> {
+          AdminRequest request = new AdminRequest(parameters);
+          Duration timeout = request.duration("wait");
+          Change change = change(request, caller);
+          Change.Outcome outcome = timeout == null ? change.apply() : change.applyAndWait(timeout);
+          return Map.of("changed", outcome.changed(), "messages", outcome.messages());
+        });
+  }
+
+  private Change change(AdminRequest request, SecurityContext caller) {
+    Principal user = caller.getPrincipal();
+    return request.change(node.admin(), user == null ? null : user.getName());
+  }
+
+  private WebEndpointResponse<Object> answer(Supplier<Object> work) {
+    if (!requests.tryAcquire()) {
+      return problem(429, MAX_REQUESTS + " changes are in progress on this node: try again later");
+    }
+    try {
+      return new WebEndpointResponse<>(work.get());
+    } catch (ChangeRefusedException e) {
+      return problem(status(e.reason()), String.valueOf(e.getMessage()));
+    } catch (HaException | IllegalStateException e) {
+      return problem(503, String.valueOf(e.getMessage()));
+    } finally {
+      requests.release();
+    }
+  }
+
+  private static int status(Reason reason) {
+    return switch (reason) {
+      case INVALID -> 400;
+      case NOT_ALLOWED -> 403;
+      case UNKNOWN_NAME -> 404;
+      case NOT_POSSIBLE -> 409;
+    };
+  }
+}
