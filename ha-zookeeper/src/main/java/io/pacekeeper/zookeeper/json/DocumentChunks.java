@@ -22,7 +22,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * How a very large document is stored. Its JSON is cut into chunks, each compressed with gzip and
+ * How a large document is stored. Its JSON is cut into chunks, each compressed with gzip and
  * named by its digest. The document's own znode lists them.
  *
  * <p>The content decides where a chunk ends, so a change leaves the other chunks as they are. A
@@ -31,7 +31,7 @@ import java.util.zip.GZIPOutputStream;
  */
 public final class DocumentChunks {
   /** The size above which a document is stored in chunks. */
-  public static final int THRESHOLD = 256 * 1024;
+  public static final int THRESHOLD = 64 * 1024;
 
   /** The most JSON that one document may have. */
   public static final int MAX_BYTES = 64 * 1024 * 1024;

@@ -17,19 +17,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a document that is too large for one znode is split. The document's own znode keeps the small
- * fields and as much of the rest as fits; its children {@code part-0}, {@code part-1} and so on
- * have what follows, each a JSON object that can be read by itself; an entry such as a resource is
- * not cut unless it is large itself. All of them are written in one transaction and name the same
- * stamp, a digest of the whole document, so that a reader can tell that it has seen the parts of
- * one writing.
+ * The older form of a large document. Every version reads it, and it is written only while the
+ * cluster has members that cannot read {@link DocumentChunks}.
  *
- * <p>Entries are dealt out in their order and not by a hash of the resource: each writing replaces
- * every part anyway, because each names the stamp, and this way the order of actions is kept.
+ * <p>The document's own znode keeps the small fields and as much of the rest as fits. Its children
+ * {@code part-0}, {@code part-1} and so on hold the rest in order, each as a JSON object. An entry
+ * such as a resource is not cut unless it is large itself. All parts are written in one transaction
+ * and carry a digest of the whole document, so a reader can tell whether they belong together.
  */
 public final class DocumentParts {
   /** The size above which a document is split, and that no part exceeds unless one entry does. */
-  static final int MAX_PART_BYTES = 64 * 1024;
+  static final int MAX_PART_BYTES = DocumentChunks.THRESHOLD;
 
   private static final int MAX_CONTENT = MAX_PART_BYTES - 1024;
   private static final int MAX_SMALL_FIELD = 4096;

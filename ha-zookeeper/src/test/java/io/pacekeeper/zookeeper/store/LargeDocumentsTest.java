@@ -98,6 +98,21 @@ class LargeDocumentsTest {
   }
 
   @Test
+  void aDocumentOfAnySizeReplacesItsPartsByChunksOrByNothing() throws Exception {
+    ConfigDocument old = config(ids(5000)).withFeatureSet(FeatureSet.COMPRESSION - 1);
+    writer.committed(new Create(DocumentKey.CONFIG, old));
+    List<Boolean> split = new ArrayList<>();
+    for (int size = 100; size < 20_000; size *= 2) {
+      writer.committed(new Transaction.Set(DocumentKey.CONFIG, split.size(), config(ids(size))));
+
+      assertThat(children()).as("%s resources", size).allMatch(DocumentChunks::isName);
+      assertThat(read(DocumentKey.CONFIG).document()).isEqualTo(config(ids(size)));
+      split.add(!children().isEmpty());
+    }
+    assertThat(split).contains(false, true);
+  }
+
+  @Test
   void aClusterWithOlderMembersGetsNothingThatTheyCannotRead() throws Exception {
     writer.committed(
         new Create(
