@@ -88,13 +88,7 @@ final class PageServlet extends HttpServlet {
     } catch (ChangeRefusedException e) {
       refuse(request, caller, response, status(e.reason()), e);
     } catch (HaException e) {
-      boolean denied = String.valueOf(e.getMessage()).contains("permission denied");
-      refuse(
-          request,
-          caller,
-          response,
-          denied ? HttpServletResponse.SC_FORBIDDEN : HttpServletResponse.SC_SERVICE_UNAVAILABLE,
-          e);
+      refuse(request, caller, response, HttpServletResponse.SC_SERVICE_UNAVAILABLE, e);
     } catch (IllegalArgumentException e) {
       refuse(request, caller, response, HttpServletResponse.SC_BAD_REQUEST, e);
     } catch (InterruptedException e) {
