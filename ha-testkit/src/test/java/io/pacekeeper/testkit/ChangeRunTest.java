@@ -7,6 +7,7 @@ import io.pacekeeper.api.admin.Change;
 import io.pacekeeper.core.admin.AddClaim;
 import io.pacekeeper.core.admin.Claimable;
 import io.pacekeeper.core.admin.EndClaims;
+import io.pacekeeper.core.admin.Goal;
 import io.pacekeeper.core.admin.Plan;
 import io.pacekeeper.core.admin.Requester;
 import io.pacekeeper.core.admin.Verb;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
@@ -137,6 +139,36 @@ class ChangeRunTest {
         });
 
     assertThat(node().changes()).extracting(ChangeNote::by).contains("bob");
+    assertThat(node().standby()).isEmpty();
+  }
+
+  @Test
+  void anInterruptedStepIsUndoneAndItsThreadStaysInterrupted() {
+    Verb end = new EndClaims(Claimable.STANDBY, List.of("n1"), null, false);
+    Goal never =
+        new Goal(
+            Duration.ofSeconds(30),
+            view -> Map.of(),
+            view -> {
+              Thread.currentThread().interrupt();
+              return false;
+            },
+            view -> "late");
+    Verb temporary =
+        (view, by) ->
+            new Plan(
+                STANDBY.plan(view, by).writes(),
+                List.of(),
+                null,
+                never,
+                end,
+                new Plan.Undo(end, "it was withdrawn", "it stays"));
+
+    assertThatThrownBy(() -> run(temporary, () -> {}, input -> input))
+        .hasMessage("interrupted: it was withdrawn");
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(commits).hasValue(2);
     assertThat(node().standby()).isEmpty();
   }
 

@@ -3,8 +3,15 @@ package io.pacekeeper.zookeeper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.pacekeeper.api.ChangeRefusedException;
+import io.pacekeeper.api.ChangeRefusedException.Reason;
+import io.pacekeeper.api.ClusterStatus.Membership;
+import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.admin.Change;
 import io.pacekeeper.core.document.AccessDocument.Role;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Document;
@@ -135,6 +142,39 @@ class RolesTest {
                 user.committed(new Create(key, document));
               }
             });
+  }
+
+  @Test
+  void theRolesHoldForClusterAdmin() {
+    try (HaNode node =
+        ZooKeeperNode.builder(server.connectString())
+            .chroot(chroot)
+            .cluster("shop")
+            .node("node1")
+            .companion(Companion.OFF)
+            .credentials("shop", password("shop"))
+            .join()) {
+      grant(Role.OBSERVER);
+      grant(Role.OPERATOR);
+      try (ZooKeeperClusterClient observer = client("observer");
+          ZooKeeperClusterClient operator = client("operator")) {
+        await().until(() -> node.status().nodes().get(0).membership() == Membership.ONLINE);
+        observer.admin().standby("node1").preview();
+        assertNotAllowed(observer.admin().standby("node1"), "operator");
+        assertNotAllowed(observer.admin().cleanupAll(), "operator");
+        assertNotAllowed(operator.admin().setProperty("batch-limit", "3"), "admin");
+
+        assertThat(operator.admin().standby("node1").apply().changed()).isTrue();
+      }
+    }
+  }
+
+  private static void assertNotAllowed(Change change, String role) {
+    assertThatThrownBy(change::apply)
+        .isInstanceOfSatisfying(
+            ChangeRefusedException.class,
+            refusal -> assertThat(refusal.reason()).isEqualTo(Reason.NOT_ALLOWED))
+        .hasMessageEndingWith("this needs the role " + role);
   }
 
   /** What is granted holds for what is there and for what is created later, by whomever. */

@@ -30,7 +30,7 @@ public record AddClaim(
     Refusals.requireReason(reason);
     Refusals.requirePositive("duration", length);
     if (owner != null) {
-      Refusals.requireOwner(owner);
+      Refusals.requireName("owner", owner);
     }
   }
 
@@ -42,7 +42,7 @@ public record AddClaim(
     }
     Claim wanted =
         new Claim(
-            owner == null ? Refusals.requireOwner(caller.name()) : owner,
+            owner == null ? Refusals.requireName("owner", caller.name()) : owner,
             reason,
             view.now(),
             length == null ? null : view.now().plus(length));

@@ -29,7 +29,7 @@ public record EndClaims(
   public EndClaims {
     names = List.copyOf(names);
     if (owner != null) {
-      Refusals.requireOwner(owner);
+      Refusals.requireName("owner", owner);
     }
   }
 

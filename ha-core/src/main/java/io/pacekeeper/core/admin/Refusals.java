@@ -44,13 +44,17 @@ public final class Refusals {
     }
   }
 
-  /** Refuses a name that cannot be the owner of a claim. */
-  public static String requireOwner(String owner) {
-    requireLine("name of an owner", owner, MAX_OWNER);
-    if (owner.isBlank()) {
-      throw invalid("the owner's name must not be empty");
+  /**
+   * Refuses a name that cannot be the owner of a claim.
+   *
+   * @param role what the name stands for, such as {@code author}
+   */
+  public static String requireName(String role, String name) {
+    requireLine("name of an " + role, name, MAX_OWNER);
+    if (name.isBlank()) {
+      throw invalid("the " + role + "'s name must not be empty");
     }
-    return owner;
+    return name;
   }
 
   static void requireReason(String reason) {

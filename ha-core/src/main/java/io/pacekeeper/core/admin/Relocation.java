@@ -85,13 +85,13 @@ record Relocation(String name, ResourceLocation location, List<String> moving) {
     return edits.plan(List.of());
   }
 
-  private Goal arrival(ClusterView before, Duration timeout, String afterTimeout) {
+  private Goal arrival(ClusterView before, Duration timeout, String whatStays) {
     Set<FailedOperation> known = Set.copyOf(before.status().failures());
     return Goal.of(
         moving,
         timeout,
         view -> {
-          moving.forEach(id -> requireNoFailedStart(view, id, known));
+          moving.forEach(id -> requireNoFailedStart(view, id, known, whatStays));
           boolean arrived = Activities.areOnlyOn(view, moving, node());
           if (!arrived && !isStillWanted(view)) {
             throw new HaException("somebody else has moved or cleared " + name + " meanwhile");
@@ -99,11 +99,12 @@ record Relocation(String name, ResourceLocation location, List<String> moving) {
           NodeState target = view.cib().nodes().get(node());
           if (!arrived && (target == null || target.membership() != NodeState.Membership.ONLINE)) {
             throw new HaException(
-                "%s is not online any more, so %s cannot move there".formatted(node(), name));
+                "%s is not online any more, so %s cannot move there%s"
+                    .formatted(node(), name, whatStays));
           }
           return arrived;
         },
-        view -> Goal.late(name, "on " + node(), timeout, afterTimeout));
+        view -> Goal.late(name, "on " + node(), timeout, whatStays));
   }
 
   private boolean isStillWanted(ClusterView view) {
@@ -112,13 +113,15 @@ record Relocation(String name, ResourceLocation location, List<String> moving) {
             one -> one.id().equals(location.id()) && one.location().equals(location.location()));
   }
 
-  private void requireNoFailedStart(ClusterView view, String id, Set<FailedOperation> known) {
+  private void requireNoFailedStart(
+      ClusterView view, String id, Set<FailedOperation> known, String whatStays) {
     for (FailedOperation failure : Activities.failures(view, id)) {
       if (!known.contains(failure)
           && failure.node().equals(node())
           && failure.operation() == Operation.START) {
         throw new HaException(
-            "%s could not be started on %s: %s".formatted(id, node(), failure.reason()));
+            "%s could not be started on %s: %s%s"
+                .formatted(id, node(), failure.reason(), whatStays));
       }
     }
   }

@@ -91,7 +91,7 @@ public final class Administration implements ClusterAdmin {
 
   @Override
   public ClusterAdmin as(String other) {
-    return new Administration(connections, cluster, Refusals.requireOwner(other), host);
+    return new Administration(connections, cluster, Refusals.requireName("author", other), host);
   }
 
   @Override

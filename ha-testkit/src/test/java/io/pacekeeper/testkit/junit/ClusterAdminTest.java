@@ -169,6 +169,14 @@ class ClusterAdminTest {
   }
 
   @Test
+  void aStickyMoveThatFailsSaysThatItStays() {
+    broken.add("node2");
+
+    assertThatThrownBy(() -> admin.move("ledger", "node2").sticky().applyAndWait(MINUTE))
+        .hasMessageContainingAll("the disk is full", "the move stays in force: cli-prefer-ledger");
+  }
+
+  @Test
   void aMoveThatTakesTooLongIsUndone() {
     cluster.pause("node2");
 
@@ -370,7 +378,7 @@ class ClusterAdminTest {
         Reason.INVALID,
         "timeout");
     assertRefused(() -> admin.setProperty("batch-limit", "many"), Reason.INVALID, "batch-limit");
-    assertRefused(() -> admin.as(" "), Reason.INVALID, "must not be empty");
+    assertRefused(() -> admin.as(" "), Reason.INVALID, "author's name must not be empty");
   }
 
   @Test

@@ -22,8 +22,8 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * How a large document is stored. Its JSON is cut into chunks, each compressed with gzip and
- * named by its digest. The document's own znode lists them.
+ * How a large document is stored. Its JSON is cut into chunks, each compressed with gzip and named
+ * by its digest. The document's own znode lists them.
  *
  * <p>The content decides where a chunk ends, so a change leaves the other chunks as they are. A
  * name always means the same bytes, so a reader needs only the chunks that it lacks, and can fetch
