@@ -1,9 +1,9 @@
 package io.pacekeeper.benchmarks.failover;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.pacekeeper.api.process.ProgramRun;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -37,8 +37,8 @@ final class Machine {
   }
 
   private static String commit() throws IOException, InterruptedException {
-    Process git = new ProcessBuilder("git", "describe", "--always", "--dirty").start();
-    String answer = new String(git.getInputStream().readAllBytes(), UTF_8).strip();
-    return git.waitFor() == 0 ? answer : "unknown";
+    ProcessBuilder git = new ProcessBuilder("git", "describe", "--always", "--dirty");
+    ProgramRun run = ProgramRun.of(git, "", Duration.ofMinutes(1));
+    return run.status() == 0 ? run.out().strip() : "unknown";
   }
 }

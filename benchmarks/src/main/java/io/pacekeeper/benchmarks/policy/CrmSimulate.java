@@ -1,11 +1,12 @@
 package io.pacekeeper.benchmarks.policy;
 
+import io.pacekeeper.api.process.ProgramRun;
 import io.pacekeeper.core.policy.model.PolicyInput;
 import io.pacekeeper.pacemaker.CibWriter;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -50,21 +51,18 @@ final class CrmSimulate {
           new ProcessBuilder(
               "bash",
               "-c",
-              "TIMEFORMAT=%3U; time timeout \"$1\" \"$2\" --run -x \"$3\" > /dev/null 2>&1",
+              "TIMEFORMAT=%3U; time \"$1\" --run -x \"$2\" > /dev/null 2>&1",
               "time",
-              Integer.toString(limitSeconds),
               PROGRAM.toString(),
               cib.toString());
       builder.environment().put("LC_ALL", "C");
-      Process process = builder.redirectErrorStream(true).start();
-      String time = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      int status = process.waitFor();
-      if (status == 124) {
+      ProgramRun run = ProgramRun.of(builder, "", Duration.ofSeconds(limitSeconds));
+      if (run.timedOut()) {
         return null;
       }
-      List<String> lines = time.strip().lines().toList();
-      if (status != 0 || lines.isEmpty()) {
-        throw new IOException("crm_simulate ended with " + status + ": " + time);
+      List<String> lines = run.err().strip().lines().toList();
+      if (run.status() != 0 || lines.isEmpty()) {
+        throw new IOException("crm_simulate ended with " + run.status() + ": " + run.err());
       }
       return 1000 * Double.parseDouble(lines.get(lines.size() - 1));
     } finally {

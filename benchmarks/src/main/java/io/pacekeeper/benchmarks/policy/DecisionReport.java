@@ -1,9 +1,9 @@
 package io.pacekeeper.benchmarks.policy;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.pacekeeper.api.process.ProgramRun;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -158,9 +158,8 @@ public final class DecisionReport {
   }
 
   private static String output(String... command) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).start();
-    String answer = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
-    return process.waitFor() == 0 ? answer : "unknown";
+    ProgramRun run = ProgramRun.of(new ProcessBuilder(command), "", Duration.ofMinutes(1));
+    return run.status() == 0 ? run.out().strip() : "unknown";
   }
 
   private static void print(String line) {

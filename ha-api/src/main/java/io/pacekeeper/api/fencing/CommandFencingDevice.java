@@ -1,5 +1,6 @@
 package io.pacekeeper.api.fencing;
 
+import io.pacekeeper.api.process.ProgramRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,8 +52,6 @@ import org.jspecify.annotations.Nullable;
  * <p>A process that has detached itself from the program (a daemon) is not killed.
  */
 public final class CommandFencingDevice implements FencingDevice {
-  private static final int SWITCHED_OFF = 2;
-
   private final List<String> command;
   private final Map<String, String> parameters;
   private final Set<String> secrets;
@@ -93,26 +93,22 @@ public final class CommandFencingDevice implements FencingDevice {
 
   @Override
   public FencingResult off(FencingTarget target) throws IOException {
-    return run(FencingAction.OFF, target);
+    return call(FencingAction.OFF, target).result();
   }
 
   @Override
   public FencingResult reboot(FencingTarget target) throws IOException {
-    return run(FencingAction.REBOOT, target);
+    return call(FencingAction.REBOOT, target).result();
   }
 
   @Override
   public FencingResult on(FencingTarget target) throws IOException {
-    return run(FencingAction.ON, target);
+    return call(FencingAction.ON, target).result();
   }
 
   @Override
   public PowerState status(FencingTarget target) throws IOException {
-    CommandRun run = begin(FencingAction.STATUS, target);
-    if (run.isOver() && run.exitStatus() == 0) {
-      return PowerState.ON;
-    }
-    return run.isOver() && run.exitStatus() == SWITCHED_OFF ? PowerState.OFF : PowerState.UNKNOWN;
+    return call(FencingAction.STATUS, target).power();
   }
 
   @Override
@@ -122,7 +118,7 @@ public final class CommandFencingDevice implements FencingDevice {
 
   @Override
   public FencingResult monitor(FencingTarget target) throws IOException {
-    return addressed ? run(FencingAction.MONITOR, target) : monitor(target.timeout());
+    return addressed ? call(FencingAction.MONITOR, target).result() : monitor(target.timeout());
   }
 
   @Override
@@ -130,9 +126,7 @@ public final class CommandFencingDevice implements FencingDevice {
     if (addressed) {
       return FencingResult.succeeded(); // Without an address there is nothing to ask.
     }
-    Map<String, String> told = new LinkedHashMap<>();
-    told.put("action", word(FencingAction.MONITOR));
-    return result(CommandRun.of(command, told, parameters, passing, timeout));
+    return call(Map.of("action", word(FencingAction.MONITOR)), timeout).result();
   }
 
   @Override
@@ -167,30 +161,27 @@ public final class CommandFencingDevice implements FencingDevice {
     return "the command " + command.get(0);
   }
 
-  private FencingResult run(FencingAction action, FencingTarget target) throws IOException {
-    return result(begin(action, target));
+  private FenceCall call(FencingAction action, FencingTarget target) throws IOException {
+    Map<String, String> request = new LinkedHashMap<>();
+    request.put("action", word(action));
+    request.put("nodename", target.node());
+    request.put(portParameter, target.port());
+    return call(request, target.timeout());
   }
 
-  private CommandRun begin(FencingAction action, FencingTarget target) throws IOException {
-    Map<String, String> told = new LinkedHashMap<>();
-    told.put("action", word(action));
-    told.put("nodename", target.node());
-    told.put(portParameter, target.port());
-    return CommandRun.of(command, told, parameters, passing, target.timeout());
-  }
-
-  private FencingResult result(CommandRun run) {
-    String output = run.lastOutput();
-    for (String secret : secrets) {
-      output = output.replace(secret, "***");
+  private FenceCall call(Map<String, String> request, Duration timeout) throws IOException {
+    boolean isAgent = CommandMetadata.isNamed(command.get(0), "fence_");
+    Map<String, String> variables = new HashMap<>(isAgent ? FenceCall.AGENT_VARIABLES : Map.of());
+    Map<String, String> input = new LinkedHashMap<>();
+    if (passing == Passing.ENVIRONMENT) {
+      variables.putAll(parameters);
+      request.forEach(
+          (name, value) -> variables.put("FENCING_" + name.toUpperCase(Locale.ROOT), value));
+    } else {
+      input.putAll(request);
+      input.putAll(parameters);
     }
-    String said = output.isEmpty() ? "it printed nothing" : "it printed: " + output;
-    if (!run.isOver()) {
-      return FencingResult.unknown(run.unknown() + "; " + said);
-    }
-    return run.exitStatus() == 0
-        ? FencingResult.succeeded()
-        : FencingResult.failed("exit status " + run.exitStatus() + "; " + said);
+    return FenceCall.of(ProgramRun.builder(command, variables), input, secrets, timeout);
   }
 
   private static String word(FencingAction action) {

@@ -1,6 +1,6 @@
 package io.pacekeeper.api.fencing;
 
-import io.pacekeeper.api.fencing.CommandFencingDevice.Passing;
+import io.pacekeeper.api.process.ProgramRun;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -34,6 +34,9 @@ record CommandMetadata(String program, Set<String> known) {
   /** Outlets of a power strip. The name or id of a virtual machine is the same at every address. */
   private static final Pattern OUTLETS = Pattern.compile("\\d{1,2}(,\\d{1,2})*");
 
+  /** The exit statuses of a program that could not be run, as when its interpreter is missing. */
+  private static final Set<Integer> NOT_STARTED = Set.of(126, 127);
+
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final int MAX_BYTES = 1024 * 1024;
   private static final Pattern PARAMETER =
@@ -47,24 +50,25 @@ record CommandMetadata(String program, Set<String> known) {
     if (!usesLibrary && !text.contains("<resource-agent")) {
       return new CommandMetadata(program, Set.of());
     }
-    CommandRun run =
-        CommandRun.of(
-            List.of(program),
-            Map.of("action", "metadata"),
-            Map.of(),
-            Passing.STANDARD_INPUT,
-            TIMEOUT);
-    if (!run.isOver()) {
-      throw new IOException(run.unknown());
+    ProgramRun run;
+    try {
+      ProcessBuilder agent = ProgramRun.builder(List.of(program), FenceCall.AGENT_VARIABLES);
+      run = ProgramRun.of(agent.redirectErrorStream(true), "action=metadata\n", TIMEOUT);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("the agent was interrupted", e);
+    }
+    if (run.timedOut()) {
+      throw new IOException("the agent does not answer");
     }
     // The library always understands the question. Another script may expect it in another form.
-    if (usesLibrary && run.exitStatus() != 0) {
-      throw new IOException("the agent exits with status " + run.exitStatus());
+    if (usesLibrary ? run.status() != 0 : NOT_STARTED.contains(run.status())) {
+      throw new IOException("the agent exits with status " + run.status());
     }
     return new CommandMetadata(
         program,
         PARAMETER
-            .matcher(run.output())
+            .matcher(run.out())
             .results()
             .map(one -> plain(one.group(1)))
             .collect(Collectors.toSet()));

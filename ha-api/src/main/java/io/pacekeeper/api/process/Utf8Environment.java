@@ -18,7 +18,7 @@ public final class Utf8Environment {
   private Utf8Environment() {}
 
   /** Starts a program. Its process is the one that is returned, even if a shell comes first. */
-  public static Process start(ProcessBuilder builder) throws IOException {
+  static Process start(ProcessBuilder builder) throws IOException {
     // Java 17 uses the first of these charsets, and later versions the second.
     boolean utf8 =
         Charset.defaultCharset().equals(StandardCharsets.UTF_8)

@@ -139,6 +139,16 @@ class CommandFencingDeviceTest {
   }
 
   @Test
+  void noPartOfASecretIsLeftIfItContainsAnotherOrTheReasonBeginsWithinIt() throws Exception {
+    FencingDevice device =
+        shell("echo 'xyzzy  plugh' " + ".".repeat(194) + "; exit 1")
+            .secret("community", "xyzzy")
+            .secret("password", "xyzzy  plugh")
+            .build();
+    assertThat(device.off(TARGET).detail()).endsWith("it printed: *** " + ".".repeat(194));
+  }
+
+  @Test
   void aProgramMayPrintMoreThanAPipeHolds() throws Exception {
     FencingDevice device =
         shell("i=0; while [ $i -lt 40000 ]; do echo 0123456789; i=$((i+1)); done; echo end; exit 1")
@@ -196,8 +206,7 @@ class CommandFencingDeviceTest {
     caller.start();
     long pid = pid(); // It runs: the other end of the pipe was written to.
     caller.interrupt();
-    assertThat(heard.poll(20, TimeUnit.SECONDS))
-        .isEqualTo("it was interrupted and killed; it printed nothing true");
+    assertThat(heard.poll(20, TimeUnit.SECONDS)).isEqualTo("it was interrupted and killed true");
     assertGone(pid);
   }
 

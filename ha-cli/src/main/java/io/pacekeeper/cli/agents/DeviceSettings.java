@@ -4,6 +4,7 @@ import io.pacekeeper.agents.host.AgentCatalog;
 import io.pacekeeper.agents.host.FenceProgram;
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.fencing.FenceCall;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.core.cib.AttributeValue;
@@ -40,7 +41,7 @@ final class DeviceSettings {
     settings.forEach(
         (name, value) -> {
           if (!name.startsWith("pcmk_") && !name.equals("monitor-interval")) {
-            parameters.put(name, FenceProgram.requireOneLine(name, value));
+            parameters.put(name, FenceCall.requireOneLine(name, value));
           } else if (!CommandInput.value(name, value, text -> set(device, name, text))) {
             unsupported.accept(name);
           }

@@ -3,9 +3,8 @@ package io.pacekeeper.runtime.event;
 import io.pacekeeper.api.AlertScript;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ClusterListener;
-import io.pacekeeper.api.process.Utf8Environment;
+import io.pacekeeper.api.process.ProgramRun;
 import io.pacekeeper.runtime.log.SafeLog;
-import java.io.File;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -13,6 +12,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoField;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,7 +34,6 @@ public final class AlertRunner implements ClusterListener, AutoCloseable {
   /** The length of the queue. */
   static final int CAPACITY = 200;
 
-  private static final String PATH = "/usr/sbin:/usr/bin:/sbin:/bin";
   private static final long KEEP_IDLE_SECONDS = 5;
 
   /** How long {@link #close} waits for running programs. */
@@ -120,20 +119,19 @@ public final class AlertRunner implements ClusterListener, AutoCloseable {
           "cluster={} dropped {} alerts because the alert programs are too slow", cluster, count);
     }
     try {
-      Process process = start(script, alert, number, at);
-      if (!process.waitFor(script.timeout().toNanos(), TimeUnit.NANOSECONDS)) {
-        kill(process);
+      ProgramRun run = ProgramRun.of(program(script, alert, number, at), "", script.timeout());
+      if (run.timedOut()) {
         LOG.warn(
             "cluster={} killed the alert program {} after {} ms",
             cluster,
             script,
             script.timeout().toMillis());
-      } else if (process.exitValue() != 0) {
+      } else if (run.status() != 0) {
         LOG.warn(
             "cluster={} the alert program {} failed with exit status {}",
             cluster,
             script,
-            process.exitValue());
+            run.status());
       }
     } catch (IOException | RuntimeException e) {
       LOG.warn(
@@ -143,17 +141,8 @@ public final class AlertRunner implements ClusterListener, AutoCloseable {
     }
   }
 
-  private Process start(AlertScript script, AlertMessage alert, long number, Instant at)
-      throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(script.command());
-    builder.redirectInput(new File("/dev/null"));
-    builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);
-    builder.redirectError(ProcessBuilder.Redirect.DISCARD);
-    Map<String, String> environment = builder.environment();
-    environment.clear();
-    environment.put("PATH", PATH);
-    environment.put("LC_ALL", "C");
-    environment.putAll(script.environment());
+  private ProcessBuilder program(AlertScript script, AlertMessage alert, long number, Instant at) {
+    Map<String, String> environment = new HashMap<>(script.environment());
     environment.putAll(alert.variables());
     environment.put("CRM_alert_version", version);
     environment.put("CRM_alert_recipient", script.recipient());
@@ -164,14 +153,10 @@ public final class AlertRunner implements ClusterListener, AutoCloseable {
         "CRM_alert_timestamp_usec", Integer.toString(at.get(ChronoField.MICRO_OF_SECOND)));
     environment.put("PACEKEEPER_cluster", cluster);
     environment.put("PACEKEEPER_node", node);
-    return Utf8Environment.start(builder);
-  }
-
-  /** Kills a program and its descendants. */
-  private static void kill(Process process) {
-    List<ProcessHandle> all = process.descendants().toList();
-    process.destroyForcibly();
-    all.forEach(ProcessHandle::destroyForcibly);
+    // No pipes: what the program leaves in the background may print after its end.
+    return ProgramRun.builder(script.command(), environment)
+        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+        .redirectError(ProcessBuilder.Redirect.DISCARD);
   }
 
   /** Accepts no more events, and waits up to two seconds for running programs. */

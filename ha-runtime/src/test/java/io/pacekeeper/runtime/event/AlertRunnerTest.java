@@ -202,6 +202,18 @@ class AlertRunnerTest {
   }
 
   @Test
+  void whatAProgramLeavesInTheBackgroundMayStillPrint() throws IOException {
+    Path gate = folder.resolve("gate");
+    String later = "(until [ -e %s ]; do sleep 0.02; done; echo sent && touch %s/sent.env) &";
+    try (AlertRunner alerts = alerts(1, shell(later.formatted(gate, folder)))) {
+      alerts.on(online(2));
+    }
+    Files.createFile(gate);
+
+    assertThat(written(1)).hasSize(1);
+  }
+
+  @Test
   void oneThatFailsOrIsNotThereIsALineOfTheLog() throws IOException {
     try (AlertRunner alerts =
         alerts(1, shell("exit 3"), AlertScript.of("/no/such/program"), writing())) {

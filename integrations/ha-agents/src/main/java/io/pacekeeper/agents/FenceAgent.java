@@ -4,6 +4,7 @@ import io.pacekeeper.agents.host.AgentCatalog;
 import io.pacekeeper.agents.host.AgentMetadata;
 import io.pacekeeper.agents.host.FenceProgram;
 import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.fencing.FenceCall;
 import io.pacekeeper.api.fencing.FencingDevice;
 import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.api.fencing.FencingTarget;
@@ -54,8 +55,7 @@ public final class FenceAgent implements FencingDevice {
    */
   public FenceAgent parameter(String name, String value) {
     metadata.requireKnown(name);
-    return new FenceAgent(
-        metadata, definition.with(name, FenceProgram.requireOneLine(name, value)));
+    return new FenceAgent(metadata, definition.with(name, FenceCall.requireOneLine(name, value)));
   }
 
   /**

@@ -2,11 +2,11 @@ package io.pacekeeper.agents.host;
 
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.OperationDefinition;
+import io.pacekeeper.api.process.ProgramRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -97,24 +97,22 @@ public record AgentCatalog(Path ocfRoot, Path fenceAgents, Path systemctl) {
   }
 
   private String ask(String name, Path program) throws IOException, InterruptedException {
-    Duration timeout = OperationDefinition.DEFAULT_TIMEOUT;
-    ProgramRun.Result result =
-        name.startsWith("ocf:")
-            ? new ProgramRun(
-                    List.of(program.toString(), "meta-data"),
-                    Map.of("OCF_ROOT", ocfRoot.toString()),
-                    "",
-                    timeout)
-                .run()
-            : new ProgramRun(List.of(program.toString()), Map.of(), "action=metadata\n", timeout)
-                .run();
-    if (result.status() != 0) {
+    boolean ocf = name.startsWith("ocf:");
+    AgentProgram agent =
+        ocf
+            ? new AgentProgram(
+                List.of(program.toString(), "meta-data"), Map.of("OCF_ROOT", ocfRoot.toString()))
+            : new AgentProgram(List.of(program.toString()), Map.of());
+    ProgramRun run =
+        ProgramRun.of(
+            agent.builder(), ocf ? "" : "action=metadata\n", OperationDefinition.DEFAULT_TIMEOUT);
+    if (run.status() != 0) {
       throw new IOException(
-          result.status() == ProgramRun.Result.TIMED_OUT
+          run.timedOut()
               ? "the agent does not answer"
-              : "the agent exits with status " + result.status());
+              : "the agent exits with status " + run.status());
     }
-    return result.out();
+    return run.out();
   }
 
   Path program(String name) {

@@ -3,6 +3,7 @@ package io.pacekeeper.agents.host;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.io.Resources;
+import io.pacekeeper.api.process.ProgramRun;
 import io.pacekeeper.runtime.external.AgentSettings;
 import io.pacekeeper.runtime.file.NodeFiles;
 import java.io.Closeable;

@@ -1,6 +1,7 @@
 package io.pacekeeper.agents.host;
 
 import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.fencing.FenceCall;
 import io.pacekeeper.api.fencing.FencingDevice;
 import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.api.fencing.FencingTarget;
@@ -18,11 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Calls a fence agent. Its parameters go through its standard input, where no one can see them. */
 public record FenceProgram(AgentCatalog catalog, AgentDefinition agent) implements FencingDevice {
-  private static final int SWITCHED_OFF = 2;
-
-  /** Without this, an agent gives up after timeouts of its own, such as 20 s for the power. */
-  private static final Map<String, String> ENVIRONMENT = Map.of("PCMK_service", "pacemaker-fenced");
-
   @Override
   public FencingResult off(FencingTarget target) throws Exception {
     return run("off", target);
@@ -40,10 +36,7 @@ public record FenceProgram(AgentCatalog catalog, AgentDefinition agent) implemen
 
   @Override
   public PowerState status(FencingTarget target) throws Exception {
-    int status = call("status", target, target.timeout()).status();
-    return status == 0
-        ? PowerState.ON
-        : status == SWITCHED_OFF ? PowerState.OFF : PowerState.UNKNOWN;
+    return call("status", target, target.timeout()).power();
   }
 
   @Override
@@ -62,7 +55,7 @@ public record FenceProgram(AgentCatalog catalog, AgentDefinition agent) implemen
     } catch (IllegalArgumentException e) {
       return FencingResult.failed(String.valueOf(e.getMessage()));
     }
-    return monitorsEachHost() ? FencingResult.succeeded() : result(call("monitor", null, timeout));
+    return monitorsEachHost() ? FencingResult.succeeded() : call("monitor", null, timeout).result();
   }
 
   @Override
@@ -103,18 +96,17 @@ public record FenceProgram(AgentCatalog catalog, AgentDefinition agent) implemen
     return catalog.metadata(agent.name());
   }
 
-  private FencingResult run(String action, FencingTarget target)
-      throws AgentFailure, IOException, InterruptedException {
+  private FencingResult run(String action, FencingTarget target) throws AgentFailure, IOException {
     String wrongHost =
         DeviceCheck.contradiction(
             agent.name(), fixedHost().orElse(""), target.node(), target.port());
     return wrongHost == null
-        ? result(call(action, target, target.timeout()))
+        ? call(action, target, target.timeout()).result()
         : FencingResult.failed(wrongHost);
   }
 
-  private ProgramRun.Result call(String action, @Nullable FencingTarget target, Duration timeout)
-      throws AgentFailure, IOException, InterruptedException {
+  private FenceCall call(String action, @Nullable FencingTarget target, Duration timeout)
+      throws AgentFailure, IOException {
     metadata().check(agent);
     ParameterValues values = new ParameterValues(agent);
     Map<String, String> all = new LinkedHashMap<>(values.all());
@@ -129,42 +121,8 @@ public record FenceProgram(AgentCatalog catalog, AgentDefinition agent) implemen
         all.put(parameter, target.port());
       }
     }
-    StringBuilder input = new StringBuilder();
-    all.forEach(
-        (name, value) ->
-            input.append(name).append('=').append(requireOneLine(name, value)).append('\n'));
-    ProgramRun.Result result =
-        new ProgramRun(
-                List.of(catalog.program(agent.name()).toString()),
-                ENVIRONMENT,
-                input.toString(),
-                timeout)
-            .run();
-    return new ProgramRun.Result(
-        result.status(), values.masked(result.out()), values.masked(result.err()));
-  }
-
-  /**
-   * Returns a value if it has no line break, after which the agent would read another parameter.
-   */
-  public static String requireOneLine(String name, String value) {
-    if (value.contains("\n") || value.contains("\r")) {
-      throw new IllegalArgumentException("the value of " + name + " has a line break: remove it");
-    }
-    return value;
-  }
-
-  private FencingResult result(ProgramRun.Result result) {
-    if (result.status() == ProgramRun.Result.TIMED_OUT) {
-      return FencingResult.unknown(agent.name() + " did not end in time and was killed");
-    }
-    String said =
-        (result.out() + "\n" + result.err())
-            .lines()
-            .filter(line -> !line.isBlank() && !line.contains("for usage"))
-            .reduce("it printed nothing", (before, last) -> last);
-    return result.status() == 0
-        ? FencingResult.succeeded()
-        : FencingResult.failed("exit status " + result.status() + ": " + said);
+    List<String> command = List.of(catalog.program(agent.name()).toString());
+    ProcessBuilder program = new AgentProgram(command, FenceCall.AGENT_VARIABLES).builder();
+    return FenceCall.of(program, all, values.secrets(), timeout);
   }
 }

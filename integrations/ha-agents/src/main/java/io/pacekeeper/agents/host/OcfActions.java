@@ -1,5 +1,6 @@
 package io.pacekeeper.agents.host;
 
+import io.pacekeeper.api.process.ProgramRun;
 import io.pacekeeper.runtime.external.AgentFailure;
 import java.io.IOException;
 import java.time.Duration;
@@ -47,17 +48,18 @@ record OcfActions(String node, AgentCatalog catalog, AgentFolder folder) {
     String level = action.equals("validate-all") ? "10" : "0";
     environment.put(CHECK_LEVEL, environment.getOrDefault("OCF_RESKEY_" + CHECK_LEVEL, level));
     List<String> command = List.of(catalog.program(instance.agent().name()).toString(), action);
-    ProgramRun.Result result =
-        new ProgramRun(command, environment, "", timeout).run(folder.pidFile(instance.name()));
-    String errors = values.masked(result.err());
+    ProgramRun run =
+        new AgentProgram(command, environment)
+            .run(folder.pidFile(instance.name()), timeout)
+            .masked(values.secrets());
     LOG.debug(
         "{} of {} exits with status {}: {}{}",
         action,
         instance.name(),
-        result.status(),
-        values.masked(result.out()),
-        errors);
-    return new OcfStatus(result.status(), reason(errors));
+        run.status(),
+        run.out(),
+        run.err());
+    return new OcfStatus(run.status(), reason(run.err()));
   }
 
   private Map<String, String> environment(Instance instance) {

@@ -1,5 +1,6 @@
 package io.pacekeeper.agents.host;
 
+import io.pacekeeper.api.process.ProgramRun;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.AgentResult.Recovery;
 import io.pacekeeper.runtime.external.AgentFailure;
@@ -44,13 +45,13 @@ record OcfStatus(int code, String reason) {
   }
 
   AgentFailure failure(Found found) {
-    return new AgentFailure(describe(), recovery(), found, code == ProgramRun.Result.TIMED_OUT);
+    return new AgentFailure(describe(), recovery(), found, code == ProgramRun.TIMED_OUT);
   }
 
   String describe() {
     String meaning =
         switch (code) {
-          case ProgramRun.Result.TIMED_OUT -> "timed out";
+          case ProgramRun.TIMED_OUT -> "timed out";
           case SUCCESS -> "running, but not promoted";
           case ERROR -> "error";
           case INVALID_HERE -> "invalid parameter";

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -32,8 +31,6 @@ final class ParameterValues {
         secrets.add(value);
       }
     }
-    // One password can be a part of another.
-    secrets.sort(Comparator.comparingInt(String::length).reversed());
   }
 
   /** Returns the agent without the parameters whose files cannot be read, and tells of each. */
@@ -74,12 +71,7 @@ final class ParameterValues {
     return values;
   }
 
-  /** Returns the output of an agent with asterisks in place of passwords. */
-  String masked(String output) {
-    String text = output;
-    for (String secret : secrets) {
-      text = text.replace(secret, "***");
-    }
-    return text;
+  List<String> secrets() {
+    return secrets;
   }
 }

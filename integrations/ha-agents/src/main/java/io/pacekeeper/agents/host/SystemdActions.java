@@ -1,5 +1,6 @@
 package io.pacekeeper.agents.host;
 
+import io.pacekeeper.api.process.ProgramRun;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;
@@ -34,8 +35,8 @@ record SystemdActions(AgentCatalog catalog, AgentFolder folder) {
     if (!action.equals("start") && !action.equals("stop")) {
       return new OcfStatus(OcfStatus.UNIMPLEMENTED, "a systemd unit has no " + action);
     }
-    ProgramRun.Result result = systemctl(instance, timeout, action);
-    if (result.status() == ProgramRun.Result.TIMED_OUT) {
+    ProgramRun result = systemctl(instance, timeout, action);
+    if (result.timedOut()) {
       return new OcfStatus(result.status(), "");
     }
     // Only the state tells: a start succeeds without starting if a condition of the unit is false.
@@ -51,7 +52,7 @@ record SystemdActions(AgentCatalog catalog, AgentFolder folder) {
 
   private OcfStatus state(Instance instance, Duration timeout)
       throws IOException, InterruptedException {
-    ProgramRun.Result result =
+    ProgramRun result =
         systemctl(instance, timeout, "show", "--property=LoadState,ActiveState,Job");
     if (result.status() != 0) {
       boolean absent = result.err().contains("not been booted with systemd");
@@ -76,12 +77,12 @@ record SystemdActions(AgentCatalog catalog, AgentFolder folder) {
         : new OcfStatus(OcfStatus.NOT_INSTALLED, "the unit is " + load);
   }
 
-  private ProgramRun.Result systemctl(Instance instance, Duration timeout, String... arguments)
+  private ProgramRun systemctl(Instance instance, Duration timeout, String... arguments)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(catalog.systemctl().toString()));
     command.addAll(List.of(arguments));
     command.addAll(
         List.of("--no-ask-password", "--", instance.agent().name().substring(PREFIX.length())));
-    return new ProgramRun(command, Map.of(), "", timeout).run(folder.pidFile(instance.name()));
+    return new AgentProgram(command, Map.of()).run(folder.pidFile(instance.name()), timeout);
   }
 }

@@ -114,6 +114,32 @@ class FenceTargetTest {
   }
 
   @Test
+  void anAgentWithoutItsInterpreterIsNotBelieved() throws Exception {
+    host.install("fence_broken", "");
+    Path agent = Files.writeString(folder.resolve("fence_broken"), "#!/no/perl\n<resource-agent/>");
+
+    assertThatThrownBy(CommandFencingDevice.command(agent.toString()).build()::fixedHost)
+        .hasMessageContaining("cannot be read");
+  }
+
+  @Test
+  void aFailureHasTheAgentsReasonWithoutItsPasswordOrItsHintAtTheUsage() throws Exception {
+    AgentDefinition agent =
+        host.install(
+            "fence_strict",
+            """
+            if grep -q metadata; then
+              echo '<resource-agent><parameters><parameter name="password"/></parameters></resource-agent>'
+            else
+              echo xyzzy is wrong >&2; echo "ERROR: Please use '-h' for usage" >&2; exit 1
+            fi
+            """);
+
+    assertThat(new FenceProgram(host.catalog, agent.with("password", "xyzzy")).off(NODE2))
+        .isEqualTo(FencingResult.failed("exit status 1; it printed: *** is wrong"));
+  }
+
+  @Test
   void anAgentWithTheAddressOfAnotherBoardIsNotRun() throws Exception {
     host.install("fence_tool", "echo Chassis Power is off");
     FenceAgent agent =
