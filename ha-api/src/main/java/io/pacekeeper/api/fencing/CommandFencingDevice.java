@@ -22,12 +22,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fencing device that runs a program for each call. It works with the fence agents of Linux.
+ * A fencing device that runs a program for each call, such as a script of your own. For a fence
+ * agent of Linux, use {@code FenceAgent} of {@code ha-agents}, unless you must choose the
+ * {@linkplain Builder#portParameter parameter that selects the host}.
  *
  * <pre>{@code
- * CommandFencingDevice.command("/usr/sbin/fence_ipmilan")
- *     .addressParameter("ip")
- *     .parameter("username", "admin")
+ * CommandFencingDevice.command("/usr/local/sbin/switch-outlet")
+ *     .parameter("strip", "rack7")
  *     .secret("password", password)
  *     .build();
  * }</pre>
@@ -49,7 +50,8 @@ import org.jspecify.annotations.Nullable;
  * to find out whether it {@linkplain #fixedHost always switches the same host}. Any other program
  * is believed to switch the host that its input names.
  *
- * <p>A process that has detached itself from the program (a daemon) is not killed.
+ * <p>A process that has detached itself from the program (a daemon) is not killed. On a host
+ * without {@code setsid}, that holds for every process whose parent has ended.
  */
 public final class CommandFencingDevice implements FencingDevice {
   private final List<String> command;

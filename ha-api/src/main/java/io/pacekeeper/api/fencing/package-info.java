@@ -4,14 +4,13 @@
  * <pre>{@code
  * builder.fencingDevice(
  *     FencingDeviceDefinition.builder("ipmi").host("node1", "10.0.0.1").build(),
- *     CommandFencingDevice.command("/usr/sbin/fence_ipmilan")
- *         .addressParameter("ip")
- *         .parameter("username", "admin")
- *         .build());
+ *     FenceAgent.of("fence_ipmilan").parameter("username", "admin"));
  * }</pre>
  *
- * <p>Implement {@link io.pacekeeper.api.fencing.FencingDevice} for a device of your own, and use a
- * {@link io.pacekeeper.api.fencing.FencingTopology} to try several devices in order.
+ * <p>{@code FenceAgent} of {@code ha-agents} runs the fence agents of Linux, and {@link
+ * io.pacekeeper.api.fencing.CommandFencingDevice} a script of your own. Implement {@link
+ * io.pacekeeper.api.fencing.FencingDevice} for a device in Java, and use a {@link
+ * io.pacekeeper.api.fencing.FencingTopology} to try several devices in order.
  */
 @NullMarked
 package io.pacekeeper.api.fencing;

@@ -1,4 +1,4 @@
-/** What fencing commands, alerts and agents share when they start a program. */
+/** Runs the programs of fencing devices, alerts and agents. */
 @NullMarked
 @ToolApi
 package io.pacekeeper.api.process;

@@ -14,9 +14,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A fencing device that runs a fence agent. Immutable. The agent gets the port of a node as {@code
- * plug}, or as {@code ip} if each host has a device of its own. If you set that parameter yourself,
- * the device always switches the same host, and its definition must name that one node.
+ * A fencing device that runs a fence agent of Linux. Immutable. The agent gets the port of a node
+ * as {@code plug}, or as {@code ip} if each host has a device of its own. If you set that parameter
+ * yourself, the device always switches the same host, and its definition must name that one node.
  *
  * <pre>{@code
  * FencingDevice ipmi =
@@ -24,6 +24,9 @@ import java.util.Optional;
  *         .parameter("username", "admin")
  *         .secretFile("password", Path.of("/etc/pacekeeper/ipmi"));
  * }</pre>
+ *
+ * <p>{@link io.pacekeeper.api.fencing.CommandFencingDevice} is for a script of your own, and for an
+ * agent that selects the host by another parameter.
  */
 public final class FenceAgent implements FencingDevice {
   private final AgentMetadata metadata;
