@@ -7,6 +7,7 @@ import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.policy.report.SimulationText;
 import io.pacekeeper.core.policy.simulate.Change;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.SchedulerRun;
@@ -15,10 +16,8 @@ import io.pacekeeper.core.whatif.ClusterSimulation;
 import io.pacekeeper.runtime.SavedInput;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The simulation of one's own cluster, as it is now or as its scheduler saw it once.
@@ -38,9 +37,6 @@ record SimulatedCluster(
     implements SimulationResult {
   /** The exit status where it is decided otherwise than it was recorded. */
   static final int OTHERWISE = 3;
-
-  private static final DateTimeFormatter DATE =
-      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ssXXXXX", Locale.ROOT);
 
   /** Of so many differences each is said. */
   private static final int MAX_DIFFERENCES = 6;
@@ -88,7 +84,7 @@ record SimulatedCluster(
               + (more > 0 ? "; and " + more + " more" : ""));
     }
     String heading =
-        "Saved by %s, DC of cluster %s, with version %s%s\nUsing the original execution date of: %s\n"
+        "Saved by %s, DC of cluster %s, with version %s%s\n%s"
             .formatted(
                 run.node(),
                 saved.cluster(),
@@ -96,7 +92,7 @@ record SimulatedCluster(
                 run.order() == null
                     ? ", which did nothing"
                     : ", which started transition " + run.order(),
-                DATE.format(run.input().now().atZone(zone)));
+                SimulationText.executionDate(run.input().now().atZone(zone)));
     return new SimulatedCluster(simulation, run.input().now(), heading, differences, remarks);
   }
 

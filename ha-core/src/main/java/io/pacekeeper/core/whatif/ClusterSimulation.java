@@ -1,6 +1,7 @@
 package io.pacekeeper.core.whatif;
 
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.policy.report.SimulationText;
 import io.pacekeeper.core.policy.simulate.Change;
 import io.pacekeeper.core.scheduler.Inspection;
 import io.pacekeeper.core.scheduler.Scheduler;
@@ -30,29 +31,25 @@ public record ClusterSimulation(
    * @throws IllegalArgumentException if a change names what there is not; it says so in a sentence
    */
   public static ClusterSimulation of(Cib cib, List<Change> changes, Instant now) {
-    StringBuilder text = new StringBuilder(StatusLines.banner(cib));
+    SimulationText text = new SimulationText().append(StatusLines.banner(cib));
     text.append(StatusLines.of(cib, "Current cluster status"));
     ChangedCib changed = ChangedCib.of(cib, changes, now);
     if (!changes.isEmpty()) {
-      text.append("\nPerforming Requested Modifications:\n");
-      list(text, changed.lines());
+      text.section("Performing Requested Modifications", changed.lines());
     }
     Inspection first = Scheduler.inspect(changed.cib(), now);
-    text.append("\nTransition Summary:\n");
-    list(text, summaryLines(changed.cib(), first));
+    text.section("Transition Summary", summaryLines(changed.cib(), first));
     PlayedCib played = PlayedCib.of(changed.cib(), first.transition(), now);
-    text.append("\nExecuting Cluster Transition:\n");
-    list(text, played.lines());
+    text.section("Executing Cluster Transition", played.lines());
     Inspection next = Scheduler.inspect(played.cib(), now);
     int transitions = 1;
     while (!next.transition().actions().isEmpty() && transitions < MAX_TRANSITIONS) {
       played = PlayedCib.of(played.cib(), next.transition(), now);
-      text.append("\nExecuting the Transition that follows:\n");
-      list(text, played.lines());
+      text.section("Executing the Transition that follows", played.lines());
       next = Scheduler.inspect(played.cib(), now);
       transitions++;
     }
-    text.append('\n').append(StatusLines.of(played.cib(), "Revised Cluster Status"));
+    text.append("\n").append(StatusLines.of(played.cib(), "Revised Cluster Status"));
     return new ClusterSimulation(
         changed.cib(), first, played.cib(), text.toString(), next.transition().actions().isEmpty());
   }
@@ -64,10 +61,6 @@ public record ClusterSimulation(
       lines.add("Next decision at " + recheckAt + ", when a failure expires");
     }
     return lines;
-  }
-
-  private static void list(StringBuilder text, List<String> lines) {
-    lines.forEach(line -> text.append("  * ").append(line).append('\n'));
   }
 
   /** Returns the planned actions, one line for each node and resource. */

@@ -8,6 +8,7 @@ import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.policy.report.SimulationText;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Transition;
 import io.pacekeeper.core.scheduler.Transition.Action;
@@ -31,8 +32,6 @@ import java.util.TreeMap;
  * @param lines what was done, a line each
  */
 public record PlayedCib(Cib cib, List<String> lines) {
-  private static final int WIDTH = 32;
-
   public PlayedCib {
     lines = List.copyOf(lines);
   }
@@ -150,12 +149,8 @@ public record PlayedCib(Cib cib, List<String> lines) {
         states.put(action.node(), new TreeMap<>());
         return;
       }
-      StringBuilder line = new StringBuilder("Resource action: ").append(it.resource());
-      while (line.length() < WIDTH) {
-        line.append(' ');
-      }
       String operation = it.operation().name().toLowerCase(Locale.ROOT);
-      lines.add(line.append(' ').append(operation).append(" on ").append(it.node()).toString());
+      lines.add(SimulationText.resourceAction(it.resource(), operation, it.node()));
       SortedMap<String, ResourceState> here = states.get(it.node());
       if (here != null) {
         ResourceState state = here.getOrDefault(it.resource(), ResourceState.STOPPED);

@@ -9,6 +9,7 @@ import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.policy.report.SimulationText;
 import io.pacekeeper.core.whatif.ActivePlaces.Place;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,11 +17,11 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Prints the state of nodes and resources in the format of Pacemaker's simulator. */
+/** Describes the nodes and resources of a live cluster for {@link SimulationText}. */
 final class StatusLines {
   private final Cib cib;
   private final ActivePlaces places;
-  private final StringBuilder text = new StringBuilder();
+  private final SimulationText items = new SimulationText();
 
   private StatusLines(Cib cib) {
     this.cib = cib;
@@ -30,26 +31,17 @@ final class StatusLines {
   /** Returns the status of a cluster below a title. */
   static String of(Cib cib, String title) {
     StatusLines status = new StatusLines(cib);
-    status.text.append(title).append(":\n");
-    if (!cib.nodes().isEmpty()) {
-      status.addNodes();
-      status.text.append('\n');
-    }
-    status.line(1, "Full List of Resources:");
-    int before = status.text.length();
     status.addResources();
-    if (status.text.length() == before) {
-      status.line(2, "No resources");
-    }
-    return status.text.toString();
+    List<SimulationText.Node> nodes =
+        cib.nodes().values().stream().map(StatusLines::describe).toList();
+    return SimulationText.status(title, nodes, status.items);
   }
 
   /** Returns the notes about the whole cluster, such as maintenance mode; may be empty. */
   static String banner(Cib cib) {
     StringBuilder text = new StringBuilder();
     if (cib.options().maintenanceMode()) {
-      text.append("\n              *** Resource management is DISABLED ***\n");
-      text.append("  The cluster will not attempt to start, stop or recover services\n\n");
+      text.append(SimulationText.MAINTENANCE).append('\n');
     }
     if (cib.options().stopAllResources()) {
       text.append(
@@ -58,34 +50,7 @@ final class StatusLines {
     return text.toString();
   }
 
-  private void line(int depth, String line) {
-    text.append("  ".repeat(depth)).append("* ").append(line).append('\n');
-  }
-
-  private void list(int depth, String title, List<String> names) {
-    if (!names.isEmpty()) {
-      line(depth, title + ": [ " + String.join(" ", names) + " ]");
-    }
-  }
-
-  private void addNodes() {
-    line(1, "Node List:");
-    List<String> online = new ArrayList<>();
-    List<String> offline = new ArrayList<>();
-    for (NodeState node : cib.nodes().values()) {
-      List<String> words = words(node);
-      if (!words.isEmpty()) {
-        line(2, "Node " + node.name() + ": " + String.join(", ", words));
-      } else {
-        (node.membership() == Membership.ONLINE ? online : offline).add(node.name());
-      }
-    }
-    list(2, "Online", online);
-    list(2, "OFFLINE", offline);
-  }
-
-  /** Returns the remarks about a node besides its membership; may be empty. */
-  private static List<String> words(NodeState node) {
+  private static SimulationText.Node describe(NodeState node) {
     List<String> words = new ArrayList<>();
     if (node.membership() == Membership.UNCLEAN) {
       words.add("UNCLEAN (offline)");
@@ -108,7 +73,8 @@ final class StatusLines {
     if (node.obstacle() != null && !away) {
       words.add("not to be used: it is " + node.obstacle());
     }
-    return words;
+    boolean online = node.membership() == Membership.ONLINE;
+    return new SimulationText.Node(node.name(), online, String.join(", ", words));
   }
 
   private void addResources() {
@@ -121,7 +87,7 @@ final class StatusLines {
     }
     tops.forEach(this::addTop);
     for (String orphan : places.orphans()) {
-      line(2, orphan + ": ORPHANED " + places(places.of(orphan), false));
+      items.item(2, orphan + ": ORPHANED " + places(places.of(orphan), false));
     }
   }
 
@@ -129,7 +95,7 @@ final class StatusLines {
     ResourceDefinition first = members.get(0);
     if (first.group() != null) {
       members.sort(Comparator.comparingInt(StatusLines::position));
-      line(2, "Resource Group: " + name + ":");
+      items.item(2, "Resource Group: " + name + ":");
       members.forEach(member -> addResource(3, member));
     } else {
       addResource(2, first);
@@ -154,7 +120,7 @@ final class StatusLines {
       int depth, String name, ResourceDefinition definition, List<String> flags) {
     List<Place> all = places.of(name);
     String where = all.isEmpty() ? "Stopped" : places(all, definition.isPromotable());
-    line(depth, name + ": " + where + inParentheses(flags));
+    items.item(depth, name + ": " + where + SimulationText.flags(flags));
   }
 
   private List<String> flags(ResourceDefinition definition) {
@@ -170,10 +136,6 @@ final class StatusLines {
     return flags;
   }
 
-  private static String inParentheses(List<String> flags) {
-    return flags.isEmpty() ? "" : " (" + String.join(", ", flags) + ")";
-  }
-
   private static String places(List<Place> all, boolean promotable) {
     return String.join(", ", all.stream().map(place -> place(place, promotable)).toList());
   }
@@ -186,7 +148,7 @@ final class StatusLines {
     if (place.state().phase() == Phase.BLOCKED) {
       flags.add("blocked");
     }
-    return word(place, promotable) + ' ' + place.node().name() + inParentheses(flags);
+    return word(place, promotable) + ' ' + place.node().name() + SimulationText.flags(flags);
   }
 
   private static String word(Place place, boolean promotable) {
@@ -220,7 +182,7 @@ final class StatusLines {
       flags.add("unique");
     }
     flags.addAll(flags(definition));
-    line(depth, "Clone Set: " + definition.id() + inParentheses(flags) + ":");
+    items.item(depth, "Clone Set: " + definition.id() + SimulationText.flags(flags) + ":");
     if (cloning.globallyUnique()) {
       places
           .names(definition)
@@ -237,13 +199,13 @@ final class StatusLines {
       if (place.isPlain()) {
         (place.isPromoted() ? promoted : started).add(node);
       } else {
-        line(depth + 1, definition.id() + ": " + place(place, definition.isPromotable()));
+        items.item(depth + 1, definition.id() + ": " + place(place, definition.isPromotable()));
       }
     }
-    list(depth + 1, "Promoted", promoted);
-    list(depth + 1, definition.isPromotable() ? "Unpromoted" : "Started", started);
+    items.names(depth + 1, "Promoted", promoted);
+    items.names(depth + 1, definition.isPromotable() ? "Unpromoted" : "Started", started);
     if (active.size() < places.instances(definition)) {
-      list(depth + 1, "Stopped", stopped);
+      items.names(depth + 1, "Stopped", stopped);
     }
   }
 }

@@ -3,6 +3,8 @@ package io.pacekeeper.core.whatif;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.policy.report.SimulationText;
+import io.pacekeeper.core.policy.report.SimulationText.Row;
 import io.pacekeeper.core.scheduler.Inspection;
 import io.pacekeeper.core.scheduler.Transition.Action;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
@@ -14,11 +16,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Prints the planned and the withheld actions for nodes and resources, one line each, in the format
- * of Pacemaker's simulator.
+ * Describes the planned and the withheld actions of a live cluster for {@link SimulationText}. They
+ * are not those of the engine's graph: the scheduler adds, drops and delays some.
  */
 final class SummaryLines {
   /** The details that the verb already implies. */
@@ -27,12 +28,11 @@ final class SummaryLines {
   private static final List<Operation> BY_WEIGHT =
       List.of(Operation.STOP, Operation.START, Operation.PROMOTE, Operation.DEMOTE);
 
+  private static final int MIN_NAME_WIDTH = 5;
+
   private final ActivePlaces places;
   private final List<String> lines = new ArrayList<>();
-  private final List<Line> changes = new ArrayList<>();
-
-  /** One aligned line. */
-  private record Line(String verb, String name, String details, String reason) {}
+  private final List<Row> changes = new ArrayList<>();
 
   /** All actions for one resource or node. */
   private static final class Steps {
@@ -72,7 +72,7 @@ final class SummaryLines {
     inspection.withheld().stream()
         .map(
             step ->
-                new Line(
+                row(
                     "Wait",
                     step.resource(),
                     word(step.operation()) + " " + step.node(),
@@ -82,7 +82,7 @@ final class SummaryLines {
         .filter(held -> held.getValue().unsure())
         .map(held -> summary.leftAlone(held.getKey(), held.getValue().reason()))
         .forEach(summary.changes::add);
-    summary.align();
+    summary.lines.addAll(SimulationText.table(summary.changes, MIN_NAME_WIDTH, 0));
     return summary.lines;
   }
 
@@ -90,14 +90,14 @@ final class SummaryLines {
     return operation.name().toLowerCase(Locale.ROOT);
   }
 
-  private Line leftAlone(String name, String reason) {
+  private Row leftAlone(String name, String reason) {
     String nodes =
         places.allOf(name).stream()
             .filter(Place::isUnsure)
             .map(place -> place.node().name())
             .distinct()
             .collect(Collectors.joining(", "));
-    return new Line("Leave", name, nodes, "it " + reason);
+    return row("Leave", name, nodes, "it " + reason);
   }
 
   private void add(Steps steps) {
@@ -110,7 +110,8 @@ final class SummaryLines {
       String to = starts.get(0);
       if (stops.isEmpty()) {
         boolean promoted = promotes && steps.nodes(Operation.PROMOTE).contains(to);
-        note(promoted ? "Promote" : "Start", steps, null, promoted ? "Promoted" : null, to, reason);
+        String details = promoted ? "Stopped -> Promoted " + to : to;
+        changes.add(row(promoted ? "Promote" : "Start", steps.name, details, reason));
       } else {
         boolean failed = stops.stream().anyMatch(node -> failed(steps.name, node));
         boolean stays = stops.equals(List.of(to));
@@ -118,39 +119,25 @@ final class SummaryLines {
             steps.actions.stream().anyMatch(ResourceAction::migrates) ? "Migrate" : "Move";
         String verb = failed ? "Recover" : stays ? "Restart" : move;
         String details = stays ? to : String.join(", ", stops) + " -> " + to;
-        changes.add(new Line(verb, steps.name, details, reason));
+        changes.add(row(verb, steps.name, details, reason));
       }
     } else if (!stops.isEmpty()) {
       for (String node : stops) {
         String role = promoted(steps.name, node) ? "Promoted " : "";
-        changes.add(new Line("Stop", steps.name, role + node, reason));
+        changes.add(row("Stop", steps.name, role + node, reason));
       }
     } else if (promotes && demotes) {
       String node = steps.nodes(Operation.PROMOTE).get(0);
-      changes.add(new Line("Re-promote", steps.name, node, reason));
+      changes.add(row("Re-promote", steps.name, node, reason));
     } else if (promotes) {
       for (String node : steps.nodes(Operation.PROMOTE)) {
-        note("Promote", steps, "Unpromoted", "Promoted", node, reason);
+        changes.add(row("Promote", steps.name, "Unpromoted -> Promoted " + node, reason));
       }
     } else if (demotes) {
       for (String node : steps.nodes(Operation.DEMOTE)) {
-        note("Demote", steps, "Promoted", "Unpromoted", node, reason);
+        changes.add(row("Demote", steps.name, "Promoted -> Unpromoted " + node, reason));
       }
     }
-  }
-
-  private void note(
-      String verb,
-      Steps steps,
-      @Nullable String role,
-      @Nullable String nextRole,
-      String node,
-      String reason) {
-    String details =
-        nextRole == null
-            ? node
-            : (role == null ? "Stopped" : role) + " -> " + nextRole + ' ' + node;
-    changes.add(new Line(verb, steps.name, details, reason));
   }
 
   /** Returns the reason of the line: that of a stop comes first, as the start follows from it. */
@@ -180,24 +167,7 @@ final class SummaryLines {
         .anyMatch(Place::isPromoted);
   }
 
-  private void align() {
-    int names = changes.stream().mapToInt(line -> line.name().length()).max().orElse(0);
-    int details = changes.stream().mapToInt(line -> line.details().length()).max().orElse(0);
-    for (Line line : changes) {
-      String reason = line.reason().isEmpty() ? "" : ": " + line.reason();
-      lines.add(
-          padded(line.verb(), 8)
-              + "   "
-              + padded(line.name(), Math.max(5, names))
-              + "   ( "
-              + " ".repeat(details - line.details().length())
-              + line.details()
-              + " )"
-              + reason);
-    }
-  }
-
-  private static String padded(String word, int width) {
-    return word + " ".repeat(Math.max(0, width - word.length()));
+  private static Row row(String verb, String name, String details, String reason) {
+    return new Row(verb, name, details, reason.isEmpty() ? "" : ": " + reason);
   }
 }

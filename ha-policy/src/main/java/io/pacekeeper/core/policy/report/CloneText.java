@@ -43,9 +43,8 @@ final class CloneText {
     }
     ResourceText.addManagement(flags, clone);
     String child = childId(clone);
-    resources.line(
-        depth,
-        "Clone Set: " + clone.id() + " [" + child + "]" + ResourceText.inParentheses(flags) + ":");
+    resources.items.item(
+        depth, "Clone Set: " + clone.id() + " [" + child + "]" + SimulationText.flags(flags) + ":");
     for (WorkingResource instance : clone.children()) {
       addInstance(clone, instance, depth + 1);
     }
@@ -140,10 +139,8 @@ final class CloneText {
   }
 
   private void addList(int depth, String title, List<String> names) {
-    if (!names.isEmpty()) {
-      names.sort(Names.BY_NUMBER);
-      resources.line(depth, title + ": [ " + String.join(" ", names) + " ]");
-    }
+    names.sort(Names.BY_NUMBER);
+    resources.items.names(depth, title, names);
   }
 
   private void addStopped(WorkingClone clone, String child, int depth) {

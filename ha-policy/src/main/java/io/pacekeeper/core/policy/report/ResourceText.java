@@ -21,21 +21,21 @@ import org.jspecify.annotations.Nullable;
 final class ResourceText {
   private final WorkingSet working;
   private final boolean pending;
-  private final List<String> lines = new ArrayList<>();
+  final SimulationText items = new SimulationText();
 
   ResourceText(WorkingSet working, boolean pending) {
     this.working = working;
     this.pending = pending;
   }
 
-  List<String> lines() {
+  SimulationText all() {
     for (WorkingResource resource : working.resources()) {
       boolean gone = resource.has(ResourceFlag.ORPHAN) && !active(resource, true);
       if (!gone && !lost(resource)) {
         add(resource, 2);
       }
     }
-    return lines;
+    return items;
   }
 
   /**
@@ -60,7 +60,7 @@ final class ResourceText {
 
   void add(WorkingResource resource, int depth) {
     if (resource instanceof WorkingPrimitive primitive) {
-      line(depth, primitive(primitive));
+      items.item(depth, primitive(primitive));
     } else if (resource instanceof WorkingClone clone) {
       new CloneText(working, this, pending).add(clone, depth);
     } else if (resource instanceof WorkingGroup group) {
@@ -69,7 +69,7 @@ final class ResourceText {
         flags.add("disabled");
       }
       addManagement(flags, group);
-      line(depth, "Resource Group: " + group.id() + inParentheses(flags) + ":");
+      items.item(depth, "Resource Group: " + group.id() + SimulationText.flags(flags) + ":");
       group.children().forEach(member -> add(member, depth + 1));
     }
   }
@@ -81,14 +81,6 @@ final class ResourceText {
     } else if (!resource.managed()) {
       flags.add("unmanaged");
     }
-  }
-
-  static String inParentheses(List<String> flags) {
-    return flags.isEmpty() ? "" : " (" + String.join(", ", flags) + ")";
-  }
-
-  void line(int depth, String text) {
-    lines.add("  ".repeat(depth) + "* " + text);
   }
 
   private String primitive(WorkingPrimitive primitive) {
@@ -112,7 +104,7 @@ final class ResourceText {
         text.append(" (").append(ResultText.of(result)).append(") ");
       }
     }
-    text.append(inParentheses(flags(primitive, node)));
+    text.append(SimulationText.flags(flags(primitive, node)));
     if (primitive.runningOn().size() > 1) {
       String description = primitive.definition().attributes().get("description");
       if (description != null) {

@@ -7,14 +7,12 @@ import io.pacekeeper.core.policy.working.WorkingClone;
 import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.policy.working.WorkingSet;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
 /** Says how nodes and resources are, before or after a transition. */
 public final class StatusText {
   private final WorkingSet working;
-  private final StringBuilder text = new StringBuilder();
 
   private StatusText(WorkingSet working) {
     this.working = working;
@@ -26,19 +24,12 @@ public final class StatusText {
    * @param pending whether operations that are under way are mentioned
    */
   public static String of(WorkingSet working, String title, boolean pending) {
-    StatusText status = new StatusText(working);
-    status.text.append(title).append(":\n");
-    if (!working.nodes().isEmpty()) {
-      status.addNodes();
-      status.text.append('\n');
-    }
-    status.text.append("  * Full List of Resources:\n");
-    List<String> lines = new ResourceText(working, pending).lines();
-    if (lines.isEmpty()) {
-      status.text.append("    * No resources\n");
-    }
-    lines.forEach(line -> status.text.append(line).append('\n'));
-    return status.text.toString();
+    List<SimulationText.Node> nodes =
+        working.nodes().stream()
+            .sorted(Comparator.comparing(WorkingNode::name, Names.BY_NUMBER))
+            .map(new StatusText(working)::describe)
+            .toList();
+    return SimulationText.status(title, nodes, new ResourceText(working, pending).all());
   }
 
   /** Returns how many resources are disabled or blocked, as a sentence; empty: none are. */
@@ -84,37 +75,10 @@ public final class StatusText {
             && clone.promotable());
   }
 
-  private void addNodes() {
-    text.append("  * Node List:\n");
-    List<WorkingNode> nodes = new ArrayList<>(working.nodes());
-    nodes.sort(Comparator.comparing(WorkingNode::name, Names.BY_NUMBER));
-    List<String> online = new ArrayList<>();
-    List<String> offline = new ArrayList<>();
-    for (WorkingNode node : nodes) {
-      String health = health(node);
-      boolean plain =
-          !node.unclean()
-              && !node.pending()
-              && !(node.standbyOnFail() && node.online())
-              && !node.standby()
-              && !node.maintenance()
-              && health.isEmpty();
-      if (plain) {
-        (node.online() ? online : offline).add(node.name());
-      } else {
-        text.append("    * Node ").append(node).append(": ").append(status(node));
-        text.append(health).append('\n');
-      }
-    }
-    addList("Online", online);
-    addList("OFFLINE", offline);
-  }
-
-  private void addList(String title, List<String> names) {
-    if (!names.isEmpty()) {
-      text.append("    * ").append(title).append(": [ ");
-      text.append(String.join(" ", names)).append(" ]\n");
-    }
+  private SimulationText.Node describe(WorkingNode node) {
+    String state = status(node) + health(node);
+    boolean plain = state.equals("online") || state.equals("OFFLINE");
+    return new SimulationText.Node(node.name(), node.online(), plain ? "" : state);
   }
 
   private String status(WorkingNode node) {

@@ -21,9 +21,11 @@ import org.jspecify.annotations.Nullable;
  * Says what is going to happen: a line for each node to be fenced and each resource that changes.
  */
 public final class TransitionText {
+  private static final int MIN_WIDTH = 5;
+
   private final List<String> lines = new ArrayList<>();
-  private int idWidth = 5;
-  private int detailWidth = 5;
+  private final List<SimulationText.Row> rows = new ArrayList<>();
+  private int idWidth = MIN_WIDTH;
 
   private TransitionText() {}
 
@@ -34,14 +36,8 @@ public final class TransitionText {
     for (int i = all.size() - 1; i >= 0; i--) {
       text.addNodeAction(all.get(i));
     }
-    // The widths of the columns grow: the first round finds out how far.
-    int nodeLines = text.lines.size();
-    for (int round = 0; round < 2; round++) {
-      text.lines.subList(nodeLines, text.lines.size()).clear();
-      for (WorkingResource resource : working.resources()) {
-        text.add(resource);
-      }
-    }
+    working.resources().forEach(text::add);
+    text.lines.addAll(SimulationText.table(text.rows, text.idWidth, MIN_WIDTH));
     return text.lines;
   }
 
@@ -208,27 +204,13 @@ public final class TransitionText {
     if (id.length() > idWidth) {
       idWidth = id.length() + 2;
     }
-    String details = details(primitive, from, to);
-    detailWidth = Math.max(detailWidth, details.length());
-    StringBuilder line = new StringBuilder();
-    pad(line.append(verb), 8);
-    pad(line.append("   ").append(id), 11 + idWidth);
-    line.append("   ( ").append(" ".repeat(detailWidth - details.length())).append(details);
-    line.append(" )");
     boolean blocked = action != null && !action.has(ActionFlag.RUNNABLE);
     String reason = source == null ? null : source.reason();
+    String suffix = blocked ? "  blocked" : "";
     if (reason != null) {
-      line.append("  due to ").append(reason).append(blocked ? " (blocked)" : "");
-    } else if (blocked) {
-      line.append("  blocked");
+      suffix = "  due to " + reason + (blocked ? " (blocked)" : "");
     }
-    lines.add(line.toString());
-  }
-
-  private static void pad(StringBuilder text, int width) {
-    while (text.length() < width) {
-      text.append(' ');
-    }
+    rows.add(new SimulationText.Row(verb, id, details(primitive, from, to), suffix));
   }
 
   private static String details(

@@ -1,6 +1,6 @@
 /**
- * Says in words what a decision is: the state of nodes and resources, and what is going to happen
- * to them, in the form that {@code crm_simulate -S} has.
+ * The text of {@code crm_simulate -S}. {@code SimulationText} prints the format; the other classes
+ * describe a decision of the engine for it.
  */
 @NullMarked
 @ToolApi

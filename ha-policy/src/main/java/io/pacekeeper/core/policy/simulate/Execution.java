@@ -4,6 +4,7 @@ import io.pacekeeper.core.policy.graph.GraphAction;
 import io.pacekeeper.core.policy.model.PolicyInput;
 import io.pacekeeper.core.policy.model.PrimitiveDefinition;
 import io.pacekeeper.core.policy.model.ResourceHistory;
+import io.pacekeeper.core.policy.report.SimulationText;
 import io.pacekeeper.core.policy.simulate.SimulatedNode.SimulatedHistory;
 import io.pacekeeper.core.policy.working.Action;
 import io.pacekeeper.core.policy.working.Notice;
@@ -113,15 +114,8 @@ final class Execution {
   private void executeOn(Action action, WorkingPrimitive primitive, WorkingNode node) {
     boolean traced = !action.task().equals(Task.DELETE) && !action.task().equals(Task.META_DATA);
     String shown = shownName(primitive);
-    StringBuilder line = new StringBuilder("Resource action: ").append(shown);
-    while (line.length() < 32) {
-      line.append(' ');
-    }
-    line.append(' ').append(action.task());
-    if (action.interval() > 0 && traced) {
-      line.append('=').append(action.interval());
-    }
-    lines.add(line.append(" on ").append(node).toString());
+    String interval = action.interval() > 0 && traced ? "=" + action.interval() : "";
+    lines.add(SimulationText.resourceAction(shown, action.task() + interval, node.name()));
     if (traced) {
       trace(action, primitive, node, shown);
     }
