@@ -3,6 +3,7 @@ package io.pacekeeper.core.policy.constraint;
 import io.pacekeeper.core.policy.model.LocationDefinition;
 import io.pacekeeper.core.policy.model.ResourceSetDefinition;
 import io.pacekeeper.core.policy.operation.Parameters;
+import io.pacekeeper.core.policy.rule.Comparisons;
 import io.pacekeeper.core.policy.rule.Rule;
 import io.pacekeeper.core.policy.rule.Words;
 import io.pacekeeper.core.policy.working.Discovery;
@@ -184,26 +185,8 @@ final class LocationConstraints {
     if (rule.scoreAttribute() == null) {
       return 0;
     }
-    String value = node.attribute(withMatches(rule.scoreAttribute(), matches));
+    String value = node.attribute(Comparisons.expanded(rule.scoreAttribute(), matches));
     return Words.isScore(value) ? working.options().score(value) : null;
-  }
-
-  /** Replaces %0 to %9 with the groups of a match. */
-  private static String withMatches(String name, @Nullable List<String> matches) {
-    if (matches == null || name.indexOf('%') < 0) {
-      return name;
-    }
-    StringBuilder expanded = new StringBuilder();
-    for (int at = 0; at < name.length(); at++) {
-      char c = name.charAt(at);
-      if (c == '%' && at + 1 < name.length() && Character.isDigit(name.charAt(at + 1))) {
-        int group = name.charAt(++at) - '0';
-        expanded.append(group < matches.size() ? matches.get(group) : "");
-      } else {
-        expanded.append(c);
-      }
-    }
-    return expanded.toString();
   }
 
   private static Discovery discovery(LocationDefinition location) {

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.policy.report;
 
+import io.pacekeeper.core.policy.unpack.NodeNames;
 import io.pacekeeper.core.policy.working.ResourceFlag;
 import io.pacekeeper.core.policy.working.Role;
 import io.pacekeeper.core.policy.working.WorkingClone;
@@ -139,7 +140,7 @@ final class CloneText {
   }
 
   private void addList(int depth, String title, List<String> names) {
-    names.sort(Names.BY_NUMBER);
+    names.sort(NodeNames::compare);
     resources.items.names(depth, title, names);
   }
 

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.policy.report;
 
+import io.pacekeeper.core.policy.unpack.NodeNames;
 import io.pacekeeper.core.policy.working.HealthStrategy;
 import io.pacekeeper.core.policy.working.ResourceFlag;
 import io.pacekeeper.core.policy.working.Role;
@@ -26,7 +27,7 @@ public final class StatusText {
   public static String of(WorkingSet working, String title, boolean pending) {
     List<SimulationText.Node> nodes =
         working.nodes().stream()
-            .sorted(Comparator.comparing(WorkingNode::name, Names.BY_NUMBER))
+            .sorted(Comparator.comparing(WorkingNode::name, NodeNames::compare))
             .map(new StatusText(working)::describe)
             .toList();
     return SimulationText.status(title, nodes, new ResourceText(working, pending).all());

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The Comparisons are how an attribute of a node is held against a value. */
-final class Comparisons {
+public final class Comparisons {
   private static final int MAX_VERSION_PARTS = 64;
 
   private Comparisons() {}
@@ -48,7 +48,7 @@ final class Comparisons {
   }
 
   /** Replaces {@code %0} to {@code %9} by what a pattern matched. */
-  static String expanded(String name, @Nullable List<String> matches) {
+  public static String expanded(String name, @Nullable List<String> matches) {
     if (matches == null || name.indexOf('%') < 0) {
       return name;
     }

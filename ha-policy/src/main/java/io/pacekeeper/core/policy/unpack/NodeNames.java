@@ -4,10 +4,11 @@ package io.pacekeeper.core.policy.unpack;
  * Compares the names of nodes: without regard to case, and with numbers by value, so that node2
  * comes before node10.
  */
-final class NodeNames {
+public final class NodeNames {
   private NodeNames() {}
 
-  static int compare(String one, String other) {
+  /** Compares two names as a {@link java.util.Comparator} does. */
+  public static int compare(String one, String other) {
     int i = 0;
     int j = 0;
     while (i < one.length() && j < other.length()) {
