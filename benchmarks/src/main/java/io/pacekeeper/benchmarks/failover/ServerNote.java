@@ -40,12 +40,7 @@ record ServerNote(Kind kind, long nanos, long number, String detail) {
     /** A session was closed: a transaction. */
     CLOSING,
     /** Any other transaction, the ones that failed included: each has a zxid. */
-    TRANSACTION;
-
-    /** Returns whether it has a zxid of its own. */
-    boolean isTransaction() {
-      return this == RENEWAL || this == CLOSING || this == TRANSACTION;
-    }
+    TRANSACTION
   }
 
   /** The child of a lease is only checked. */
