@@ -6,9 +6,9 @@ import org.apache.zookeeper.client.HostProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two threads of one ZooKeeper client. If one dies, the client goes on calling itself connected
- * and answers nothing. It does not reveal them, so they are noted when they call: the send thread
- * asks for a server, and the event thread calls the watcher.
+ * Tracks the two threads of a ZooKeeper client. If one dies, the client still reports that it is
+ * connected, but answers nothing. The client does not expose its threads, so they are recorded from
+ * callbacks: the send thread asks for a server, and the event thread calls the watcher.
  */
 final class ClientThreads implements HostProvider {
   private final HostProvider servers;
@@ -19,12 +19,12 @@ final class ClientThreads implements HostProvider {
     this.servers = servers;
   }
 
-  /** Notes the calling thread as the event thread. */
+  /** Records the calling thread as the event thread. */
   void inWatcher() {
     events = Thread.currentThread();
   }
 
-  /** Returns whether a thread has ended. Both also do when the session ends. */
+  /** Returns whether either thread has ended. Both also end with the session. */
   boolean hasEnded() {
     return hasEnded(sender) || hasEnded(events);
   }

@@ -16,11 +16,11 @@ import org.apache.zookeeper.client.FourLetterWordMain;
 import org.apache.zookeeper.common.X509Exception.SSLContextException;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out why no server grants a session: ZooKeeper's client tells that to its log alone. */
+/** Finds out why no server grants a session. ZooKeeper's client only logs the reason. */
 public final class ConnectionTrial {
   private static final int TIMEOUT_MILLIS = 1_000;
 
-  /** A command that every server answers unless it was told otherwise. */
+  /** The four-letter command that servers allow by default. */
   private static final String COMMAND = "srvr";
 
   private static final Pattern RESET =
@@ -28,7 +28,7 @@ public final class ConnectionTrial {
 
   private static final String NO_SESSION = "the server answers, but grants no session";
 
-  /** ZooKeeper tells the reason only to its own log. */
+  /** The server only logs the reason, so this message lists the likely ones. */
   private static final String CLOSES =
       "the server closes the connection at once: this host has probably used up the server's"
           + " maxClientCnxns, or only one side uses TLS";
@@ -36,19 +36,19 @@ public final class ConnectionTrial {
   /**
    * The result of a trial.
    *
-   * @param text what became of the connection to each server
+   * @param text the outcome for each server
    * @param serving whether a server works
    */
   public record Finding(String text, boolean serving) {}
 
   private ConnectionTrial() {}
 
-  /** Connects to every server at once, and returns what came of it; takes two seconds at most. */
+  /** Tries all servers in parallel, and describes the outcome. Takes at most two seconds. */
   public static String explain(ZooKeeperOptions options) {
     return begin(options).join().text();
   }
 
-  /** Does the same in the background. */
+  /** Like {@link #explain}, but runs in the background. */
   public static CompletableFuture<Finding> begin(ZooKeeperOptions options) {
     List<InetSocketAddress> servers =
         new ConnectStringParser(options.connectString()).getServerAddresses().stream().toList();
@@ -112,13 +112,13 @@ public final class ConnectionTrial {
     }
   }
 
-  /** The text depends on the step at which the server's reset has arrived. */
+  /** Returns whether the server closed the connection. The message depends on when it did. */
   private static boolean wasClosed(@Nullable Throwable e) {
     return e instanceof EOFException
         || (e instanceof SocketException && RESET.matcher(String.valueOf(e.getMessage())).find());
   }
 
-  /** Returns what an exception says, as a part of a sentence. */
+  /** Returns an exception's message in a form that can continue a sentence. */
   static String sentence(Throwable e) {
     String message = e.getMessage();
     return message == null || message.isEmpty()

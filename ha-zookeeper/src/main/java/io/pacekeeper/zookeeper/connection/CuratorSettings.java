@@ -4,11 +4,12 @@ import org.apache.curator.framework.CuratorFramework;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What can be read from a client of Curator without side effects, in any of its states. Its handle
- * is not used: asking for it can replace it, and its session belongs to the application.
+ * The settings that can be read from a Curator client in any state, without side effects. The
+ * client's handle is not used: asking for it can replace it, and its session belongs to the
+ * application.
  *
  * @param servers the ZooKeeper servers, as {@code host:port,host:port}
- * @param chroot the path below which clusters are
+ * @param chroot the parent path of all clusters
  */
 public record CuratorSettings(String servers, String chroot) {
   /** Reads the settings of a client. */

@@ -12,8 +12,8 @@ import org.apache.zookeeper.client.StaticHostProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session for one purpose: connects from the start and goes on trying, and is replaced when it
- * has expired or its server does not answer. Used by one thread at a time.
+ * A session for a single purpose. It keeps trying to connect, and is replaced when it expires or
+ * its server stops answering. Used by one thread at a time.
  */
 public final class DedicatedSession implements AutoCloseable {
   private static final long LOOK_EVERY_NANOS = Duration.ofMillis(2).toNanos();
@@ -22,7 +22,7 @@ public final class DedicatedSession implements AutoCloseable {
   private volatile @Nullable Handle handle;
   private volatile boolean closed;
 
-  /** One handle, and what is known of it. */
+  /** A ZooKeeper handle and its state. */
   private final class Handle implements Watcher {
     private volatile boolean connected;
     private volatile boolean over;
@@ -43,12 +43,12 @@ public final class DedicatedSession implements AutoCloseable {
         case SyncConnected -> connected = true;
         case Expired -> {
           over = true;
-          // It is to be there before it is needed again.
+          // Reconnect now, so that a session is ready when it is needed.
           daemon(() -> replaceQuietly(this));
         }
         case AuthFailed, Closed -> over = true;
         case SaslAuthenticated -> {
-          // Connected is heard before it.
+          // SyncConnected arrives before this event.
         }
         default -> connected = false;
       }
@@ -60,9 +60,9 @@ public final class DedicatedSession implements AutoCloseable {
   }
 
   /**
-   * Returns a handle that is connected, or null if there is none until this time.
+   * Waits for a connected handle, and returns null if there is none by the deadline.
    *
-   * @throws IOException if there can be none
+   * @throws IOException if a handle cannot be created
    */
   public @Nullable ZooKeeper await(long untilNanos) throws IOException {
     while (!closed && System.nanoTime() - untilNanos < 0) {
@@ -84,7 +84,7 @@ public final class DedicatedSession implements AutoCloseable {
     return current != null && current.connected && !current.isOver() ? current.zooKeeper : null;
   }
 
-  /** Has another session take the place of this one, perhaps at another server. */
+  /** Replaces the session with a new one, possibly on another server. */
   public void replace() throws IOException {
     replace(handle);
   }
@@ -92,7 +92,7 @@ public final class DedicatedSession implements AutoCloseable {
   /** Replaces a handle that will never connect again, if that is possible now. */
   public void repair() {
     Handle current = handle;
-    // A login that is refused would be refused every time.
+    // A refused login is not retried, because it would be refused again.
     ZooKeeper zooKeeper = current == null ? null : current.zooKeeper;
     if (current != null
         && current.isOver()
@@ -106,7 +106,7 @@ public final class DedicatedSession implements AutoCloseable {
     try {
       replace(former);
     } catch (IOException e) {
-      // Whoever needs it tries again, and hears why it cannot be.
+      // The next call of await() tries again and throws the error.
       former.over = true;
     }
   }
@@ -148,7 +148,7 @@ public final class DedicatedSession implements AutoCloseable {
     }
   }
 
-  /** Closing waits for the server; whoever needs another one has no time for that. */
+  /** Closes a handle in the background, because closing waits for the server. */
   private static void end(@Nullable Handle former) {
     ZooKeeper zooKeeper = closable(former);
     if (zooKeeper != null) {

@@ -9,17 +9,17 @@ import org.apache.zookeeper.client.StaticHostProvider;
 
 /**
  * The servers of an ensemble, in the order in which a client tries them. Unlike ZooKeeper's own
- * list, it lets a client leave its server at any time, and does not tie the time that one server
- * has for a connection to the session timeout.
+ * list, it lets a client leave its server at any time, and makes the connect timeout independent of
+ * the session timeout.
  */
 final class EnsembleServers implements HostProvider {
   private final HostProvider servers;
   private final int shares;
 
   /**
-   * Makes the list.
+   * Creates the list.
    *
-   * @param connectTimeout how long one server may take until the next is tried, if there is one
+   * @param connectTimeout how long to try one server before the next, if there are several
    */
   EnsembleServers(String connectString, Duration sessionTimeout, Duration connectTimeout) {
     this.servers =
@@ -29,13 +29,18 @@ final class EnsembleServers implements HostProvider {
         servers.size() == 1 ? 1 : Math.max(servers.size(), (int) Math.min(wanted, 1_000_000));
   }
 
-  /** Returns by how much the client divides the session timeout to get its connect timeout. */
+  /**
+   * Returns the number by which the client divides the session timeout to get its connect timeout.
+   */
   @Override
   public int size() {
     return shares;
   }
 
-  /** Does not wait when all were tried: the client pauses before each server anyway. */
+  /**
+   * Returns the next server. Skips the delay after a full round, because the client pauses before
+   * each server anyway.
+   */
   @Override
   public InetSocketAddress next(long spinDelay) {
     return servers.next(servers.size() == 1 ? spinDelay : 0);
@@ -46,7 +51,7 @@ final class EnsembleServers implements HostProvider {
     servers.onConnected();
   }
 
-  /** Keeps the list, and has the client leave the server that it is connected to. */
+  /** Keeps the list, and makes the client leave its current server. */
   @Override
   public boolean updateServerList(Collection<InetSocketAddress> same, InetSocketAddress current) {
     return true;

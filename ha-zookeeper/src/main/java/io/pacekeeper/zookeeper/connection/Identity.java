@@ -8,17 +8,16 @@ import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 
 /**
- * Who somebody is to ZooKeeper.
+ * The identity of a ZooKeeper client.
  *
- * @param scheme how that is proved: {@code digest} by a password, {@code x509} by a certificate,
+ * @param scheme how it authenticates: {@code digest} by a password, {@code x509} by a certificate,
  *     {@code sasl} by a login
- * @param id who it is: a user and the digest of the password, the subject of a certificate, the
- *     name of a login
+ * @param id a user and the password's hash, the subject of a certificate, or the name of a login
  */
 public record Identity(String scheme, String id) {
   public static final String DIGEST = "digest";
 
-  /** The ways to prove who one is; what is left out, such as an address, proves nothing. */
+  /** The supported schemes. Others, such as the IP address, do not prove an identity. */
   private static final List<String> SCHEMES = List.of(DIGEST, "x509", "sasl");
 
   public Identity {
@@ -37,9 +36,9 @@ public record Identity(String scheme, String id) {
   }
 
   /**
-   * Reads one as it is written in the access document.
+   * Parses an identity in the form of the access document.
    *
-   * @throws IllegalArgumentException if it is not written as one
+   * @throws IllegalArgumentException if the text is malformed
    */
   public static Identity parse(String text) {
     int colon = text.indexOf(':');
@@ -54,7 +53,7 @@ public record Identity(String scheme, String id) {
     return new Identity(id.getScheme(), id.getId());
   }
 
-  /** Returns who has these credentials, as servers with this JVM's digest algorithm see it. */
+  /** Returns the identity of these credentials, hashed with this JVM's digest algorithm. */
   public static Identity of(Credentials credentials) {
     try {
       return new Identity(
@@ -70,17 +69,17 @@ public record Identity(String scheme, String id) {
     return new Id(scheme, id);
   }
 
-  /** Returns the name without what follows from the password: {@code digest:anna}. */
+  /** Returns the identity without the password's hash, such as {@code digest:anna}. */
   public String name() {
     return scheme + ":" + (scheme.equals(DIGEST) ? id.substring(0, id.indexOf(':')) : id);
   }
 
-  /** Returns it as it is written in the access document. */
+  /** Returns the identity in the form of the access document. */
   public String text() {
     return scheme + ":" + id;
   }
 
-  /** Shows no digest of a password. */
+  /** Leaves out the password's hash. */
   @Override
   public String toString() {
     return name();

@@ -10,20 +10,20 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Where in ZooKeeper the documents of one cluster are. */
+/** Maps the documents of a cluster to the paths of their znodes. */
 public final class ZnodePaths {
-  /** The documents of which there is one in the cluster. */
+  /** The documents that exist once for each cluster. */
   public static final List<DocumentKey> SINGLE =
       Arrays.stream(Kind.values())
           .filter(Kind::isSingle)
           .map(kind -> new DocumentKey(kind, ""))
           .toList();
 
-  /** The kinds of which there is a document for each node. */
+  /** The kinds of document that exist once for each node. */
   public static final List<Kind> KINDS_BY_NODE =
       Arrays.stream(Kind.values()).filter(kind -> !kind.isSingle()).toList();
 
-  /** How the name of the child begins that tells a lease from an earlier one. */
+  /** The name prefix of the child znode that distinguishes a lease from earlier ones. */
   public static final String MARK = "mark-";
 
   private static final String CODE = "code";
@@ -32,9 +32,9 @@ public final class ZnodePaths {
   private final List<String> ancestors;
 
   /**
-   * Makes the paths of a cluster.
+   * Creates the paths of a cluster.
    *
-   * @param chroot the path below which clusters are, {@code /} for the top
+   * @param chroot the parent path of all clusters, which may be {@code /}
    */
   public ZnodePaths(String chroot, String cluster) {
     List<String> names = Arrays.stream(chroot.split("/")).filter(name -> !name.isEmpty()).toList();
@@ -47,12 +47,14 @@ public final class ZnodePaths {
     this.root = path.append('/').append(cluster).toString();
   }
 
-  /** Returns the znode under which the whole cluster is. */
+  /** Returns the cluster's root znode. */
   public String root() {
     return root;
   }
 
-  /** Returns the znodes above the cluster's, the topmost first: other clusters may be below. */
+  /**
+   * Returns the ancestors of the cluster's root, from the top down. Other clusters may share them.
+   */
   public List<String> ancestors() {
     return ancestors;
   }
@@ -130,7 +132,7 @@ public final class ZnodePaths {
     return null;
   }
 
-  /** Returns whether a znode's name can be a node's; whatever else is there is not ours. */
+  /** Returns whether a znode's name is a valid node name. Other znodes are not Pacekeeper's. */
   public static boolean isNode(String name) {
     try {
       Names.requireValid("node", name);

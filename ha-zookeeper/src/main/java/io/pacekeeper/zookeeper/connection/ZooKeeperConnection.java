@@ -26,27 +26,27 @@ import org.jspecify.annotations.Nullable;
  * which retries and has two threads, is not used. The state comes from the handle itself, because
  * Curator reports it late and through a queue that may drop it.
  *
- * <p>A supervisor thread looks at the handle once a second, and has it replaced if it is of no use
- * any more, for whatever reason. It relies on no event, because a broken client sends none.
+ * <p>A supervisor thread checks the handle once a second (a "look"), and replaces it if it has
+ * become unusable for any reason. It does not rely on events, because a broken client sends none.
  */
 public final class ZooKeeperConnection implements AutoCloseable {
   private static final SafeLog log = new SafeLog(ZooKeeperConnection.class);
 
-  /** How long closing may take before it goes on in the background. */
+  /** How long close() waits before it lets closing finish in the background. */
   private static final int CLOSE_TIMEOUT_MILLIS = 5_000;
 
   private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
-  /** After how many looks a refused login is tried again. */
+  /** The number of looks after which a refused login is retried. */
   private static final int LOGIN_AGAIN_LOOKS = 5;
 
-  /** The fewest looks that a handle has for its first connection, and for an answer. */
-  private static final int MAX_LOOKS = 20;
+  /** The minimum number of looks that a handle gets for its first connection, and for an answer. */
+  private static final int MIN_LOOKS = 20;
 
-  /** After so many clients in a row that broke or could not be created, a restart may help more. */
+  /** The number of consecutive client failures after which a restart is more likely to help. */
   static final int MAX_FAULTS = 60;
 
-  /** Hears of the connection, on ZooKeeper's event thread or the supervisor. Must not block. */
+  /** Receives connection events, on ZooKeeper's event thread or the supervisor. Must not block. */
   public interface Listener {
     /** The handle is connected, for the first time or again. */
     void connected(ZooKeeper zooKeeper);
@@ -57,10 +57,10 @@ public final class ZooKeeperConnection implements AutoCloseable {
     /** The servers refuse the credentials; another handle tries again. */
     void loginRefused();
 
-    /** The handle is given up, and may never answer what it was asked. */
+    /** The handle was abandoned. Its pending requests may never be answered. */
     void abandoned();
 
-    /** Called at each look. Returns for how many looks the oldest answer has been missing. */
+    /** Called at each look. Returns the age of the oldest unanswered request, in looks. */
     int look();
 
     /** No client has worked for a long time. The supervisor goes on trying. */
@@ -85,7 +85,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
   /** Why there is no handle, or null if there is one. */
   private volatile @Nullable Throwable obstacle;
 
-  /** The faults since a handle last worked. Only the supervisor uses it. */
+  /** The number of faults since a handle last worked. Only the supervisor uses it. */
   private int faults;
 
   public ZooKeeperConnection(ZooKeeperOptions options, Listener listener) {
@@ -99,7 +99,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
     this.clients = clients;
     this.lookNanos = lookEvery.toNanos();
     int timeout = options.sessionTimeoutMillis();
-    // Nobody waits for the connection; Curator warns if its timeout is longer than the session's.
+    // The connection timeout is unused, but Curator warns if it exceeds the session timeout.
     this.curator =
         new CuratorZookeeperClient(
             new Handles(),
@@ -124,9 +124,9 @@ public final class ZooKeeperConnection implements AutoCloseable {
   }
 
   /**
-   * Begins to connect, and goes on trying.
+   * Starts to connect, and keeps trying.
    *
-   * @throws IllegalArgumentException if ZooKeeper's client does not like its settings
+   * @throws IllegalArgumentException if ZooKeeper's client rejects its settings
    */
   public void start() {
     try {
@@ -142,7 +142,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
   /** Returns why no client can be created now, or null if there is one. */
   public @Nullable String obstacle() {
     Throwable cause = obstacle;
-    // ZooKeeper wraps the reason twice, in words that say nothing.
+    // ZooKeeper wraps the cause in two exceptions without useful messages.
     for (int depth = 0; depth < 2 && cause != null && cause.getCause() != null; depth++) {
       cause = cause.getCause();
     }
@@ -150,8 +150,8 @@ public final class ZooKeeperConnection implements AutoCloseable {
   }
 
   /**
-   * Leaves the server for the next one, with the session, if there are several. What was asked and
-   * not answered is answered as lost.
+   * Moves the session to the next server, if there are several. Pending requests fail with a
+   * connection loss.
    */
   public void leaveServer() {
     Handle current = latest;
@@ -164,7 +164,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
   private void leaveServer(ZooKeeper zooKeeper) {
     try {
       zooKeeper.updateServerList(options.connectString());
-      // The client finds its connection closed when it has something to send.
+      // The client only notices the closed connection when it sends something.
       zooKeeper.exists("/", false, (rc, path, ctx, stat) -> {}, null);
     } catch (IOException e) {
       log.warn(
@@ -173,7 +173,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
     }
   }
 
-  /** Ends the session. What was asked and not answered is answered as lost. */
+  /** Ends the session. Pending requests fail with a connection loss. */
   @Override
   public void close() {
     closed = true;
@@ -205,7 +205,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
       log.warn("the ZooKeeper client of {} is replaced: {}", options.describe(), fault);
     } else if (handle.isSpent()) {
       replace(handle);
-    } else if (handle.connected || handle.unconnectedLooks > MAX_LOOKS / 2) {
+    } else if (handle.connected || handle.unconnectedLooks > MIN_LOOKS / 2) {
       faults = 0;
     }
     if (faults >= MAX_FAULTS) {
@@ -258,20 +258,20 @@ public final class ZooKeeperConnection implements AutoCloseable {
     return thread;
   }
 
-  /** Makes handles that tell this connection what becomes of them. */
+  /** Creates handles that report their events to this connection. */
   private final class Handles implements ZookeeperFactory {
     @Override
     public ZooKeeper newZooKeeper(
         String connectString, int sessionTimeout, Watcher curatorsWatcher, boolean canBeReadOnly)
         throws IOException {
-      // Curator does not hear the events: it would replace an expired handle on the event thread,
-      // and never try again if that fails.
+      // Curator's watcher is left out: it would replace an expired handle on the event thread, and
+      // never retry if that failed.
       Handle handle = new Handle();
       ZooKeeper zooKeeper = clients.create(handle, handle.threads);
       try {
         Credentials credentials = options.credentials();
         if (credentials != null) {
-          // Before anybody hears of the handle, so that no request goes ahead of it.
+          // Authenticate before the handle is published, so that no request is sent first.
           zooKeeper.addAuthInfo(Identity.DIGEST, credentials.token());
         }
       } catch (RuntimeException | Error e) {
@@ -283,7 +283,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
     }
   }
 
-  /** One client of ZooKeeper, and what is known of it. */
+  /** A ZooKeeper client and its state. */
   private final class Handle implements Watcher {
     private final ClientThreads threads = new ClientThreads(options.servers());
     private final CompletableFuture<ZooKeeper> zooKeeper = new CompletableFuture<>();
@@ -346,9 +346,9 @@ public final class ZooKeeperConnection implements AutoCloseable {
       }
     }
 
-    /** Returns what is broken in this client, or null. */
+    /** Describes this client's fault, or returns null if it has none. */
     @Nullable String fault(int unansweredLooks) {
-      // In this order, because the threads also end after the state has.
+      // Check the threads before the state, because they also end after a normal close.
       boolean ended = threads.hasEnded();
       if (abandoned || !zooKeeper.join().getState().isAlive()) {
         return null;
@@ -357,7 +357,8 @@ public final class ZooKeeperConnection implements AutoCloseable {
       } else if (failed) {
         return "it has failed to handle an event";
       }
-      // The client swallows what a callback throws. A silent server is noticed long before.
+      // The client swallows exceptions from callbacks, which loses the answer. A silent server
+      // would have been detected much earlier.
       return connected && unansweredLooks > maxLooks() ? "it has lost an answer" : null;
     }
 
@@ -368,7 +369,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
       if (abandoned || state == ZooKeeper.States.CLOSED) {
         return true;
       } else if (state == ZooKeeper.States.AUTH_FAILED) {
-        // This handle never tries again, and what issues tickets may just have been away.
+        // This handle never retries, but the ticket server may only have been down briefly.
         return ++refusedLooks > LOGIN_AGAIN_LOOKS;
       } else if (connected) {
         return false;
@@ -381,12 +382,12 @@ public final class ZooKeeperConnection implements AutoCloseable {
     }
 
     private long maxLooks() {
-      return Math.max(MAX_LOOKS, options.sessionTimeout().toNanos() / lookNanos);
+      return Math.max(MIN_LOOKS, options.sessionTimeout().toNanos() / lookNanos);
     }
 
     /**
-     * Ends the threads without waiting. The session stays until it times out, and so does the
-     * member document, which the node takes over before anybody misses it.
+     * Ends the threads without waiting. The session and its member document remain until the
+     * session times out, and the node takes the document over before then.
      */
     synchronized void abandon() {
       if (abandoned) {
@@ -409,7 +410,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
     }
   }
 
-  /** Never tries again: who asks decides that. */
+  /** Never retries: that is the caller's decision. */
   private static final class NoRetry implements RetryPolicy {
     @Override
     public boolean allowRetry(int count, long elapsedMillis, RetrySleeper sleeper) {

@@ -16,20 +16,21 @@ import org.apache.zookeeper.common.ZKConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a cluster is in ZooKeeper, and how it is reached.
+ * The location of a cluster in ZooKeeper, and the settings for connecting to it.
  *
  * @param connectString the servers, as {@code host:port,host:port}
- * @param chroot the path below which the clusters are
+ * @param chroot the parent path of all clusters
  * @param cluster the cluster's name
- * @param sessionTimeout the session timeout that is asked for; the servers may grant another one
- * @param serverTimeout how long a server may leave everything unanswered until the next one is
- *     tried, if there are several; at least two seconds
- * @param credentials who this is, by a password, or null if it is nobody or proves it otherwise
- * @param identities whom a cluster that is created is for, where the nodes prove by a certificate
- *     or a login who they are; each as {@link Identity} writes it
- * @param properties settings of ZooKeeper's client, by the names of its system properties, which
- *     they win over
- * @param creating whether znodes that are missing are created on connecting
+ * @param sessionTimeout the requested session timeout; the servers may grant another one
+ * @param serverTimeout how long a server may be silent before the next one is tried, if there are
+ *     several; at least two seconds
+ * @param credentials the user and password, or null if the client is anonymous or authenticates in
+ *     another way
+ * @param identities the nodes' identities for a new cluster, if they authenticate with a
+ *     certificate or a login; in the form of {@link Identity#text}
+ * @param properties settings of ZooKeeper's client, which override the system properties of these
+ *     names
+ * @param creating whether missing znodes are created on connecting
  */
 public record ZooKeeperOptions(
     String connectString,
@@ -41,27 +42,22 @@ public record ZooKeeperOptions(
     SortedSet<String> identities,
     Map<String, String> properties,
     boolean creating) {
-  /** The path below which clusters are unless told otherwise. */
+  /** The default parent path of all clusters. */
   public static final String DEFAULT_CHROOT = "/pacekeeper";
 
-  /** The session timeout that is asked for unless told otherwise: 30 seconds. */
+  /** The default session timeout: 30 seconds. */
   static final Duration DEFAULT_SESSION_TIMEOUT = Duration.ofSeconds(30);
 
   /** The default timeout of a server: a quarter of the default lease. */
   private static final Duration DEFAULT_SERVER_TIMEOUT = Duration.ofSeconds(5);
 
-  /**
-   * A healthy server on a busy machine may take nearly this long; whoever left it would be worse
-   * off.
-   */
+  /** A healthy server on a busy machine can take nearly this long, and leaving it would do harm. */
   private static final Duration MIN_SERVER_TIMEOUT = Duration.ofSeconds(2);
 
-  /** The system property that says where Java's login configuration is. */
+  /** The system property with the location of Java's login configuration. */
   private static final String LOGIN_CONFIGURATION = "java.security.auth.login.config";
 
-  /**
-   * How large a reply may be; larger than any request, so that whatever was written can be read.
-   */
+  /** The maximum size of a reply. It exceeds that of a request, so all written data can be read. */
   private static final int MAX_REPLY = 4 * 1024 * 1024;
 
   public ZooKeeperOptions {
@@ -186,7 +182,7 @@ public record ZooKeeperOptions(
         creating);
   }
 
-  /** Returns the same for somebody who only looks: znodes that are missing stay so. */
+  /** Returns a copy that does not create missing znodes. */
   public ZooKeeperOptions withoutCreating() {
     return new ZooKeeperOptions(
         connectString,
@@ -200,7 +196,7 @@ public record ZooKeeperOptions(
         false);
   }
 
-  /** Returns the same for somebody who makes what is missing. */
+  /** Returns a copy that creates the cluster's znodes if they are absent. */
   public ZooKeeperOptions withCreating() {
     return new ZooKeeperOptions(
         connectString,
@@ -218,9 +214,7 @@ public record ZooKeeperOptions(
     return new ZnodePaths(chroot, cluster);
   }
 
-  /**
-   * Returns the ensemble's servers, none of which has long for a connection if there are others.
-   */
+  /** Returns the ensemble's servers, with a short connect timeout if there are several. */
   EnsembleServers servers() {
     return new EnsembleServers(connectString, sessionTimeout, atLeast(serverTimeout.dividedBy(2)));
   }
@@ -238,12 +232,12 @@ public record ZooKeeperOptions(
     return Math.toIntExact(sessionTimeout.toMillis());
   }
 
-  /** Returns whether a cluster that is created is not for everybody. */
+  /** Returns whether a cluster created with these options is protected. */
   public boolean isProtecting() {
     return credentials != null || !identities.isEmpty();
   }
 
-  /** Returns whether ZooKeeper's client has settings by which it proves who this is. */
+  /** Returns whether ZooKeeper's client is configured for TLS or a login. */
   public boolean hasLogin() {
     return Boolean.parseBoolean(property(ZKClientConfig.SECURE_CLIENT))
         || property(LOGIN_CONFIGURATION) != null;
@@ -257,7 +251,7 @@ public record ZooKeeperOptions(
   ZKClientConfig clientConfig() {
     ZKClientConfig config = new ZKClientConfig();
     properties.forEach(config::setProperty);
-    // Watches are set once a handle, and must be there again when it reconnects.
+    // Watches are set once for each handle, and must survive a reconnect.
     config.setProperty(ZKClientConfig.DISABLE_AUTO_WATCH_RESET, "false");
     if (config.getProperty(ZKConfig.JUTE_MAXBUFFER) == null) {
       config.setProperty(ZKConfig.JUTE_MAXBUFFER, Integer.toString(MAX_REPLY));
@@ -272,7 +266,7 @@ public record ZooKeeperOptions(
     return config.getInt(ZKConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
   }
 
-  /** Shows no settings of ZooKeeper's client: there are passwords of keys among them. */
+  /** Leaves out the client's properties, which can contain key store passwords. */
   @Override
   public String toString() {
     return "ZooKeeperOptions[" + describe() + "]";

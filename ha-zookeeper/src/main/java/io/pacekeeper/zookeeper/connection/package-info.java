@@ -1,5 +1,5 @@
 /**
- * Where a cluster is in ZooKeeper, and the sessions that reach it.
+ * The location of a cluster in ZooKeeper, and the sessions that connect to it.
  *
  * <p>Internal: not for applications; may change in any release.
  */

@@ -8,12 +8,12 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The resources that a node has code for, if they are too many for its member document. That is
- * ephemeral and cannot have children, so it names a list in a znode of its own. Nodes with the same
- * code have lists of the same name.
+ * The resources that a node has code for, when they are too many for its member document. That
+ * document is ephemeral and cannot have children, so it names a list in a separate znode. Equal
+ * lists have equal names.
  */
 public final class CodeList {
-  /** The number of resources above which they are listed apart. */
+  /** The number of resources above which the list is stored separately. */
   public static final int THRESHOLD = 1000;
 
   private static final String AGENTS = "agents";
@@ -28,7 +28,7 @@ public final class CodeList {
     return list;
   }
 
-  /** Takes the name of the list off the JSON of a member; null if it has none. */
+  /** Removes the list's name from the JSON of a member and returns it, or null if there is none. */
   public static @Nullable String takeName(ObjectNode member) {
     if (member.path("format").asInt() != DocumentChunks.FORMAT || !member.has(POINTER)) {
       return null;

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 
-/** What tools ask ZooKeeper, each call waiting for its answer. Safe for use by several threads. */
+/** Makes blocking requests to ZooKeeper, for tools. Thread-safe. */
 public final class BlockingLayer implements AutoCloseable {
   private final ZooKeeperOptions options;
   private final ZooKeeperLayer layer;
@@ -66,7 +66,7 @@ public final class BlockingLayer implements AutoCloseable {
     return layer.errors().describe(Code.NOAUTH);
   }
 
-  /** Reads who may do what. */
+  /** Reads the current roles. */
   public AccessTracker.Known readAccess() {
     CompletableFuture<Void> done = new CompletableFuture<>();
     ZooKeeper zooKeeper = connected();
@@ -86,7 +86,7 @@ public final class BlockingLayer implements AutoCloseable {
     return layer.access().get();
   }
 
-  /** Returns who this is to ZooKeeper, each as scheme, colon and name; nobody if it cannot say. */
+  /** Returns this client's identities as {@code scheme:name}, or none if they are unknown. */
   public List<String> whoAmI() {
     ZooKeeper zooKeeper = connected();
     CompletableFuture<List<String>> names =
@@ -104,7 +104,7 @@ public final class BlockingLayer implements AutoCloseable {
     return store.await(names);
   }
 
-  /** Returns the names of the clusters that are beside this one. */
+  /** Returns the names of all clusters below the chroot. */
   public List<String> clusters() {
     ZooKeeper zooKeeper = connected();
     CompletableFuture<List<String>> names = new CompletableFuture<>();
@@ -147,7 +147,7 @@ public final class BlockingLayer implements AutoCloseable {
     layer.close();
   }
 
-  /** Returns how messages name the store. */
+  /** Returns the store's name for messages. */
   public static String name(ZooKeeperOptions options) {
     return "ZooKeeper at " + options.connectString();
   }

@@ -27,14 +27,13 @@ import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hints of changes: persistent recursive watches on what is of interest, and the reading of
- * what they name. Of one document at most one reading is under way; what happens to it meanwhile
- * causes one more, however much it is.
+ * Sets persistent recursive watches on the documents of interest, and reads those that change. At
+ * most one read of a document is in flight. Any number of changes during that read cause one more.
  */
 final class ChangeWatcher {
   private static final SafeLog log = new SafeLog(ChangeWatcher.class);
 
-  /** How long it takes until a watch that was refused is asked for again. */
+  /** The delay before a refused watch is retried. */
   private static final int ASK_AGAIN_MILLIS = 1_000;
 
   private final ZnodePaths paths;
@@ -47,21 +46,21 @@ final class ChangeWatcher {
   /** The documents that are being read, and whether each has to be read once more. */
   private final ConcurrentMap<DocumentKey, Boolean> underWay = new ConcurrentHashMap<>();
 
-  /** How many looks each of those readings has seen. */
+  /** The age of each of those reads, in looks of the supervisor. */
   private final ConcurrentMap<DocumentKey, Integer> looks = new ConcurrentHashMap<>();
 
   private volatile @Nullable Interest interest;
 
-  /** The handle whose watches are set, and what it watches or was asked to. */
+  /** The handle that has the watches, and the paths that are watched or requested. */
   private @Nullable ZooKeeper handle;
 
   private final Set<String> watched = new TreeSet<>();
 
   /**
-   * Makes the hints.
+   * Creates a watcher.
    *
-   * @param connected gives the handle if it is connected, else null
-   * @param isToBeRead says of a document that has changed whether it is to be read
+   * @param connected supplies the handle if it is connected, else null
+   * @param isToBeRead decides whether a changed document is read
    */
   ChangeWatcher(
       ZnodePaths paths,
@@ -76,7 +75,7 @@ final class ChangeWatcher {
     this.mailbox = mailbox;
   }
 
-  /** Changes what is watched, now or on connecting. */
+  /** Changes the interest, now or at the next connection. */
   void watch(Interest next) {
     interest = next;
     ZooKeeper zooKeeper = connected.get();
@@ -86,9 +85,9 @@ final class ChangeWatcher {
   }
 
   /**
-   * Makes the watches of a handle those of the interest; new ones are set before old ones are
-   * removed. Watches outlive interruptions of a handle, but not the handle. Never blocks; the lock
-   * is for the controller's thread and the handle's event thread, which may come here at once.
+   * Updates a handle's watches to match the interest, adding new ones before removing old ones.
+   * Watches survive a reconnect, but not a new handle. Never blocks. It is synchronized because
+   * both the controller's thread and the event thread call it.
    */
   synchronized void apply(ZooKeeper zooKeeper) {
     if (zooKeeper != handle) {
@@ -109,7 +108,7 @@ final class ChangeWatcher {
     }
   }
 
-  /** Reads a document and tells how it is. */
+  /** Reads a document and posts its state to the mailbox. */
   void refresh(DocumentKey key) {
     boolean[] begins = new boolean[1];
     underWay.compute(
@@ -123,7 +122,7 @@ final class ChangeWatcher {
     }
   }
 
-  /** Counts a look, and returns how many the oldest reading has seen. */
+  /** Counts a look of the supervisor, and returns the age of the oldest read in looks. */
   int look() {
     looks.keySet().retainAll(underWay.keySet());
     int most = 0;
@@ -172,7 +171,7 @@ final class ChangeWatcher {
           if (rc != Code.OK.intValue()) {
             notWatched(zooKeeper, path, Code.get(rc), again);
           } else if (again) {
-            // Whatever changed meanwhile was not heard of, as after an interruption.
+            // Changes were missed in the meantime, so treat this as a reconnect.
             mailbox.accept(new Input.Connected(zooKeeper.getSessionId()));
           }
         },
@@ -180,8 +179,8 @@ final class ChangeWatcher {
   }
 
   /**
-   * Forgets a watch that may not be there, so that it is asked for again: after a lost connection
-   * when there is one, otherwise soon.
+   * Forgets a watch that may not be set, so that it is retried: on reconnecting if the connection
+   * was lost, otherwise after a short delay.
    */
   private synchronized void notWatched(ZooKeeper zooKeeper, String path, Code code, boolean again) {
     if (zooKeeper != handle) {
@@ -204,7 +203,7 @@ final class ChangeWatcher {
   }
 
   private static void remove(ZooKeeper zooKeeper, String path) {
-    // What still comes of it is not of interest any more, so the result does not matter.
+    // Further events for this path are ignored, so the result does not matter.
     zooKeeper.removeAllWatches(path, Watcher.WatcherType.Any, true, (rc, p, ctx) -> {}, null);
   }
 
@@ -228,7 +227,7 @@ final class ChangeWatcher {
   private void read(DocumentKey key) {
     ZooKeeper zooKeeper = connected.get();
     if (zooKeeper == null) {
-      // Whoever reconnects reads everything again.
+      // Everything is read again after a reconnect.
       underWay.remove(key);
       return;
     }
@@ -258,7 +257,7 @@ final class ChangeWatcher {
         });
   }
 
-  /** Drops what an abandoned handle has read, which may be older than what its successor has. */
+  /** Posts a result unless its handle was abandoned: the new handle may have read newer data. */
   private void pass(ZooKeeper zooKeeper, Input.FromLayer news) {
     if (connected.get() == zooKeeper) {
       mailbox.accept(news);

@@ -20,16 +20,16 @@ final class CodeLists {
   private final Cache<String, SortedSet<String>> known =
       CacheBuilder.newBuilder().weakValues().build();
 
-  /** Creates the lists as a node reads them. A tool has the empty name. */
+  /** Creates a reader for a node. Tools pass the empty name. */
   CodeLists(ZnodePaths paths, String node) {
     this.paths = paths;
     this.node = node;
   }
 
   /**
-   * Reads the list of a member. A node always checks its own, because nobody else can repair it.
+   * Reads the list of a member. A node always checks its own, because only it can repair it.
    *
-   * @param failed is told NONODE if the list is missing, damaged or has another name
+   * @param failed receives NONODE if the list is missing, damaged or has another name
    */
   void read(
       ZooKeeper zooKeeper,

@@ -21,16 +21,15 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 
 /**
- * The persistent znodes that hold no document but have documents below them, and the access
- * document of a protected cluster. What is missing is created, for those for whom it is to be from
- * its first moment; nothing is written when all are there.
+ * Creates the persistent parent znodes of the documents, and the access document of a protected
+ * cluster. Each znode has its access list from the start. Nothing is written if all of them exist.
  */
 final class ContainerZnodes {
   private final ZooKeeperOptions options;
   private final ZnodePaths paths;
   private final AccessTracker access;
 
-  /** One znode that is to be there. */
+  /** A znode that must exist. */
   private record Wanted(String path, List<ACL> access, String data) {}
 
   ContainerZnodes(ZooKeeperOptions options, AccessTracker access) {
@@ -40,9 +39,9 @@ final class ContainerZnodes {
   }
 
   /**
-   * Creates what is missing, without blocking, and learns who may do what.
+   * Creates the missing znodes and reads the roles, without blocking.
    *
-   * @param done told {@code OK}, or what went wrong first, once, on ZooKeeper's event thread
+   * @param done called once, on ZooKeeper's event thread, with {@code OK} or the first error
    */
   void ensure(ZooKeeper zooKeeper, Consumer<Code> done) {
     then(
@@ -64,7 +63,7 @@ final class ContainerZnodes {
                 done));
   }
 
-  /** One thing to do that may fail. */
+  /** An asynchronous step that may fail. */
   private interface Step {
     void begin(ZooKeeper zooKeeper, Consumer<Code> done);
   }
@@ -89,7 +88,7 @@ final class ContainerZnodes {
     }
     List<ACL> root = access.get().root();
     if (access.lists().areKnown() && root != null && !root.equals(access.lists().ofRoot())) {
-      // It was created for whatever else its creator is, too.
+      // The root was created for all identities of its creator, so restrict it to the roles.
       zooKeeper.setACL(paths.root(), access.lists().ofRoot(), -1, (rc, p, ctx, stat) -> {}, null);
     }
     ensure(zooKeeper, below(), () -> done.accept(Code.OK), done);

@@ -25,15 +25,15 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads documents, without blocking and without ever throwing: what cannot be understood is a
- * {@link Stored} that says why.
+ * Reads documents without blocking or throwing. A malformed document becomes a {@link Stored} that
+ * describes the problem.
  *
- * <p>A split document is read with all its parts in one request, which a server answers at one
- * moment; when they do not agree all the same, because a writing changed their number since that
- * was asked for, it is read again.
+ * <p>A split document is read with all its parts in one request, which a server answers atomically.
+ * The parts can still disagree if a write has just changed their number; the document is then read
+ * again.
  */
 public final class DocumentReader {
-  /** How often a document whose parts do not agree is read before it counts as unreadable. */
+  /** How often a document with inconsistent parts is read before it counts as unreadable. */
   private static final int MAX_ATTEMPTS = 5;
 
   private final ZnodePaths paths;
@@ -51,24 +51,24 @@ public final class DocumentReader {
     this.codeLists = codeLists;
   }
 
-  /** A chunk of a document was written over, which only damage or its repair does. */
+  /** Records that a chunk was overwritten, which only happens through damage or its repair. */
   void chunkChanged(DocumentKey key) {
     lastReadings.distrust(key);
   }
 
-  /** Makes of a document what is stored, and that into a document, as reading it does. */
+  /** Serializes and parses a document, to warm up the code that reads it. */
   static void rehearse(DocumentKey key, Document document) {
     ObjectNode json = DocumentFormat.parse(DocumentFormat.bytes(DocumentFormat.write(document)));
     DocumentFormat.read(key.kind(), JsonReader.of(json));
   }
 
-  /** Takes the answer to a reading; one of its methods is called once, on any thread. */
+  /** Receives the result of a read. One of its methods is called once, on any thread. */
   public interface Answer {
     void found(Stored stored);
 
     void absent();
 
-    /** The reading failed; nothing is known of the document. */
+    /** The read failed, so the document's state is unknown. */
     void failed(Code code);
   }
 
@@ -87,7 +87,7 @@ public final class DocumentReader {
     /** The parts or chunks that the document needs. */
     private final Map<String, byte[]> children = new ConcurrentHashMap<>();
 
-    /** The names of all that are there. */
+    /** The names of all existing parts and chunks. */
     private Set<String> present = Set.of();
 
     private @Nullable String mark;
@@ -104,7 +104,8 @@ public final class DocumentReader {
 
     void begin() {
       if (key.kind() == DocumentKey.Kind.LEASE && lastReadings.newest(key) == null) {
-        // With its mark at once, or the member document of a new node would arrive first.
+        // Read the lease and its mark in one request, or a new node's member document would arrive
+        // before its lease.
         readWithParts(0);
         return;
       }
@@ -130,7 +131,7 @@ public final class DocumentReader {
           null);
     }
 
-    /** The mark of a lease stays the same, so a renewal is read with one request. */
+    /** Reuses the known mark, which never changes, so that reading a renewal takes one request. */
     private boolean takeKnownMark() {
       LastReadings.Reading last = lastReadings.newest(key);
       if (last != null && last.created() == stat.getCzxid() && stat.getPzxid() == stat.getCzxid()) {
@@ -141,7 +142,7 @@ public final class DocumentReader {
 
     private void take(Stat read, byte @Nullable [] data, List<String> names) {
       if (read.getMzxid() != stat.getMzxid()) {
-        failures = Math.min(failures, 1); // It was written meanwhile, which is no damage.
+        failures = Math.min(failures, 1); // A concurrent write is not damage.
       }
       stat = read;
       own = data == null ? new byte[0] : data;
@@ -163,11 +164,11 @@ public final class DocumentReader {
         DocumentParts.Header header = DocumentParts.takeHeader(DocumentFormat.parse(own));
         return header == null ? 0 : header.count();
       } catch (IllegalArgumentException e) {
-        return 0; // The next step says what is wrong.
+        return 0; // The next step reports the error.
       }
     }
 
-    /** Reads the document's own znode, the names of its children and so many parts. */
+    /** Reads the document's own znode, the names of its children and {@code count} parts. */
     private void readWithParts(int count) {
       List<Op> operations = new ArrayList<>(List.of(Op.getData(path), Op.getChildren(path)));
       for (int part = 0; part < count; part++) {
@@ -195,7 +196,7 @@ public final class DocumentReader {
     }
 
     /**
-     * Reads the chunks that are new, each by itself: together they may be too large for an answer.
+     * Reads each new chunk with its own request, because together they may exceed a reply's limit.
      */
     private void readChunks() {
       StoredForm last = lastForm();
@@ -240,7 +241,7 @@ public final class DocumentReader {
       }
     }
 
-    /** Makes a document of what was read. */
+    /** Builds the document from the data that was read. */
     private void finish() {
       LastReadings.Reading last = lastReadings.newest(key);
       StoredForm form = last == null ? null : last.form();

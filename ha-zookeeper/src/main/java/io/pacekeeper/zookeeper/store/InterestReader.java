@@ -13,8 +13,8 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * The reading of every document of an interest, after a sync, with as many requests under way as
- * there are documents. A document that goes meanwhile is absent.
+ * Reads all documents of an interest in parallel, after a sync. A document that is deleted in the
+ * meantime counts as absent.
  */
 final class InterestReader {
   private final ZnodePaths paths;
@@ -25,7 +25,7 @@ final class InterestReader {
   private final Queue<Stored> found = new ConcurrentLinkedQueue<>();
   private final PendingReplies tally = new PendingReplies(1, this::finish);
 
-  /** Takes the answer. One of its methods is called, once. */
+  /** Receives the result. One of its methods is called, once. */
   interface Answer {
     void done(List<Stored> documents);
 
@@ -98,7 +98,7 @@ final class InterestReader {
 
           @Override
           public void failed(Code code) {
-            // Who may do what is not for all who may read the rest.
+            // Some roles may read everything except the access document.
             boolean hidden = code == Code.NOAUTH && key.equals(DocumentKey.ACCESS);
             tally.arrived(hidden ? Code.OK : code);
           }

@@ -16,13 +16,13 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has to be known of the stored documents to write them again, besides what the records hold:
- * the newest reading of each. Safe for use by several threads.
+ * Keeps the newest reading of each document: the details that its record lacks, but that are needed
+ * to write it again. Thread-safe.
  */
 public final class LastReadings {
   private final Map<DocumentKey, Reading> readings = new ConcurrentHashMap<>();
 
-  /** The declarations that nodes have stored, by their own znode. Most are the same. */
+  /** The stored declarations of nodes, keyed by the content of their znode. Most are equal. */
   private final Cache<ByteBuffer, StoredForm> declarations =
       CacheBuilder.newBuilder().weakValues().build();
 
@@ -35,8 +35,8 @@ public final class LastReadings {
    * @param modified the transaction that wrote it
    * @param created the transaction that created it
    * @param mark the {@linkplain LeaseMarks mark} of a lease, or null
-   * @param parts which parts are there, needed by the document or not
-   * @param extras what this version does not know
+   * @param parts the existing parts, including any that the document no longer needs
+   * @param extras the fields that this version does not know
    * @param form how it is stored; null if it is unreadable, or may have been damaged since
    */
   record Reading(
@@ -61,7 +61,7 @@ public final class LastReadings {
     }
   }
 
-  /** Notes a reading, unless a newer one is known. */
+  /** Records a reading, unless a newer one is known. */
   void note(DocumentKey key, Reading reading) {
     StoredForm form = reading.form();
     if (form != null && form.document() instanceof ConfigDocument config) {
@@ -88,9 +88,7 @@ public final class LastReadings {
     return readings.get(key);
   }
 
-  /**
-   * Has the next reading of a document fetch its chunks again, and the next writing write them all.
-   */
+  /** Makes the next read of a document fetch its chunks again, and the next write send them all. */
   void distrust(DocumentKey key) {
     readings.computeIfPresent(
         key,
@@ -105,7 +103,7 @@ public final class LastReadings {
                 null));
   }
 
-  /** The same for all documents, after a time in which damage would not have been heard of. */
+  /** Distrusts all documents, after a period in which damage would have gone unnoticed. */
   void distrustAll() {
     readings.keySet().forEach(this::distrust);
   }
@@ -115,7 +113,7 @@ public final class LastReadings {
     if (written instanceof ConfigDocument config) {
       return config.featureSet() >= FeatureSet.COMPRESSION;
     }
-    // The first member of a cluster gives it its own feature set.
+    // A new cluster takes the feature set of its first member.
     boolean first =
         !readings.containsKey(DocumentKey.CONFIG) && !readings.containsKey(DocumentKey.TERM);
     return (first && written instanceof MemberDocument member ? member.featureSet() : featureSet)
@@ -127,7 +125,7 @@ public final class LastReadings {
     return featureSet >= FeatureSet.DELETED_LEASES || !readings.containsKey(DocumentKey.CONFIG);
   }
 
-  /** Notes that a document is not there. */
+  /** Records that a document does not exist. */
   public void forget(DocumentKey key) {
     readings.remove(key);
   }

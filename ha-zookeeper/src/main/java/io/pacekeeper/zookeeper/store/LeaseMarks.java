@@ -15,12 +15,12 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a lease from an earlier one of the same name. ZooKeeper cannot compare when a znode was
- * created, but it can check that a znode exists. So a lease is created with a child that has a
- * random name, its mark, and a transaction that rests on the lease checks that child.
+ * Distinguishes a lease from an earlier one of that name. A ZooKeeper transaction cannot check when
+ * a znode was created, but it can check that a znode exists. So a lease is created with a randomly
+ * named child, its mark, and a transaction that depends on the lease checks that child.
  *
- * <p>Whoever has read a lease without a mark has nothing to check. So the content of a lease names
- * its mark, too, and is unreadable if it does not.
+ * <p>A client that has read a lease without a mark has no child to check. So the content of a lease
+ * also names its mark, and the lease is unreadable if it does not.
  */
 public final class LeaseMarks {
   /** No lease has this mark, so its check fails. */
@@ -60,9 +60,9 @@ public final class LeaseMarks {
   }
 
   /**
-   * Notes a lease that was read without its children. A write checks the mark that it names.
+   * Records a lease that was read without its children. A write checks the mark that it names.
    *
-   * @return false if it has a mark and names none, so that it is unreadable
+   * @return false if the lease is unreadable, because it has a mark but names none
    */
   public static boolean note(
       LastReadings readings, DocumentKey lease, Stat stat, UnknownFields extras) {

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out why a node has no connection, and warns of that at once and then at growing intervals.
+ * Finds out why a node has no connection, and logs a warning at once and then at growing intervals.
  * One thread calls {@link #look}; any thread may call the rest.
  */
 final class OutageReport {
@@ -36,19 +36,19 @@ final class OutageReport {
   /**
    * Creates a report.
    *
-   * @param trials begins to look for the cause, which must take less than ten seconds
+   * @param trials starts a search for the cause, which must take less than ten seconds
    */
   OutageReport(Supplier<CompletableFuture<Finding>> trials, Consumer<String> warnings) {
     this.trials = trials;
     this.warnings = warnings;
   }
 
-  /** There is a connection. */
+  /** Ends the outage, because the node is connected. */
   void end() {
     outage = null;
   }
 
-  /** There is still no connection. Does not block. */
+  /** Records that the node is still disconnected. Does not block. */
   void look(long nanos) {
     Outage known = outage;
     Outage current = known == null ? new Outage(nanos) : known;

@@ -5,8 +5,8 @@ import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException.Code;
 
 /**
- * Counts the answers that are still to come, and tells when all have come: {@code OK}, or one that
- * was neither that nor {@code NONODE}. Safe for use by several threads.
+ * Counts outstanding replies, and calls back after the last one. The result is {@code OK}, or one
+ * of the errors other than {@code NONODE}. Thread-safe.
  */
 public final class PendingReplies {
   private final AtomicInteger outstanding;
@@ -18,12 +18,12 @@ public final class PendingReplies {
     this.done = done;
   }
 
-  /** One answer more is to come. */
+  /** Expects one more reply. */
   void expect() {
     outstanding.incrementAndGet();
   }
 
-  /** One answer has come. */
+  /** Counts a reply. */
   public void arrived(Code code) {
     if (code != Code.OK && code != Code.NONODE) {
       errors = code;

@@ -7,9 +7,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * The requests that have not been answered. Each is answered once, whatever happens: the first
- * answer counts, and at the end all that are left get the one that says that nothing is known. Safe
- * for use by several threads.
+ * Tracks unanswered requests, so that each gets exactly one answer. The first answer wins, and a
+ * request that is given up gets a fallback answer that reports an unknown outcome. Thread-safe.
  */
 final class PendingRequests {
   private final Consumer<? super Input.FromLayer> mailbox;
@@ -22,23 +21,26 @@ final class PendingRequests {
   }
 
   /**
-   * Takes note of a request.
+   * Registers a request.
    *
-   * @param ifNothingIsKnown what it is answered with if no answer comes
+   * @param fallback the answer to post if the request is given up
    */
-  Pending expect(Input.FromLayer ifNothingIsKnown) {
-    Pending request = new Pending(ifNothingIsKnown);
+  Pending expect(Input.FromLayer fallback) {
+    Pending request = new Pending(fallback);
     pending.add(request);
     silence.asked();
     return request;
   }
 
-  /** Answers what is left, as well as it can be. */
+  /** Posts the fallback answer of every pending request. */
   void giveUp() {
     pending.forEach(Pending::giveUp);
   }
 
-  /** Counts a look, and returns how many the oldest request has seen. For one thread only. */
+  /**
+   * Counts a look of the supervisor, and returns the age of the oldest request in looks. For one
+   * thread only.
+   */
   int look() {
     int most = 0;
     for (Pending request : pending) {
@@ -47,14 +49,13 @@ final class PendingRequests {
     return most;
   }
 
-  /** One request. */
   final class Pending {
-    private final Input.FromLayer ifNothingIsKnown;
+    private final Input.FromLayer fallback;
     private final AtomicBoolean answered = new AtomicBoolean();
     private int looks;
 
-    private Pending(Input.FromLayer ifNothingIsKnown) {
-      this.ifNothingIsKnown = ifNothingIsKnown;
+    private Pending(Input.FromLayer fallback) {
+      this.fallback = fallback;
     }
 
     void answer(Input.FromLayer input) {
@@ -62,7 +63,7 @@ final class PendingRequests {
         try {
           mailbox.accept(input);
         } catch (Error e) {
-          // It has not arrived, so it is still owed.
+          // The answer was not delivered, so the request is still pending.
           answered.set(false);
           throw e;
         }
@@ -72,7 +73,7 @@ final class PendingRequests {
     }
 
     void giveUp() {
-      answer(ifNothingIsKnown);
+      answer(fallback);
     }
   }
 }

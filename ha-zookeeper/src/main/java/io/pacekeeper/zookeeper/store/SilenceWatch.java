@@ -6,9 +6,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Notices that a server has left everything unanswered for a while. It counts looks and not time,
- * so that a pause of this JVM is not taken for one of the server. Costs nothing while nothing is
- * asked. Safe for use by several threads.
+ * Detects a server that has answered no request for some time. It counts periodic looks instead of
+ * time, so that a pause of this JVM is not blamed on the server. It is idle while no request is
+ * pending. Thread-safe.
  */
 final class SilenceWatch {
   private static final int LOOKS = 5;
@@ -20,10 +20,10 @@ final class SilenceWatch {
   private boolean looking;
 
   /**
-   * Makes a watch.
+   * Creates a watch.
    *
-   * @param timeout how long nothing may be answered
-   * @param onSilence called after that, and each time it has passed once more; must not block
+   * @param timeout how long the server may be silent
+   * @param onSilence called after each such period of silence; must not block
    */
   SilenceWatch(Duration timeout, Runnable onSilence) {
     this(
@@ -33,7 +33,7 @@ final class SilenceWatch {
   }
 
   /**
-   * Makes a watch.
+   * Creates a watch.
    *
    * @param later runs each look, after a fifth of the timeout
    */
@@ -42,7 +42,7 @@ final class SilenceWatch {
     this.onSilence = onSilence;
   }
 
-  /** Something was asked. */
+  /** Records a request. */
   synchronized void asked() {
     unanswered++;
     if (!looking) {
@@ -51,13 +51,13 @@ final class SilenceWatch {
     }
   }
 
-  /** Something was answered. */
+  /** Records an answer. */
   synchronized void answered() {
     unanswered = Math.max(0, unanswered - 1);
     silentLooks = 0;
   }
 
-  /** What was asked will not be answered any more. */
+  /** Forgets the pending requests, which will never be answered. */
   synchronized void forget() {
     unanswered = 0;
   }
@@ -73,7 +73,7 @@ final class SilenceWatch {
       silent = silentLooks == LOOKS;
       silentLooks = silent ? 0 : silentLooks;
       later.execute(this::look);
-      looking = true; // Not before: if there is no next look, the next request begins one.
+      looking = true; // Set last: if scheduling fails, the next request tries again.
     }
     if (silent) {
       onSilence.run();

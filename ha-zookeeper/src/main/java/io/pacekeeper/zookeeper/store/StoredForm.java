@@ -12,13 +12,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A document as it is in ZooKeeper. As long as the bytes are the same, it need not be parsed again.
+ * A document with its bytes in ZooKeeper. It need not be parsed again while they are unchanged.
  *
- * @param own what its own znode holds
- * @param children what its parts or chunks hold, by name
+ * @param own the content of its own znode
+ * @param children the content of its parts or chunks, by name
  * @param codeList the name of the code list that a member points to, or null
  */
-@SuppressWarnings("ArrayRecordComponent") // They are never changed or compared as records.
+@SuppressWarnings("ArrayRecordComponent") // The arrays are never changed or compared by equals().
 record StoredForm(
     byte[] own, Map<String, byte[]> children, @Nullable String codeList, Document document) {
   static StoredForm inParts(Document document, List<byte[]> contents) {

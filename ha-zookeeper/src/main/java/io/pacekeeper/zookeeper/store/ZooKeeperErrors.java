@@ -11,7 +11,7 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.OpResult;
 import org.jspecify.annotations.Nullable;
 
-/** What ZooKeeper's codes mean for a request. */
+/** Translates ZooKeeper's error codes into answers and messages. */
 public final class ZooKeeperErrors {
   private final ZooKeeperOptions options;
   private final AccessTracker access;
@@ -21,7 +21,7 @@ public final class ZooKeeperErrors {
     this.access = access;
   }
 
-  /** Returns whether the handle says so because it lost its connection or its session. */
+  /** Returns whether the code means that the connection or the session was lost. */
   static boolean isLossOfConnection(Code code) {
     return switch (code) {
       case CONNECTIONLOSS, OPERATIONTIMEOUT, SESSIONEXPIRED, SESSIONMOVED, AUTHFAILED -> true;
@@ -30,8 +30,8 @@ public final class ZooKeeperErrors {
   }
 
   /**
-   * Returns the answer to a commit that was not carried out, or of which that is not known. What
-   * fails in a way that is not known to have written nothing is uncertain.
+   * Returns the answer to a commit that did not report success. The answer is uncertain unless the
+   * code proves that nothing was written.
    */
   Input.FromLayer answer(
       long request, MultiRequest multiRequest, Code code, List<OpResult> results) {
@@ -62,7 +62,7 @@ public final class ZooKeeperErrors {
   /** Returns what a code means, as one sentence. */
   public String describe(Code code) {
     if (code == Code.NOAUTH) {
-      return "permission denied for " + options.describe() + ": " + stranger();
+      return "permission denied for " + options.describe() + ": " + whyDenied();
     } else if (code == Code.SESSIONCLOSEDREQUIRESASLAUTH) {
       return "the ZooKeeper servers at "
           + options.connectString()
@@ -76,14 +76,14 @@ public final class ZooKeeperErrors {
         : "ZooKeeper answered " + code;
   }
 
-  /** Returns that the servers do not believe who this is. */
+  /** Returns the message for a refused login. */
   String loginRefused() {
     return "ZooKeeper at "
         + options.connectString()
         + " refused the login: check the name and its password or ticket (the log has details)";
   }
 
-  private String stranger() {
+  private String whyDenied() {
     if (options.credentials() != null) {
       return "it was created with other credentials than the ones given";
     }
@@ -92,7 +92,7 @@ public final class ZooKeeperErrors {
         : "it is protected, and no credentials were given";
   }
 
-  /** Returns that one may read the cluster and not write this. */
+  /** Returns the message for a client that may read the cluster but not write a document. */
   private String roleMissing(@Nullable DocumentKey key) {
     Role role = key == null ? Role.ADMIN : AccessLists.writers(key.kind());
     return "permission denied to write "

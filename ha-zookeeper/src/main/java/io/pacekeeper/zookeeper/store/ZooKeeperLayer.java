@@ -32,9 +32,9 @@ import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster's store in ZooKeeper. Thin on purpose: it translates, sends each request once on the
- * handle that is connected now, and posts the answer from ZooKeeper's event thread. It decides
- * nothing, remembers nothing that safety rests on, and never tries again.
+ * The cluster's store in ZooKeeper. It is deliberately thin: it translates each request, sends it
+ * once on the current handle, and posts the answer from ZooKeeper's event thread. It makes no
+ * decisions, keeps no state that safety depends on, and never retries.
  */
 public final class ZooKeeperLayer implements ClusterLayer {
   private static final SafeLog log = new SafeLog(ZooKeeperLayer.class);
@@ -54,17 +54,17 @@ public final class ZooKeeperLayer implements ClusterLayer {
   private final OutageReport outages = new OutageReport(this::findCause, this::warnOfOutage);
   private final AtomicBoolean closed = new AtomicBoolean();
 
-  /** Counts connections and interruptions, so that what spans two of them is told apart. */
+  /** Counts connects and disconnects, to detect work that spans more than one connection. */
   private final AtomicLong epoch = new AtomicLong();
 
   private volatile @Nullable Started sinceStart;
   private volatile @Nullable Session session;
   private volatile Consumer<? super HaException> onBroken = cause -> {};
 
-  /** Why the servers do not admit this node, if they said so since it was connected last. */
+  /** Why the servers have refused this node since it was last connected, or null. */
   private volatile @Nullable String refusal;
 
-  /** What needs the mailbox. */
+  /** The parts that need the mailbox, and so are created by {@link #start}. */
   private record Started(
       Consumer<? super Input.FromLayer> mailbox, PendingRequests answers, ChangeWatcher watcher) {}
 
@@ -75,20 +75,15 @@ public final class ZooKeeperLayer implements ClusterLayer {
     this(options, "", key -> true);
   }
 
-  /**
-   * Makes the layer of a node.
-   *
-   * @param node its name
-   */
+  /** Creates the layer of the node with this name. */
   public ZooKeeperLayer(ZooKeeperOptions options, String node) {
     this(options, node, key -> true);
   }
 
   /**
-   * Makes the layer of somebody who does not read all that changes.
+   * Creates a layer that reads only some of the documents that change.
    *
-   * @param isToBeRead says of a document that has changed whether it is to be read; asked on
-   *     ZooKeeper's thread
+   * @param isToBeRead decides whether a changed document is read; called on ZooKeeper's thread
    */
   public ZooKeeperLayer(ZooKeeperOptions options, Predicate<DocumentKey> isToBeRead) {
     this(options, "", isToBeRead);
@@ -110,7 +105,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
 
   @Override
   public void start(Consumer<? super Input.FromLayer> mailbox) {
-    // On ZooKeeper's thread nobody would hear of it.
+    // Check now, because an error on ZooKeeper's thread would go unnoticed.
     JacksonCheck.require();
     sinceStart =
         new Started(
@@ -233,7 +228,6 @@ public final class ZooKeeperLayer implements ClusterLayer {
     return access;
   }
 
-  /** Returns what ZooKeeper's codes mean here. */
   ZooKeeperErrors errors() {
     return errors;
   }
@@ -248,7 +242,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
     }
     for (Transaction.Step step : commit.transaction().steps()) {
       if (expectedVersion(step) < 0) {
-        // To ZooKeeper a negative version means any.
+        // ZooKeeper would treat a negative version as a wildcard.
         pending.answer(new Input.Conflicted(request, step.key()));
         return;
       }
@@ -288,7 +282,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
                                   : new Input.Refused(request, errors.describe(code))));
                 } else if (answer instanceof Input.Conflicted conflicted
                     && conflicted.key().equals(DocumentKey.ACCESS)) {
-                  // Who may do what has changed, and is to be known before it is tried again.
+                  // The roles have changed. Read them before the caller retries.
                   access.read(current.zooKeeper(), code -> pending.answer(answer));
                 } else {
                   pending.answer(answer);
@@ -330,7 +324,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
       long request, MultiRequest multiRequest, Code code, @Nullable List<OpResult> results) {
     if (code == Code.OK && results != null) {
       List<Stored> written = multiRequest.stored(results);
-      // Whoever is not told the versions has to read them, as after a lost answer.
+      // Without the new versions the caller must read again, as after a lost answer.
       return written == null ? new Input.Uncertain(request) : new Input.Committed(request, written);
     }
     return errors.answer(request, multiRequest, code, results == null ? List.of() : results);
@@ -363,9 +357,9 @@ public final class ZooKeeperLayer implements ClusterLayer {
     new InterestReader(paths, reader, current.zooKeeper(), read.interest(), answer).begin();
   }
 
-  /** Makes the handle ready before anybody hears that it is connected. */
+  /** Prepares the handle before it announces the connection. */
   private final class Connected implements ZooKeeperConnection.Listener {
-    /** For how many looks a connected handle has not become ready; negative if none is about to. */
+    /** The number of looks since the handle connected, or negative if it is not being prepared. */
     private final AtomicInteger unreadyLooks = new AtomicInteger(-1);
 
     @Override
@@ -406,7 +400,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
       }
       lastReadings.distrustAll();
       long id = zooKeeper.getSessionId();
-      // In this order, so that an interest that comes in between is watched, too.
+      // Set the session before the watches, so that a concurrent change of interest is not lost.
       session = new Session(zooKeeper, id, mine);
       refusal = null;
       outages.end();
@@ -454,7 +448,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
       if (session != null) {
         outages.end();
       } else if (!node.isEmpty()) {
-        // It starts threads, and must not keep the client from being repaired.
+        // This starts threads and can fail, which must not prevent the repair of the client.
         log.attempt("look for the cause of an outage", () -> outages.look(System.nanoTime()));
       }
       int unready = unreadyLooks.updateAndGet(looks -> looks < 0 ? looks : looks + 1);
