@@ -20,13 +20,13 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * The rewriting of the access lists of all that a cluster has in ZooKeeper. Can be interrupted and
- * begun again at any time; what is as it should be is left alone.
+ * Rewrites the access lists of all znodes of a cluster. Lists that are already correct are left
+ * alone, so the update can be interrupted and restarted at any time.
  */
 final class AccessListUpdater {
   private static final SafeLog log = new SafeLog(AccessListUpdater.class);
 
-  /** A znode that is there for a moment, to see whether the servers take an access list. */
+  /** The prefix of a short-lived znode that tests whether the servers accept an access list. */
   private static final String TRIAL = "/access-trial-";
 
   private final ZooKeeperOptions options;
@@ -39,13 +39,13 @@ final class AccessListUpdater {
     this.layer = layer;
   }
 
-  /** What is done to one znode whose access list is not as it should be. */
+  /** Handles a znode whose access list differs from the wanted one. */
   private interface Visit {
     void differs(ZooKeeper zooKeeper, String path, List<ACL> wanted)
         throws KeeperException, InterruptedException;
   }
 
-  /** Rewrites what has to be; returns how many access lists that were. */
+  /** Rewrites the access lists that differ, and returns their number. */
   int rewrite(AccessLists lists) {
     int[] count = {0};
     visit(
@@ -65,8 +65,9 @@ final class AccessListUpdater {
   }
 
   /**
-   * Makes an open cluster's root one of these credentials, as the servers know them; and writes it,
-   * so that nobody creates anything for everybody any more who has not heard of it.
+   * Restricts the root of an open cluster to this connection's identities, as the servers see them.
+   * Also changes the root's version, so that a client that still takes the cluster for open cannot
+   * create open znodes.
    */
   void takeRoot() {
     run(
@@ -77,8 +78,8 @@ final class AccessListUpdater {
   }
 
   /**
-   * Has the servers take an access list with somebody in it, before it is written down: with one
-   * that they do not take, nothing could be created any more.
+   * Checks that the servers accept an identity in an access list. Call this before storing the
+   * identity: if they rejected it, no znode could be created any more.
    */
   void requireUnderstood(Identity who) {
     List<ACL> list = new ArrayList<>(Ids.CREATOR_ALL_ACL);

@@ -25,10 +25,9 @@ import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may do what with a cluster: shows the roles, gives and takes them, and makes the access lists
- * of everything that is there follow from them. Each change is written down first and carried out
- * then, so that one that was interrupted is completed by asking for it again. Whatever cannot be
- * done is a {@link HaException} of one sentence.
+ * Shows, grants and revokes the roles of a cluster, and updates the access lists of its znodes to
+ * match. Each change is stored first and applied afterwards, so repeating an interrupted change
+ * completes it. Every failure is a {@link HaException} with a one-sentence message.
  */
 @ToolApi
 public final class ClusterAccess {
@@ -43,22 +42,22 @@ public final class ClusterAccess {
   }
 
   /**
-   * What became of a change.
+   * The result of a change.
    *
-   * @param changed whether anybody has another role, or another password, than before
+   * @param changed whether a role or a password has changed
    * @param lists how many access lists were rewritten
    */
   public record Change(boolean changed, int lists) {}
 
-  /** Returns whether everybody who can reach ZooKeeper may do everything. */
+  /** Returns whether every client that can reach ZooKeeper has full access. */
   public boolean isOpen() {
     return layer.readAccess().lists().areOpen();
   }
 
   /**
-   * Returns who has which role, each as scheme, colon and name; of a password there is nothing.
+   * Returns the identities of each role as {@code scheme:name}, without password hashes.
    *
-   * @throws HaException if the cluster is open, or whoever asks may not know
+   * @throws HaException if the cluster is open, or the caller may not read the roles
    */
   public SortedMap<Role, SortedSet<String>> roles() {
     SortedMap<Role, SortedSet<String>> names = new TreeMap<>();
@@ -70,16 +69,16 @@ public final class ClusterAccess {
     return names;
   }
 
-  /** Returns the paths of the znodes whose access lists are not what follows from the roles. */
+  /** Returns the paths of the znodes whose access lists do not match the roles. */
   public List<String> differing() {
     AccessLists lists = AccessLists.of(required());
     return new AccessListUpdater(options, layer).differing(lists);
   }
 
   /**
-   * Gives somebody a role instead of the one that there was, if any.
+   * Grants a role to a user, replacing any previous role.
    *
-   * @param user the name of somebody with a password, or an identity such as {@code x509:CN=anna}
+   * @param user a user name that goes with a password, or an identity such as {@code x509:CN=anna}
    *     or {@code sasl:anna}
    * @param password the password, or null if there is none; copied
    */
@@ -100,9 +99,9 @@ public final class ClusterAccess {
   }
 
   /**
-   * Takes somebody's role, and with it every right.
+   * Revokes a user's role, and with it all permissions.
    *
-   * @param user the name of somebody with a password, or an identity
+   * @param user a user name that goes with a password, or an identity
    */
   public Change revoke(String user, ChangeNote note) {
     AccessDocument before = required();
@@ -118,8 +117,8 @@ public final class ClusterAccess {
   }
 
   /**
-   * Makes an open cluster one that belongs to the credentials of this connection. Whoever has not
-   * got them is locked out at once, nodes included.
+   * Restricts an open cluster to the credentials of this connection. Clients without them,
+   * including nodes, are locked out at once.
    */
   public Change protect(ChangeNote note) {
     if (options.credentials() == null) {
@@ -154,7 +153,7 @@ public final class ClusterAccess {
     layer.readAccess();
     int lists = rewriting.rewrite(AccessLists.of(wanted[0]));
     if (!wanted[0].of(Role.OPERATOR).isEmpty()) {
-      // If somebody else creates one first, that is as good.
+      // A conflict is harmless: another client has created the document.
       OperatorDocuments.missing(client.documents())
           .forEach(
               (key, document) ->
@@ -206,7 +205,7 @@ public final class ClusterAccess {
     return who;
   }
 
-  /** Returns who has which role, if that is known here. */
+  /** Returns the roles, or throws if the cluster is open or they cannot be read. */
   private AccessDocument required() {
     AccessLists lists = layer.readAccess().lists();
     if (lists.areKnown()) {
@@ -223,7 +222,7 @@ public final class ClusterAccess {
                     + ": this needs the role admin");
   }
 
-  /** Refuses somebody who would change what allows the change. */
+  /** Throws if the name is the caller's own, because the change would lock the caller out. */
   private void requireOther(String name) {
     if (new HashSet<>(own()).contains(name)) {
       throw new HaException(
@@ -243,7 +242,7 @@ public final class ClusterAccess {
     return names;
   }
 
-  /** Throws if the servers digest passwords otherwise than this JVM does. */
+  /** Throws if the servers hash passwords with another algorithm than this JVM. */
   private void requireSameDigests(AccessDocument document) {
     Credentials credentials = options.credentials();
     if (credentials == null) {
@@ -263,7 +262,7 @@ public final class ClusterAccess {
     }
   }
 
-  /** Returns whether two access lists let the same people do the same. */
+  /** Returns whether two access lists have equal entries, in any order. */
   static boolean areSame(List<ACL> one, List<ACL> other) {
     return new HashSet<>(one).equals(new HashSet<>(other));
   }

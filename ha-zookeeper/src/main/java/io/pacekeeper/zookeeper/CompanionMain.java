@@ -6,13 +6,13 @@ import io.pacekeeper.zookeeper.companion.ZooKeeperDeathReporter;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The main class of a companion of a node whose cluster lives in ZooKeeper. */
+/** The main class of the companion process for clusters in ZooKeeper. */
 final class CompanionMain {
   private static final String TRUST_STORE = "javax.net.ssl.trustStore";
 
   private CompanionMain() {}
 
-  /** Takes no arguments: everything comes through the standard input. */
+  /** Runs the companion. It takes no arguments and reads its settings from standard input. */
   public static void main(String[] args) {
     CompanionProgram.run(
         map -> {
@@ -20,7 +20,8 @@ final class CompanionMain {
           Set<String> own = System.getProperties().stringPropertyNames();
           if (!namesTls(
               Stream.concat(own.stream(), settings.options().properties().keySet().stream()))) {
-            // ZooKeeper's client reads all that Java trusts, TLS or not, and keeps it.
+            // ZooKeeper's client would load Java's trust store and keep it in memory, even without
+            // TLS.
             System.setProperty(TRUST_STORE, "NONE");
           }
           return new ZooKeeperDeathReporter(settings);

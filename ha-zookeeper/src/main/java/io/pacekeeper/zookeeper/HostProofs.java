@@ -38,10 +38,9 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the JVMs of nodes to prove that they hold the cluster's credentials: each gets a challenge
- * of its own, which nobody else can have seen, and answers it. An answer counts if it was made with
- * the password of whoever asks; or, where that is another one or there is none, if it stands where
- * only the cluster's nodes may write.
+ * Asks the JVMs of nodes to prove that they hold the cluster's credentials. Each JVM answers a
+ * fresh random challenge. If the node and the caller are one user, the answer must be computed from
+ * the caller's password. Otherwise it must be in a znode that only the cluster's nodes may write.
  */
 @ToolApi
 public final class HostProofs {
@@ -58,25 +57,25 @@ public final class HostProofs {
   }
 
   /**
-   * What became of the question to one node.
+   * The result for one node.
    *
-   * @param node its name
-   * @param authorized whether it proved what was asked
-   * @param text what is wrong with it, or by what it proved it; one clause
+   * @param node the node's name
+   * @param authorized whether the node proved its credentials
+   * @param text one clause that describes the proof or the problem
    */
   public record Result(String node, boolean authorized, String text) {}
 
-  /** A challenge that has been put and not been answered. */
+  /** A challenge that awaits its answer. */
   private record Open(String request, String challenge, String process) {}
 
   /**
-   * Asks nodes, all at once.
+   * Challenges nodes in parallel.
    *
    * @param nodes their names
-   * @param by who asks
+   * @param by the author of the requests
    * @param timeout how long to wait for answers
-   * @param results told of each node as soon as it is known, in the calling thread
-   * @throws HaException if nothing can be asked
+   * @param results receives each result as soon as it is known, in the calling thread
+   * @throws HaException if the challenges cannot be sent
    */
   public void ask(List<String> nodes, String by, Duration timeout, Consumer<? super Result> results)
       throws InterruptedException {
@@ -88,7 +87,7 @@ public final class HostProofs {
               + " then run pk access protect");
     }
     if (!open) {
-      // Whoever may not know who the nodes are can judge no answer.
+      // Fail early if the caller may not read the roles, which are needed to check the answers.
       client.access().roles();
     }
     Semaphore changes = new Semaphore(1);
@@ -97,7 +96,7 @@ public final class HostProofs {
     for (String node : new TreeSet<>(nodes)) {
       String process = process(client.documents(), node);
       if (process == null) {
-        results.accept(new Result(node, false, nobody(open)));
+        results.accept(new Result(node, false, notFoundMessage(open)));
       } else if (process.isEmpty()) {
         results.accept(
             new Result(
@@ -112,7 +111,7 @@ public final class HostProofs {
         left = until - System.nanoTime()) {
       if (changes.tryAcquire(left, TimeUnit.NANOSECONDS)) {
         changes.drainPermits();
-        look(waiting, open, results);
+        collectAnswers(waiting, open, results);
       }
     }
     waiting.forEach(
@@ -123,14 +122,14 @@ public final class HostProofs {
         });
   }
 
-  private String nobody(boolean open) {
+  private String notFoundMessage(boolean open) {
     return open || options.credentials() == null
         ? "no JVM with this name was found: start it"
         : "no JVM with this name was found: start it, or, if it runs, give it the cluster's"
             + " credentials";
   }
 
-  /** Returns the JVM that speaks for a node: null if none does, empty if it does not say which. */
+  /** Returns the ID of a node's JVM: null if there is no JVM, empty if it publishes no ID. */
   private static @Nullable String process(List<Stored> documents, String node) {
     String process = null;
     for (Stored stored : documents) {
@@ -181,7 +180,7 @@ public final class HostProofs {
                 before.requests().stream().filter(one -> !one.id().equals(request)).toList()));
   }
 
-  private void look(
+  private void collectAnswers(
       SortedMap<String, Open> waiting, boolean open, Consumer<? super Result> results) {
     for (Stored stored : client.documents()) {
       String node = stored.key().node();
@@ -218,13 +217,13 @@ public final class HostProofs {
               : "it has another password of " + proof.user());
     }
     String writer =
-        open ? "the cluster is open, and its credentials differ from yours" : stranger(node);
+        open ? "the cluster is open, and its credentials differ from yours" : whyUntrusted(node);
     return new Result(
         node, writer == null, writer == null ? "by its right to write answers/" + node : writer);
   }
 
-  /** Returns who else than the nodes may write what a node answers, as a complaint, or null. */
-  private @Nullable String stranger(String node) {
+  /** Returns why a node's answers cannot be trusted, or null if only nodes may write them. */
+  private @Nullable String whyUntrusted(String node) {
     Set<String> nodes = new HashSet<>();
     try {
       nodes.addAll(client.access().roles().getOrDefault(Role.NODE, new TreeSet<>()));

@@ -36,7 +36,7 @@ public final class LiveCluster implements AutoCloseable {
   /**
    * Waits until the cluster has changed, and returns it.
    *
-   * @throws io.pacekeeper.api.HaException once for each reason why the cluster cannot be read. The
+   * @throws io.pacekeeper.api.HaException if the cluster cannot be read, once for each cause. The
    *     follower keeps trying, so call this again
    */
   public Sight next() throws InterruptedException {

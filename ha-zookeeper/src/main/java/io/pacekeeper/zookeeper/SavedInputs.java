@@ -11,7 +11,7 @@ import java.io.InputStream;
 public final class SavedInputs {
   private SavedInputs() {}
 
-  /** Returns the JSON of a run, without anything that could be secret. */
+  /** Returns the JSON of a run, without values that could be secret. */
   public static byte[] write(SavedInput saved) {
     return SavedInputFormat.write(saved);
   }
@@ -19,7 +19,7 @@ public final class SavedInputs {
   /**
    * Reads a saved run. The stream is left open.
    *
-   * @throws IllegalArgumentException if it cannot be understood
+   * @throws IllegalArgumentException if it is not a valid saved run
    * @throws IOException if the stream fails
    */
   public static SavedInput read(InputStream in) throws IOException {

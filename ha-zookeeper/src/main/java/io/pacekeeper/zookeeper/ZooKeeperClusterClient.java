@@ -32,8 +32,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tool's connection to a cluster in ZooKeeper: it reads and changes documents, and is no node.
- * Thread-safe. Every failure is a {@link HaException} of one sentence.
+ * Connects a tool to a cluster in ZooKeeper, to read and change documents without joining as a
+ * node. Thread-safe. Every failure is a {@link HaException} with a one-sentence message.
  */
 @ToolApi
 public final class ZooKeeperClusterClient implements ClusterClient {
@@ -50,12 +50,12 @@ public final class ZooKeeperClusterClient implements ClusterClient {
     this.layer = layer;
   }
 
-  /** What became of a transaction. */
+  /** The result of a transaction. */
   public sealed interface CommitResult {
     /**
-     * Everything was written.
+     * The transaction was committed.
      *
-     * @param documents for each {@code Set} and {@code Create}, in order, how the document reads
+     * @param documents the stored document for each {@code Set} and {@code Create}, in order
      */
     record Written(List<Stored> documents) implements CommitResult {
       public Written {
@@ -63,10 +63,10 @@ public final class ZooKeeperClusterClient implements ClusterClient {
       }
     }
 
-    /** Nothing was written: a step did not hold. Read again and decide anew. */
+    /** Nothing was written, because the precondition of a step failed. Read again and retry. */
     record Conflict(DocumentKey key) implements CommitResult {}
 
-    /** Whether anything was written is not known. It may still be, later. */
+    /** The outcome is unknown. The transaction may still be committed later. */
     record Unknown() implements CommitResult {}
   }
 
@@ -74,7 +74,7 @@ public final class ZooKeeperClusterClient implements ClusterClient {
    * Returns a builder of a connection.
    *
    * @param connectString the ZooKeeper servers, as {@code host:port,host:port}
-   * @throws IllegalArgumentException if that cannot be understood
+   * @throws IllegalArgumentException if the connect string is malformed
    */
   public static Builder builder(String connectString) {
     return new Builder(connectString);
@@ -117,20 +117,20 @@ public final class ZooKeeperClusterClient implements ClusterClient {
     return layer.store();
   }
 
-  /** Returns who may do what with the cluster. */
+  /** Returns the API that manages the cluster's roles. */
   public ClusterAccess access() {
     return new ClusterAccess(options, layer, this);
   }
 
-  /** Returns how nodes are asked to prove that they hold the cluster's credentials. */
+  /** Returns the API that asks nodes to prove that they hold the cluster's credentials. */
   public HostProofs hostProofs() {
     return new HostProofs(options, layer, this);
   }
 
   /**
-   * Returns why a resource is where it is.
+   * Explains the placement of a resource.
    *
-   * @throws HaException if there is no such resource, with those that there are
+   * @throws HaException if there is no such resource; the message lists the known ones
    */
   public Explanation explain(String resource) {
     ClusterView view = view();
@@ -142,9 +142,9 @@ public final class ZooKeeperClusterClient implements ClusterClient {
   }
 
   /**
-   * Writes all of a transaction or nothing, and does not try again.
+   * Commits a transaction atomically, without retrying.
    *
-   * @throws HaException if it is not allowed, or too large
+   * @throws HaException if it is not permitted, or too large
    */
   public CommitResult commit(Transaction transaction) {
     Input.FromLayer answer = layer.store().commit(transaction);
@@ -159,13 +159,13 @@ public final class ZooKeeperClusterClient implements ClusterClient {
   }
 
   /**
-   * Puts a node in standby or takes it out, whoever else claims that it be.
+   * Puts a node in standby, or ends its standby by dropping the claims of all authors.
    *
-   * @param node the node's name; one that the cluster knows
-   * @param standby whether nothing is to run on it
-   * @param note who changes it
-   * @return false if it was so already
-   * @throws HaException if there is no such node, with those that there are
+   * @param node the name of a known node
+   * @param standby whether the node must run no resources
+   * @param note the author and time of the change
+   * @return false if the node was already in that state
+   * @throws HaException if there is no such node; the message lists the known ones
    */
   public boolean setStandby(String node, boolean standby, ChangeNote note) {
     requireNode(node);
@@ -179,9 +179,9 @@ public final class ZooKeeperClusterClient implements ClusterClient {
   }
 
   /**
-   * Throws unless the cluster knows a node.
+   * Checks that the cluster knows a node.
    *
-   * @throws HaException with the nodes that there are
+   * @throws HaException if it does not; the message lists the known nodes
    */
   public void requireNode(String node) {
     TreeSet<String> nodes = new TreeSet<>();
@@ -214,9 +214,9 @@ public final class ZooKeeperClusterClient implements ClusterClient {
         : "; known " + what + ": " + String.join(", ", names);
   }
 
-  /** Builds a connection. Everything has defaults. */
+  /** Builds a connection. Every setting has a default. */
   public static final class Builder {
-    /** How long connecting and each request may take unless told otherwise: 10 seconds. */
+    /** The default timeout for connecting and for each request: 10 seconds. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
     private ZooKeeperOptions options;
@@ -224,23 +224,23 @@ public final class ZooKeeperClusterClient implements ClusterClient {
     private Duration timeout = DEFAULT_TIMEOUT;
 
     private Builder(String connectString) {
-      // The cluster's name is a stand-in until the connection is made.
+      // The cluster's name is a placeholder until connect() is called.
       this.options = ZooKeeperOptions.of(connectString, "unnamed").withoutCreating();
     }
 
-    /** Names the cluster. By default it is the only one that is there. */
+    /** Sets the cluster's name. It can be left out if there is only one cluster. */
     public Builder cluster(String name) {
       cluster = Names.requireValid("cluster", name);
       return this;
     }
 
-    /** Sets the path below which clusters are. Default {@code /pacekeeper}. */
+    /** Sets the parent path of all clusters. Default {@code /pacekeeper}. */
     public Builder chroot(String path) {
       options = options.withChroot(path);
       return this;
     }
 
-    /** Sets how long connecting may take, and each request after it. Default 10 s. */
+    /** Sets the timeout for connecting and for each request. Default 10 s. */
     public Builder timeout(Duration value) {
       if (value.isNegative() || value.isZero()) {
         throw new IllegalArgumentException(
@@ -251,7 +251,7 @@ public final class ZooKeeperClusterClient implements ClusterClient {
     }
 
     /**
-     * Sets the name and the password of somebody who has a role in the cluster, or its nodes'.
+     * Sets the credentials of a user with a role in the cluster, or those of its nodes.
      *
      * @param password copied; may be cleared afterwards
      */
@@ -261,9 +261,9 @@ public final class ZooKeeperClusterClient implements ClusterClient {
     }
 
     /**
-     * Takes a name and a password from a file that has {@code user:password} in one line.
+     * Reads the credentials from a file with the single line {@code user:password}.
      *
-     * @throws IllegalArgumentException if it cannot be read, or is not written so
+     * @throws IllegalArgumentException if the file is unreadable or malformed
      */
     public Builder credentialsFile(Path file) {
       options = options.withCredentials(Credentials.read(file));
@@ -271,8 +271,8 @@ public final class ZooKeeperClusterClient implements ClusterClient {
     }
 
     /**
-     * Sets a property of ZooKeeper's client for this connection alone, by the name of the system
-     * property that it wins over.
+     * Sets a property of ZooKeeper's client for this connection only. It overrides the system
+     * property of that name.
      */
     public Builder property(String name, String value) {
       options =
@@ -282,8 +282,8 @@ public final class ZooKeeperClusterClient implements ClusterClient {
     }
 
     /**
-     * Makes the place of the cluster in ZooKeeper where there is none, for whoever sets one up.
-     * Otherwise a connection to a cluster that is not there is refused.
+     * Creates the cluster's znodes if they are absent, to set up a new cluster. By default,
+     * connecting to an unknown cluster fails.
      */
     public Builder creating() {
       options = options.withCreating();
@@ -291,7 +291,7 @@ public final class ZooKeeperClusterClient implements ClusterClient {
     }
 
     /**
-     * Returns the names of the clusters that are there.
+     * Returns the names of the existing clusters.
      *
      * @throws HaException if ZooKeeper cannot be reached in time
      */

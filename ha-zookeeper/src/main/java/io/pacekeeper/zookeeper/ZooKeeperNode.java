@@ -33,7 +33,7 @@ public final class ZooKeeperNode {
    * Returns a builder of a node.
    *
    * @param connectString the ZooKeeper servers, as {@code host:port,host:port}
-   * @throws IllegalArgumentException if that cannot be understood
+   * @throws IllegalArgumentException if the connect string is malformed
    */
   public static Builder builder(String connectString) {
     return new Builder(connectString);
@@ -62,21 +62,20 @@ public final class ZooKeeperNode {
     private @Nullable Path companionLog;
 
     private Builder(String connectString) {
-      // The cluster's name is a stand-in until the node is made.
+      // The cluster's name is a placeholder until the node is built.
       this.options = ZooKeeperOptions.of(connectString, "unnamed");
     }
 
-    /** Sets the path below which clusters are. Default {@code /pacekeeper}. */
+    /** Sets the parent path of all clusters. Default {@code /pacekeeper}. */
     public Builder chroot(String path) {
       options = options.withChroot(path);
       return this;
     }
 
     /**
-     * Sets for how long the servers keep the session of a node that they do not hear; they grant a
-     * time within their limits. It decides nothing about safety, nor how long a node waits for a
-     * silent server, which follows from the lease: only how soon a fencing device may be called.
-     * Default 30 s.
+     * Sets how long the servers keep the session of a silent node; they adjust the value to their
+     * limits. It only determines how soon a fencing device may be called. It affects neither safety
+     * nor how long a node waits for a silent server, which depends on the lease. Default 30 s.
      */
     public Builder sessionTimeout(Duration timeout) {
       options = options.withSessionTimeout(timeout);
@@ -84,10 +83,11 @@ public final class ZooKeeperNode {
     }
 
     /**
-     * Sets the name and the password by which the node authenticates. Everything the cluster stores
-     * is then readable and writable for that name alone, until {@code pk access} gives others a
-     * role; all nodes need the same. Without, it is open to everybody who can reach ZooKeeper.
-     * Digest authentication sends the password in clear: use TLS where the network is not trusted.
+     * Sets the user name and password with which the node authenticates. All nodes must use equal
+     * credentials. Only this user can then read and write the cluster's data, until {@code pk
+     * access} grants roles to others. Without credentials, the cluster is open to every client that
+     * can reach ZooKeeper. Digest authentication sends the password in clear: use TLS on untrusted
+     * networks.
      *
      * @param password copied; may be cleared afterwards
      */
@@ -97,10 +97,10 @@ public final class ZooKeeperNode {
     }
 
     /**
-     * Takes the name and the password from a file that has {@code user:password} in one line. It
-     * should be readable for the application's user alone.
+     * Reads the credentials from a file with the single line {@code user:password}. Only the
+     * application's user should be able to read the file.
      *
-     * @throws IllegalArgumentException if it cannot be read, or is not written so
+     * @throws IllegalArgumentException if the file is unreadable or malformed
      */
     public Builder credentialsFile(Path file) {
       options = options.withCredentials(Credentials.read(file));
@@ -108,11 +108,11 @@ public final class ZooKeeperNode {
     }
 
     /**
-     * Takes the name and the password from the environment: {@code PACEKEEPER_CREDENTIALS} has
-     * {@code user:password}, or {@code PACEKEEPER_CREDENTIALS_FILE} names a file that has. Does
-     * nothing where neither is set.
+     * Reads the credentials from the environment: {@code PACEKEEPER_CREDENTIALS} holds {@code
+     * user:password}, or {@code PACEKEEPER_CREDENTIALS_FILE} names a file that holds it. Does
+     * nothing if neither is set.
      *
-     * @throws IllegalArgumentException if that cannot be read, or is not written so
+     * @throws IllegalArgumentException if the credentials are unreadable or malformed
      */
     public Builder credentialsFromEnvironment() {
       return credentialsFrom(System.getenv());
@@ -131,12 +131,12 @@ public final class ZooKeeperNode {
     }
 
     /**
-     * Sets who the nodes of the cluster are, where they prove it to ZooKeeper by a certificate or a
-     * login of their own and not by a password: {@code x509:CN=node1,O=Example}, {@code sasl:shop}.
-     * The node that creates the cluster makes it theirs; later {@code pk access} says who may do
-     * what. This node has to be one of them.
+     * Sets the identities of the cluster's nodes, if they authenticate with a certificate or a
+     * login instead of a password: {@code x509:CN=node1,O=Example}, {@code sasl:shop}. This node
+     * must be one of them. The node that creates the cluster restricts it to these identities;
+     * after that, {@code pk access} manages the roles.
      *
-     * @throws IllegalArgumentException if one is not written so
+     * @throws IllegalArgumentException if an identity is malformed
      */
     public Builder nodeIdentities(String... identities) {
       options = options.withIdentities(List.of(identities));
@@ -144,9 +144,9 @@ public final class ZooKeeperNode {
     }
 
     /**
-     * Sets a property of ZooKeeper's client for this node alone, by the name of the system property
-     * that it wins over, such as {@code zookeeper.client.secure} or {@code
-     * zookeeper.ssl.trustStore.location}.
+     * Sets a property of ZooKeeper's client for this node only, such as {@code
+     * zookeeper.client.secure} or {@code zookeeper.ssl.trustStore.location}. It overrides the
+     * system property of that name.
      */
     public Builder property(String name, String value) {
       options =
@@ -156,9 +156,9 @@ public final class ZooKeeperNode {
     }
 
     /**
-     * Sets the folder in which the node's companion writes down what it does, one file for each JVM
-     * of the node. By default it tells its JVM alone, which logs it while it lives. The folder is
-     * created if necessary. If it cannot be written to, the JVM logs a warning.
+     * Sets the folder for the companion's log, which has one file for each JVM of the node. By
+     * default the companion only sends its messages to its JVM, which logs them as long as it is
+     * alive. The folder is created if necessary. If it is not writable, the JVM logs a warning.
      */
     public Builder companionLog(Path folder) {
       companionLog = folder.toAbsolutePath();

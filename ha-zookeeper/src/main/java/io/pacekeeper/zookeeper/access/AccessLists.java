@@ -21,20 +21,20 @@ import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The access list of every znode of a cluster, as it follows from who has which role.
+ * Derives the access list of each znode of a cluster from the roles.
  *
- * <p>What a role may write is what its commands write. Two things follow that are not obvious.
- * Operators cannot write {@code fencing/}: whoever can say there that a node is dead can have its
- * services run twice. And they create nothing, as they may not know whom a new znode is for.
+ * <p>A role may write the documents that its commands write, with two limits for operators. They
+ * cannot write {@code fencing/}, because declaring a live node dead would run its services twice.
+ * And they cannot create znodes, because that needs an access list and they may not read the roles.
  */
 public final class AccessLists {
-  /** Everybody may do everything. */
+  /** Every client has full access. */
   static final AccessLists OPEN = new AccessLists(Knowledge.OPEN, AccessDocument.EMPTY);
 
-  /** Nothing can be read, so this is nobody to the cluster. */
+  /** This client has no role and can read nothing. */
   static final AccessLists STRANGER = new AccessLists(Knowledge.STRANGER, AccessDocument.EMPTY);
 
-  /** The cluster can be read, but not who may do what. */
+  /** This client can read the cluster, but not its roles. */
   static final AccessLists HIDDEN = new AccessLists(Knowledge.HIDDEN, AccessDocument.EMPTY);
 
   private static final int CHANGE = Perms.WRITE | Perms.CREATE | Perms.DELETE;
@@ -55,9 +55,9 @@ public final class AccessLists {
   }
 
   /**
-   * Returns those that follow from the roles.
+   * Returns the access lists for these roles.
    *
-   * @throws IllegalArgumentException if somebody in it cannot be understood, or nobody is a node
+   * @throws IllegalArgumentException if an identity is malformed, or none has the role node
    */
   public static AccessLists of(AccessDocument document) {
     if (document.of(Role.NODE).isEmpty()) {
@@ -67,34 +67,34 @@ public final class AccessLists {
     return new AccessLists(Knowledge.PROTECTED, document);
   }
 
-  /** Returns those of a cluster in which these are the nodes and nobody else has a role. */
+  /** Returns the access lists of a cluster in which only these nodes have a role. */
   static AccessLists ofNodes(Collection<String> identities) {
     SortedMap<Role, SortedSet<String>> roles = new TreeMap<>();
     roles.put(Role.NODE, new TreeSet<>(identities));
     return of(new AccessDocument(roles));
   }
 
-  /** Returns whether the cluster is protected, and it is known for whom. */
+  /** Returns whether the cluster is protected and its roles are known. */
   public boolean areKnown() {
     return knowledge == Knowledge.PROTECTED;
   }
 
-  /** Returns whether everybody may do everything. */
+  /** Returns whether every client has full access. */
   public boolean areOpen() {
     return knowledge == Knowledge.OPEN;
   }
 
-  /** Returns whether this is nobody to the cluster. */
+  /** Returns whether this client has no role in the cluster. */
   public boolean areForOthers() {
     return knowledge == Knowledge.STRANGER;
   }
 
-  /** Returns who has which role. */
+  /** Returns the roles. */
   public AccessDocument document() {
     return document;
   }
 
-  /** Returns the least role that may write documents of a kind. */
+  /** Returns the lowest role that may write documents of a kind. */
   public static Role writers(Kind kind) {
     return switch (kind) {
       case NODE, DIRECTIVES, REQUESTS -> Role.OPERATOR;
@@ -103,7 +103,7 @@ public final class AccessLists {
     };
   }
 
-  /** Returns the least role that may create documents of a kind. */
+  /** Returns the lowest role that may create documents of a kind. */
   private static Role creators(Kind kind) {
     return writers(kind) == Role.NODE ? Role.NODE : Role.ADMIN;
   }
@@ -114,7 +114,7 @@ public final class AccessLists {
     boolean adminsWrite = writers(kind) != Role.NODE;
     boolean operatorsWrite = writers(kind) == Role.OPERATOR;
     int seen = kind == Kind.ACCESS ? 0 : Perms.READ;
-    // An administrator may delete everything that is left of a node.
+    // An administrator may delete all documents of a removed node.
     return list(
         key.path(),
         kind,
@@ -123,7 +123,7 @@ public final class AccessLists {
         seen);
   }
 
-  /** Returns the access list of the znode below which the documents of a kind are. */
+  /** Returns the access list of the parent znode of the documents of a kind. */
   public List<ACL> ofContainer(Kind kind) {
     int create = creators(kind) == Role.NODE ? 0 : Perms.CREATE;
     return list(
@@ -134,7 +134,7 @@ public final class AccessLists {
         Perms.READ);
   }
 
-  /** Returns the access list of the znode below which the whole cluster is. */
+  /** Returns the access list of the cluster's root znode. */
   public List<ACL> ofRoot() {
     return list(
         "the cluster",
@@ -144,7 +144,7 @@ public final class AccessLists {
         Perms.READ);
   }
 
-  /** Returns the access list of a znode of the cluster; null if it is none of its own. */
+  /** Returns the access list of a znode, or null if the znode does not belong to the cluster. */
   public @Nullable List<ACL> of(ZnodePaths paths, String path) {
     if (path.equals(paths.root())) {
       return ofRoot();

@@ -23,10 +23,10 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may do what with the cluster, as it was read last. A cluster whose root everybody may write
- * is open, whatever else is in it. Of another the access document says it; where there is none, the
- * access list of the root does; and of a cluster that is not there yet, what this JVM was told. A
- * document that cannot be understood changes nothing.
+ * Tracks the roles of a cluster. A cluster with a world-writable root is always open. Otherwise the
+ * roles come from the access document, or from the root's access list if there is no such document,
+ * or from this JVM's options if the cluster does not exist yet. A malformed access document leaves
+ * the roles unchanged.
  */
 public final class AccessTracker {
   private static final SafeLog log = new SafeLog(AccessTracker.class);
@@ -37,17 +37,17 @@ public final class AccessTracker {
   private volatile @Nullable Follower follower;
 
   /**
-   * What is known.
+   * The result of the last read.
    *
    * @param lists the access lists
-   * @param from what they follow from, or null if that cannot be compared
-   * @param root the access list of the cluster's root, or null if it is not there or not seen
+   * @param from the znode that they come from, or null if there is no version to check
+   * @param root the access list of the cluster's root, or null if it is absent or unreadable
    */
   public record Known(AccessLists lists, @Nullable Source from, @Nullable List<ACL> root) {
-    /** What holds where nothing could be read yet. */
+    /** The state when nothing could be read yet. */
     static final Known NOTHING = new Known(AccessLists.STRANGER, null, null);
 
-    /** What holds where everybody may do everything. */
+    /** The state of an open cluster. */
     public static final Known OPEN = new Known(AccessLists.OPEN, null, null);
 
     public Known {
@@ -56,8 +56,8 @@ public final class AccessTracker {
   }
 
   /**
-   * A znode whose version moves when who may do what changes: the access document, or the root of
-   * an open cluster, which is written when the cluster is protected.
+   * A znode whose version changes with the roles: the access document, or the root of an open
+   * cluster, which is written when the cluster becomes protected.
    */
   public record Source(String path, int version) {}
 
@@ -76,14 +76,14 @@ public final class AccessTracker {
   }
 
   /**
-   * Reads it, and again whenever the document changes while the handle lives.
+   * Reads the roles now, and again whenever the document changes while the handle is alive.
    *
-   * @param done told {@code OK}, or why it could not be read, once, on ZooKeeper's event thread
+   * @param done called once, on ZooKeeper's event thread, with {@code OK} or the error
    */
   public void follow(ZooKeeper zooKeeper, Consumer<Code> done) {
     Follower current = follower;
     if (current == null || current.zooKeeper != zooKeeper) {
-      // One for each handle, which then has it only once, however often it is set.
+      // Reuse one watcher for each handle, so that ZooKeeper registers it only once.
       current = new Follower(zooKeeper);
       follower = current;
     }
@@ -93,7 +93,7 @@ public final class AccessTracker {
         (rc, path, ctx, stat) -> {
           Code code = Code.get(rc);
           if (code == Code.OK || code == Code.NONODE || code == Code.NOAUTH) {
-            // Whoever may not know who may do what may have a role all the same.
+            // A client that may not read the roles can still have one.
             read(zooKeeper, done);
           } else {
             done.accept(code);
@@ -102,7 +102,7 @@ public final class AccessTracker {
         null);
   }
 
-  /** Reads it once. */
+  /** Reads the roles once. */
   public void read(ZooKeeper zooKeeper, Consumer<Code> done) {
     zooKeeper.getACL(
         paths.root(),
@@ -137,8 +137,7 @@ public final class AccessTracker {
           Code code = Code.get(rc);
           switch (code) {
             case OK ->
-                known =
-                    new Known(understood(data, root), new Source(path, stat.getVersion()), root);
+                known = new Known(parse(data, root), new Source(path, stat.getVersion()), root);
             case NOAUTH -> known = new Known(AccessLists.HIDDEN, null, root);
             case NONODE -> known = new Known(derived(root), null, root);
             default -> {
@@ -151,7 +150,7 @@ public final class AccessTracker {
         null);
   }
 
-  private AccessLists understood(byte @Nullable [] data, List<ACL> root) {
+  private AccessLists parse(byte @Nullable [] data, List<ACL> root) {
     try {
       JsonReader fields = JsonReader.of(DocumentFormat.parse(data == null ? new byte[0] : data));
       return AccessLists.of((AccessDocument) DocumentFormat.read(Kind.ACCESS, fields));
@@ -171,22 +170,22 @@ public final class AccessTracker {
                     && (entry.getPerms() & Perms.WRITE) != 0);
   }
 
-  /** Returns what follows from the root's access list: whoever may do everything is a node. */
+  /** Derives the roles from the root's access list: identities with all permissions are nodes. */
   private AccessLists derived(List<ACL> root) {
     List<String> nodes = new ArrayList<>();
     for (ACL entry : root) {
       boolean byPassword = entry.getId().getScheme().equals(Identity.DIGEST);
       if (entry.getPerms() == Perms.ALL
           && (options.credentials() == null || byPassword)
-          && isUnderstood(entry)) {
-        // Of the others its creator was, such as by a certificate that all clients share.
+          && isSupported(entry)) {
+        // This skips the creator's other identities, such as a certificate that all clients share.
         nodes.add(Identity.of(entry.getId()).text());
       }
     }
     return nodes.isEmpty() ? AccessLists.HIDDEN : AccessLists.ofNodes(nodes);
   }
 
-  private static boolean isUnderstood(ACL entry) {
+  private static boolean isSupported(ACL entry) {
     try {
       Identity.of(entry.getId());
       return true;
@@ -195,7 +194,7 @@ public final class AccessTracker {
     }
   }
 
-  /** Returns those of a cluster that this JVM would create. */
+  /** Returns the access lists with which this JVM would create the cluster. */
   private AccessLists wanted() {
     return options.identities().isEmpty()
         ? AccessLists.OPEN

@@ -10,30 +10,32 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * The answer to a challenge by which a JVM shows that it holds the cluster's credentials, without
- * showing them. Where there is a password it is an HMAC-SHA256, keyed by the user and the password,
- * of the challenge and of who answers; repeated so often that guessing passwords from answers,
- * which everybody with a role may read, takes long for each guess. Where there is none, nothing can
- * be computed: that the answer stands where only nodes may write is the proof.
+ * The answer to a challenge, which proves that a JVM holds the cluster's credentials without
+ * revealing them.
  *
- * @param user who has the password; empty if there is none
- * @param digest what was computed; empty if there is no password
+ * <p>With a password, the proof is an HMAC-SHA256 of the challenge and the responder, keyed by user
+ * and password. Every role may read the answers, so the HMAC is iterated to make guessing the
+ * password slow. Without a password nothing is computed: the proof is that the answer is in a znode
+ * that only nodes may write.
+ *
+ * @param user the user name; empty if there is no password
+ * @param digest the computed value; empty if there is no password
  */
 public record CredentialsProof(String user, String digest) {
-  /** Half a second or less of computing, for the node and for whoever asks. */
+  /** Costs the node and the verifier at most half a second each. */
   private static final int ROUNDS = 200_000;
 
   private static final int BITS = 256;
   private static final String NO_PASSWORD = "proved by the right to write this";
 
-  /** Returns the proof that these credentials make. */
+  /** Computes the proof for the credentials in the options. */
   public static CredentialsProof of(
       ZooKeeperOptions options, String node, String process, String challenge) {
     Credentials credentials = options.credentials();
     if (credentials == null) {
       return new CredentialsProof("", "");
     }
-    // None of the names has a line feed in it, so that no two of these are the same.
+    // Names contain no line feeds, so different inputs give different messages.
     String message = String.join("\n", "pacekeeper", options.cluster(), node, process, challenge);
     char[] secret = new String(credentials.token(), StandardCharsets.UTF_8).toCharArray();
     PBEKeySpec spec =
@@ -49,7 +51,7 @@ public record CredentialsProof(String user, String digest) {
     }
   }
 
-  /** Reads what {@link #text} wrote; whatever else is there proves nothing. */
+  /** Parses the result of {@link #text}. Any other text gives a proof that proves nothing. */
   public static CredentialsProof parse(String text) {
     int space = text.lastIndexOf(' ');
     return text.equals(NO_PASSWORD) || space < 0
@@ -61,7 +63,7 @@ public record CredentialsProof(String user, String digest) {
     return user.isEmpty() ? NO_PASSWORD : user + " " + digest;
   }
 
-  /** Returns whether it was made with the same password; takes the same time for all. */
+  /** Returns whether both proofs were made with one password. Compares in constant time. */
   public boolean isSame(CredentialsProof other) {
     return MessageDigest.isEqual(
         digest.getBytes(StandardCharsets.UTF_8), other.digest.getBytes(StandardCharsets.UTF_8));

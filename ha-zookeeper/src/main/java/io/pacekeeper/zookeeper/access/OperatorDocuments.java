@@ -20,13 +20,13 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * The documents that operators write. Operators cannot create them, as they may not know for whom
- * else they are to be: they are there before they are needed, and empty.
+ * Creates the documents that operators write, empty and in advance. Operators cannot create them,
+ * because that needs an access list and they may not read the roles.
  */
 public final class OperatorDocuments {
   private OperatorDocuments() {}
 
-  /** Returns those that are missing, for every node that the stored documents name. */
+  /** Returns the missing operator documents, for all nodes that the stored documents name. */
   public static SortedMap<DocumentKey, Document> missing(List<Stored> documents) {
     Set<String> nodes = new TreeSet<>();
     SortedMap<DocumentKey, Document> missing = new TreeMap<>();
@@ -45,8 +45,8 @@ public final class OperatorDocuments {
   }
 
   /**
-   * Creates those of a node that has just joined, without blocking; whether that succeeds concerns
-   * nobody but operators, who are told that they are missing.
+   * Creates the documents of a node that has just joined, without blocking. Failures are ignored:
+   * they only affect operators, who then get an error about the missing document.
    */
   public static void create(
       ZooKeeper zooKeeper, ZnodePaths paths, AccessLists access, String node) {

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Which jars a companion needs, found by where this JVM has their classes from. */
+/** Finds the jars that a companion needs, from the locations of classes in this JVM. */
 public final class CompanionClassPath {
-  /** A class of each jar without which nothing works. */
+  /** One class from each required jar. */
   private static final List<String> NEEDED =
       List.of(
           "io.pacekeeper.zookeeper.CompanionMain",
@@ -51,9 +51,9 @@ public final class CompanionClassPath {
   private CompanionClassPath() {}
 
   /**
-   * Returns the files, and the addresses of jars that are inside another jar.
+   * Returns the paths of the jars and folders, and the URLs of nested jars.
    *
-   * @throws HaException if the classes are in neither
+   * @throws HaException if a required class is in none of those
    */
   public static List<String> locate() {
     Set<String> files = new LinkedHashSet<>();
@@ -73,7 +73,7 @@ public final class CompanionClassPath {
     return List.copyOf(files);
   }
 
-  /** Returns everything this JVM was given, if a class that is needed is found in that. */
+  /** Returns this JVM's whole class path, or throws if it lacks the required class. */
   private static List<String> wholeClassPath(String missing) {
     List<String> files = new ArrayList<>();
     boolean found = false;
@@ -115,9 +115,7 @@ public final class CompanionClassPath {
     }
   }
 
-  /**
-   * Returns whether this is a jar inside a jar on this host, as Spring Boot or the JDK names it.
-   */
+  /** Returns whether this is the URL of a local nested jar, in Spring Boot's or the JDK's form. */
   private static boolean isInnerJar(String location) {
     return (location.startsWith("jar:nested:") || location.startsWith("jar:file:"))
         && location.endsWith(".jar!/")

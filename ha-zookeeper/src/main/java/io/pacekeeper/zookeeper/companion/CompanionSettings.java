@@ -10,10 +10,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a node hands to its companion, so that it reaches the same cluster in the same way.
+ * The settings that a node passes to its companion, so that it connects as the node does.
  *
  * @param node the node's name
- * @param options where its cluster is, and how it is reached
+ * @param options the cluster's location and connection settings
  */
 public record CompanionSettings(String node, ZooKeeperOptions options) {
   private static final String NODE = "node";
@@ -26,12 +26,12 @@ public record CompanionSettings(String node, ZooKeeperOptions options) {
   private static final String PROPERTY = "property.";
   private static final String SYSTEM = "system.";
 
-  /** System properties that say how this JVM reaches ZooKeeper, by how their names begin. */
+  /** The prefixes of the system properties that affect the connection to ZooKeeper. */
   private static final String[] HANDED_ON = {
     "zookeeper.", "jute.", "java.security.", "javax.net.ssl.", "javax.security.", "sun.security."
   };
 
-  /** Returns all of it as text, and this JVM's own settings of ZooKeeper's client. */
+  /** Returns the settings as text, with this JVM's system properties for ZooKeeper's client. */
   public SortedMap<String, String> toMap() {
     SortedMap<String, String> map = new TreeMap<>();
     map.put(NODE, node);
@@ -59,7 +59,7 @@ public record CompanionSettings(String node, ZooKeeperOptions options) {
     return map;
   }
 
-  /** Reads it, and makes the system properties this JVM's. */
+  /** Parses the result of {@link #toMap}, and sets its system properties in this JVM. */
   public static CompanionSettings of(SortedMap<String, String> map) {
     ZooKeeperOptions options =
         ZooKeeperOptions.of(required(map, SERVERS), required(map, CLUSTER))

@@ -47,7 +47,7 @@ final class PlanFollower {
   private final Function<Transaction, List<Op>> encoder;
   private final DocumentKey planKey;
 
-  /** What a write has to know of the lease. */
+  /** The last reading of the lease, which a write needs. */
   private final LastReadings lease = new LastReadings();
 
   /** The znodes that have not changed since they were read. */
@@ -95,7 +95,7 @@ final class PlanFollower {
   private void refresh(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {
     for (DocumentKey key : prepared.keys()) {
       boolean isPlan = key.equals(planKey);
-      // Without a plan a death begins with a read, so the renewals of the lease are not followed.
+      // Without a plan the report reads the lease anyway, so its renewals are not followed.
       if ((isPlan || prepared.plannedFor() != null) && current.add(paths.of(key))) {
         if (isPlan) {
           prepared = prepared.with(key, null); // The heap may not hold two plans.

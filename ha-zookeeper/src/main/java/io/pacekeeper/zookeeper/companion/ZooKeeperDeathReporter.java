@@ -37,17 +37,16 @@ import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * Writes deaths to ZooKeeper, in a session of its own that is there before it is needed: what it
- * has to do then is one transaction, after a round of reading if there is no succession plan, by
- * code that has run often.
+ * Reports deaths to ZooKeeper. The session is opened and the code is warmed up in advance, so a
+ * report takes one transaction, plus one round of reads if there is no succession plan.
  */
 public final class ZooKeeperDeathReporter implements DeathReporter {
-  /** Longer than that and a server that is cut off would be found out too late. */
+  /** With a longer session timeout, a server that is cut off would be detected too late. */
   private static final Duration MAX_SESSION = Duration.ofSeconds(10);
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
 
-  /** After so many passes the code that is needed in the end is compiled. */
+  /** Enough passes for the JIT to compile the code that reports a death. */
   private static final int WARM_UPS = 200;
 
   private static final long WARM_AGAIN_NANOS = Duration.ofSeconds(1).toNanos();
@@ -64,7 +63,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
   /** Created in advance, because linking a lambda takes time. */
   private final Function<Transaction, List<Op>> encoder;
 
-  /** Held by who uses the session: first by who warms it up, then by who confirms. */
+  /** Guards the session, which warm-up and confirmation share. */
   private final ReentrantLock inUse = new ReentrantLock();
 
   private volatile boolean closed;
@@ -116,7 +115,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
 
   private void warm(Log log) {
     long begun = System.nanoTime();
-    boolean complained = false;
+    boolean warned = false;
     while (!closed) {
       inUse.lock();
       try {
@@ -126,8 +125,8 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
         }
         throw new IOException("it cannot be reached yet");
       } catch (IOException | KeeperException e) {
-        if (!complained && !closed) {
-          complained = true;
+        if (!warned && !closed) {
+          warned = true;
           log.warn("not ready to write to " + options.connectString() + ": " + sentence(e));
         }
       } finally {
@@ -137,7 +136,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     }
   }
 
-  /** Does what is to be done in the end, as far as that changes nothing. */
+  /** Runs the code that reports a death, without writing anything. */
   private boolean warmUp() throws IOException, KeeperException {
     ZooKeeper zooKeeper = session.await(System.nanoTime() + CONNECT_TIMEOUT.toNanos());
     if (zooKeeper == null) {
@@ -164,7 +163,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     try {
       return report.read(read, Instant.now());
     } catch (IllegalStateException e) {
-      // It may not know for whom to create it, as its JVM is no node of the cluster.
+      // The access list for a new znode is unknown, because this JVM lacks the role node.
       throw KeeperException.create(Code.NOAUTH);
     }
   }
@@ -182,7 +181,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
   @Override
   public String confirm(String incarnation, LeaseDocument.Host host, long giveUpAtNanos) {
     boolean first = !closed;
-    closed = true; // Whoever still warms up has had its time.
+    closed = true; // Ends the warm-up, if it is still running.
     inUse.lock();
     try {
       DeathCertificate certificate = new DeathCertificate(node, incarnation, host, killedFor);
@@ -249,7 +248,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     try {
       session.replace();
     } catch (IOException e) {
-      // The next attempt finds it out.
+      // The next attempt reports the error.
     }
   }
 
@@ -257,7 +256,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     return ", after " + (System.nanoTime() - begun) / 1_000_000 + " ms";
   }
 
-  /** Returns whether the same would be answered again, whatever is read. */
+  /** Returns whether a retry would fail with this code again, even after a new read. */
   private static boolean isFinal(Code code) {
     return switch (code) {
       case NOAUTH, AUTHFAILED, INVALIDACL, BADARGUMENTS, MARSHALLINGERROR, UNIMPLEMENTED -> true;
@@ -266,12 +265,12 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
   }
 
   private String sentence(Exception e) {
-    return e instanceof KeeperException told
-        ? errors.describe(told.code())
+    return e instanceof KeeperException failure
+        ? errors.describe(failure.code())
         : String.valueOf(e.getMessage());
   }
 
-  /** Reads what there is, as new as anything that was committed before this was called. */
+  /** Reads the documents that exist, including all changes committed before this call. */
   private Map<DocumentKey, Stored> read(ZooKeeper zooKeeper, List<DocumentKey> keys)
       throws IOException, KeeperException {
     CompletableFuture<Map<DocumentKey, Stored>> done = new CompletableFuture<>();
@@ -288,9 +287,9 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
                 done.completeExceptionally(KeeperException.create(code));
               }
             });
-    // Requests of a session are answered in their order, so that the reading is as new as the sync.
+    // A session answers requests in order, so the reads see everything up to the sync.
     zooKeeper.sync(paths.root(), (rc, path, ctx) -> tally.arrived(Code.get(rc)), null);
-    // What is created is for those who may do what by then.
+    // New znodes need access lists for the current roles.
     access.read(zooKeeper, tally::arrived);
     for (DocumentKey key : keys) {
       reader.read(
@@ -339,8 +338,8 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     } catch (TimeoutException e) {
       throw new IOException("ZooKeeper does not answer", e);
     } catch (ExecutionException e) {
-      if (e.getCause() instanceof KeeperException told) {
-        throw told;
+      if (e.getCause() instanceof KeeperException failure) {
+        throw failure;
       }
       throw new IOException(e.getCause());
     } catch (InterruptedException e) {

@@ -15,13 +15,13 @@ import org.apache.zookeeper.server.embedded.ZooKeeperServerEmbedded;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A ZooKeeper server in this JVM, for demos and tests: one server, reached from this host alone,
- * that keeps its data in a directory and its port from one start to the next. In production a
- * server belongs into a process of its own, or the cluster dies with its store.
+ * A single ZooKeeper server in this JVM, for demos and tests. It listens on the loopback address,
+ * and keeps its data and its port across restarts. In production a server needs its own process, or
+ * the store would die with a node.
  *
  * <p>Needs {@code io.dropwizard.metrics:metrics-core} and {@code org.xerial.snappy:snappy-java},
- * which Pacekeeper does not bring along. Sets some of ZooKeeper's system properties, among them
- * {@code zookeeper.admin.enableServer}.
+ * which Pacekeeper does not include. Sets some of ZooKeeper's system properties, among them {@code
+ * zookeeper.admin.enableServer}.
  */
 public final class EmbeddedZooKeeper implements AutoCloseable {
   /** The unit in which the server counts time; sessions end on a multiple of it. */
@@ -36,16 +36,16 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
   private int port;
   private @Nullable ZooKeeperServerEmbedded server;
 
-  /** Makes a server on a free port. Call {@link #start}. */
+  /** Creates a server on a free port. Call {@link #start}. */
   public EmbeddedZooKeeper(Path directory) {
     this(directory, 0);
   }
 
   /**
-   * Makes a server. Call {@link #start}.
+   * Creates a server. Call {@link #start}.
    *
-   * @param directory where its data is; created if it is not there
-   * @param port its port; 0 takes a free one at the first start
+   * @param directory the data directory; created if absent
+   * @param port the port; 0 picks a free one at the first start
    */
   public EmbeddedZooKeeper(Path directory, int port) {
     this.directory = directory;
@@ -53,7 +53,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
   }
 
   /**
-   * Starts the server, with the data that is there. Does nothing if it runs.
+   * Starts the server, with any existing data. Does nothing if it is running.
    *
    * @throws HaException if it cannot be started
    */
@@ -97,9 +97,9 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
   }
 
   /**
-   * Returns how to reach the server: {@code 127.0.0.1:port}.
+   * Returns the server's address: {@code 127.0.0.1:port}.
    *
-   * @throws IllegalStateException if it takes a free port and was never started
+   * @throws IllegalStateException if no port was given and the server was never started
    */
   public synchronized String connectString() {
     if (port == 0) {
@@ -109,9 +109,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     return "127.0.0.1:" + port;
   }
 
-  /**
-   * The server reads its configuration from a file that it makes at each start and leaves there.
-   */
+  /** Deletes the configuration files that the server creates at each start and leaves behind. */
   private void deleteConfigurations() throws IOException {
     try (DirectoryStream<Path> files =
         Files.newDirectoryStream(directory, "zookeeper.configuration*.properties")) {
@@ -121,7 +119,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     }
   }
 
-  /** The server would wait for a port that is taken until its start times out. */
+  /** Throws if the port is in use. The server would wait for it until its start times out. */
   private void requireFree() {
     if (port == 0) {
       return;

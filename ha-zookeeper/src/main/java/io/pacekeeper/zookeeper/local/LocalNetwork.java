@@ -57,7 +57,7 @@ final class LocalNetwork implements AutoCloseable {
     held = true;
   }
 
-  /** Lets everything through again. */
+  /** Resumes normal traffic. */
   synchronized void heal() {
     cut = false;
     held = false;
@@ -104,7 +104,7 @@ final class LocalNetwork implements AutoCloseable {
         out.write(buffer, 0, length);
       }
     } catch (IOException e) {
-      // One of the two was closed, and now the other is, too.
+      // One socket was closed, and the other is now closed too.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
@@ -128,7 +128,7 @@ final class LocalNetwork implements AutoCloseable {
     try {
       closeable.close();
     } catch (Exception e) {
-      // It is gone, as it should be.
+      // The socket is no longer needed.
     }
   }
 }

@@ -22,13 +22,13 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
-/** A ZooKeeper server in this JVM, which each node reaches by a network of its own. */
+/** A ZooKeeper server in this JVM, with a separate network to each node. */
 public final class LocalZooKeeper implements LocalStore {
   private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(4);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** What ZooKeeper's servers draw the password of a session from, beside its id. */
-  private static final long SECRET_OF_SESSIONS = 0xB3415C00L;
+  /** The constant from which, with its ID, ZooKeeper derives the password of a session. */
+  private static final long SESSION_SECRET = 0xB3415C00L;
 
   private static final int PASSWORD_LENGTH = 16;
 
@@ -97,7 +97,7 @@ public final class LocalZooKeeper implements LocalStore {
   @Override
   public void expire(long session) {
     byte[] password = new byte[PASSWORD_LENGTH];
-    new Random(session ^ SECRET_OF_SESSIONS).nextBytes(password);
+    new Random(session ^ SESSION_SECRET).nextBytes(password);
     CountDownLatch connected = new CountDownLatch(1);
     try (ZooKeeper client =
         new ZooKeeper(
@@ -140,7 +140,7 @@ public final class LocalZooKeeper implements LocalStore {
         Files.deleteIfExists(file);
       }
     } catch (IOException | UncheckedIOException e) {
-      // What is left is in the folder of temporary files.
+      // Any remaining files are in the temporary folder.
     }
   }
 }
