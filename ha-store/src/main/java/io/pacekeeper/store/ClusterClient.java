@@ -17,8 +17,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tool's connection to a cluster: it reads and changes documents, and is no node. Thread-safe.
- * Every failure is a {@link HaException} of one sentence.
+ * Connects a tool to a cluster, to read and change documents without joining as a node.
+ * Thread-safe. Every failure is a {@link HaException} with a one-sentence message.
  */
 public interface ClusterClient extends AutoCloseable {
   /** How often a write is tried while other clients keep changing its document. */
@@ -27,7 +27,7 @@ public interface ClusterClient extends AutoCloseable {
   /** The result of a transaction. */
   enum WriteResult {
     WRITTEN,
-    /** Nothing was written, because a document has changed. Read again and decide anew. */
+    /** Nothing was written, because a document has changed. Read again and retry. */
     CONFLICT,
     /** There was no answer. The transaction may have been written, or may still be. */
     UNKNOWN
@@ -45,7 +45,7 @@ public interface ClusterClient extends AutoCloseable {
   /** Returns whether the store lets this connection read the cluster now. */
   boolean mayRead();
 
-  /** Returns whether everybody who can reach the store may change the cluster. */
+  /** Returns whether every client that can reach the store may change the cluster. */
   boolean isOpen();
 
   /** Ends the connection. */
@@ -82,9 +82,9 @@ public interface ClusterClient extends AutoCloseable {
   }
 
   /**
-   * Writes all of a transaction or nothing, and does not try again.
+   * Commits a transaction atomically, without retrying.
    *
-   * @throws HaException if it is not allowed, or too large
+   * @throws HaException if it is not permitted, or too large
    */
   default WriteResult write(Transaction transaction) {
     Input.FromLayer answer = store().commit(transaction);
@@ -97,7 +97,7 @@ public interface ClusterClient extends AutoCloseable {
   }
 
   /**
-   * Changes a document, and tries again if somebody else writes it meanwhile.
+   * Changes a document, and retries if another client writes it in the meantime.
    *
    * @param absent stands for the document if it does not exist
    * @param change returns the new document; may be called several times. If it returns an equal

@@ -65,12 +65,12 @@ public final class ClusterFollower implements AutoCloseable {
   private SortedMap<String, String> warned = new TreeMap<>();
 
   /**
-   * Begins to follow a cluster.
+   * Starts to follow a cluster.
    *
-   * @param store names the store in messages
+   * @param store the store's name for messages
    * @param timeout how long connecting may take
-   * @param layers creates the connection. That must call the given filter for each write that it is
-   *     notified of, and need not read the document if the filter returns false
+   * @param layers creates the connection from a filter. The connection must call the filter for
+   *     each write that it is notified of, and may skip the read if the filter returns false
    */
   public ClusterFollower(
       String store, Duration timeout, Function<Predicate<DocumentKey>, ClusterLayer> layers) {
@@ -108,7 +108,7 @@ public final class ClusterFollower implements AutoCloseable {
   /**
    * Waits until the cluster has changed, and returns it.
    *
-   * @throws HaException once for each reason why the cluster cannot be read. The follower keeps
+   * @throws HaException if the cluster cannot be read, once for each cause. The follower keeps
    *     trying, so call this again
    */
   public Snapshot next() throws InterruptedException {
@@ -153,7 +153,7 @@ public final class ClusterFollower implements AutoCloseable {
     }
   }
 
-  /** Does what is due at this time. */
+  /** Runs the checks and reads that are due. */
   private void lookAt(long now) {
     renewals.fallenSilent(now).forEach(node -> refresh(DocumentKey.lease(node)));
     SortedMap<String, String> warnings = renewals.warnings(now);
@@ -191,7 +191,7 @@ public final class ClusterFollower implements AutoCloseable {
   /** Returns whether a changed document must be read. Runs on the layer's thread. */
   private boolean isToBeRead(DocumentKey key) {
     if (key.kind() == Kind.MEMBER || key.kind() == Kind.FENCING) {
-      // What ends a lease often changes these with it.
+      // A transaction that ends a lease often changes these documents too.
       refresh(DocumentKey.lease(key.node()));
     }
     if (key.kind() != Kind.LEASE) {
@@ -255,7 +255,10 @@ public final class ClusterFollower implements AutoCloseable {
     }
   }
 
-  /** A document that changed during the read is read again: it may be newer, or gone. */
+  /**
+   * Applies a full read. Documents that changed during it are read again: they may be newer, or
+   * gone.
+   */
   private void readDone(Input.ReadDone done) {
     Set<DocumentKey> present = new HashSet<>();
     for (Stored stored : done.documents()) {

@@ -15,10 +15,10 @@ import java.util.Arrays;
  */
 public final class Credentials {
 
-  /** The environment variable that has {@code user:password}. */
+  /** The environment variable that holds {@code user:password}. */
   public static final String VARIABLE = "PACEKEEPER_CREDENTIALS";
 
-  /** The environment variable that names a file that has it. */
+  /** The environment variable that names a file with {@code user:password}. */
   public static final String FILE_VARIABLE = "PACEKEEPER_CREDENTIALS_FILE";
 
   private final byte[] token;
@@ -28,7 +28,7 @@ public final class Credentials {
   }
 
   /**
-   * Takes a name and a password; keeps a copy.
+   * Creates credentials from a name and a password, which is copied.
    *
    * @throws IllegalArgumentException if the name is empty or has a colon, or the password is empty
    */
@@ -47,16 +47,16 @@ public final class Credentials {
     return new Credentials(token);
   }
 
-  /** Takes {@code user:password} as it is sent. */
+  /** Creates credentials from the result of {@link #token}. */
   public static Credentials ofToken(byte[] token) {
     return new Credentials(token.clone());
   }
 
   /**
-   * Reads {@code user:password}, whatever white space is around it.
+   * Parses {@code user:password}, ignoring surrounding white space.
    *
-   * @param where where it is from, for the message, which does not show it
-   * @throws IllegalArgumentException if it is not written so
+   * @param where the source of the text, which error messages name instead of showing the text
+   * @throws IllegalArgumentException if the text is malformed
    */
   public static Credentials parse(String where, char[] text) {
     int from = 0;
@@ -85,9 +85,9 @@ public final class Credentials {
   }
 
   /**
-   * Reads a file that has {@code user:password} in one line.
+   * Reads a file with the single line {@code user:password}.
    *
-   * @throws IllegalArgumentException if it cannot be read, or is not written so
+   * @throws IllegalArgumentException if the file is unreadable or malformed
    */
   public static Credentials read(Path file) {
     try {
@@ -120,7 +120,7 @@ public final class Credentials {
     return password;
   }
 
-  /** Returns {@code user:password} as it is sent. */
+  /** Returns {@code user:password} in UTF-8, as it is sent to the store. */
   public byte[] token() {
     return token.clone();
   }

@@ -25,7 +25,7 @@ final class LeaseRenewals {
     final LeaseDocument lease;
     long writtenNanos;
 
-    /** Whether it has been read since it fell silent. */
+    /** Whether the lease has been read since it fell silent. */
     boolean looked;
 
     Beat(LeaseDocument lease, long writtenNanos) {
@@ -38,7 +38,7 @@ final class LeaseRenewals {
     }
   }
 
-  /** A lease was written; returns whether it has to be read. */
+  /** Records a write of a lease, and returns whether the lease must be read. */
   boolean written(String node, long nowNanos) {
     Beat beat = renewals.get(node);
     if (beat == null) {
@@ -51,7 +51,7 @@ final class LeaseRenewals {
     return beat.lease.state() != State.HELD || !onTheBeat;
   }
 
-  /** A lease was read, or is not there or not readable. */
+  /** Records a read of a lease. Null means that it is absent or unreadable. */
   void read(String node, @Nullable LeaseDocument lease, long nowNanos) {
     if (lease == null) {
       renewals.remove(node);

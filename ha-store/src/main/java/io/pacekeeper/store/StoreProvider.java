@@ -10,7 +10,7 @@ import java.time.Duration;
  * that the store does not understand.
  */
 public interface StoreProvider {
-  /** Returns what addresses of this store have before {@code ://}. */
+  /** Returns the scheme of this store's addresses: the part before {@code ://}. */
   String scheme();
 
   /** Checks the settings without connecting. */
@@ -19,7 +19,7 @@ public interface StoreProvider {
   /**
    * Connects to a cluster.
    *
-   * @param create whether to make room for a cluster that does not exist yet
+   * @param create whether to prepare the store for the cluster if it does not exist yet
    * @throws io.pacekeeper.api.HaException if the store or the cluster cannot be reached in time
    */
   ClusterClient connect(StoreSettings settings, boolean create);

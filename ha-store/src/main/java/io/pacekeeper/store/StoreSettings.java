@@ -8,13 +8,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says how to reach a cluster. What is null has the store's default.
+ * The settings for connecting to a cluster. A null value selects the store's default.
  *
  * @param address ZooKeeper's servers as {@code host:port,host:port}, or {@code scheme://...} for
  *     another store
  * @param chroot the path in the store that holds the clusters
- * @param cluster the cluster's name; by default the only cluster there is
- * @param credentials who connects
+ * @param cluster the cluster's name; can be null if there is only one cluster
+ * @param credentials the user and password
  * @param timeout how long connecting and each request may take
  * @param properties options of the store's client library
  */

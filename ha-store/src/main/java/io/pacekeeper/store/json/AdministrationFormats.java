@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** How what administrators say, and what is answered to them, is written as JSON. */
+/** The JSON format of the administrative documents, such as roles, directives and requests. */
 final class AdministrationFormats {
   private AdministrationFormats() {}
 
@@ -254,9 +254,9 @@ final class AdministrationFormats {
   }
 
   /**
-   * Writes who changed a document: all that is kept, and the newest as older versions read it. That
-   * has nothing that they do not know: they would keep it, and have it say something of a change of
-   * their own.
+   * Writes the change notes: the whole list, and the newest note in the form that older versions
+   * read. That form has no newer fields, because older versions would preserve them and so attach
+   * them to their own changes.
    */
   static void writeChanges(JsonWriter out, List<ChangeNote> changes) {
     if (!changes.isEmpty()) {
@@ -272,8 +272,7 @@ final class AdministrationFormats {
   }
 
   /**
-   * Reads who changed a document. An older version writes the newest alone, and leaves the others
-   * as they were.
+   * Reads the change notes. Older versions write only the newest note and leave the list unchanged.
    */
   static List<ChangeNote> readChanges(JsonReader fields) {
     List<ChangeNote> changes = fields.array("changes", AdministrationFormats::change);

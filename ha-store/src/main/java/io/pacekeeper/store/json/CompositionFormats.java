@@ -13,7 +13,7 @@ import io.pacekeeper.api.Role;
 import io.pacekeeper.api.TicketConstraint;
 import org.jspecify.annotations.Nullable;
 
-/** How is written what a resource has to do with others, and with instances of its own. */
+/** The JSON format of a resource's group, cloning and constraints on other resources. */
 final class CompositionFormats {
   private CompositionFormats() {}
 
@@ -23,7 +23,7 @@ final class CompositionFormats {
     if (group != null) {
       JsonWriter membership =
           JsonWriter.empty().text("name", group.name()).number("position", group.position(), 0);
-      // Here, where older nodes overlook it: to them a group is never cloned.
+      // Nested in the group, where older nodes ignore it: they do not support cloned groups.
       out.object("group", clone == null ? membership : membership.object("clone", clone(clone)));
     } else if (clone != null) {
       out.object("clone", clone(clone));
@@ -68,7 +68,7 @@ final class CompositionFormats {
   /**
    * Reads how a resource is cloned.
    *
-   * @param resourceOrGroup those of its place in a group if it is in one, or its own
+   * @param resourceOrGroup the fields of its group membership if it has one, otherwise its own
    */
   static @Nullable ClonePolicy clone(JsonReader resourceOrGroup) {
     JsonReader fields = resourceOrGroup.objectOrNull("clone");

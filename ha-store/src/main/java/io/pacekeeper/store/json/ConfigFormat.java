@@ -25,7 +25,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** How the configuration is written as JSON: what is at its default is left out. */
+/** The JSON format of the configuration. Default values are left out. */
 final class ConfigFormat {
   /** The resources that older nodes must not run. They keep this field, but do not read it. */
   private static final String NEWER_RESOURCES = "resourcesOfFeatureSet5";
@@ -47,9 +47,9 @@ final class ConfigFormat {
     config
         .participation()
         .forEach(
-            (node, said) -> {
+            (node, entry) -> {
               JsonWriter one = JsonWriter.empty();
-              AdministrationFormats.participation(one, said);
+              AdministrationFormats.participation(one, entry);
               participation.object(node, one);
             });
     out.objectUnlessEmpty("participation", participation)
@@ -73,7 +73,8 @@ final class ConfigFormat {
         fields.integer("featureSet", FeatureSet.OLDEST),
         options == null ? ClusterOptions.DEFAULTS : options(options),
         nodes(fields.objectOrNull("nodes")),
-        fields.objects("participation", (node, said) -> AdministrationFormats.participation(said)),
+        fields.objects(
+            "participation", (node, entry) -> AdministrationFormats.participation(entry)),
         fields.objects("applications", (name, application) -> application(application)),
         overrides(fields.objectOrNull("overrides")),
         fields.array("constraints", AdministrationFormats::location),
@@ -205,7 +206,8 @@ final class ConfigFormat {
     long version = fields.number("version");
     SortedMap<String, ResourceDefinition> resources =
         fields.objects("resources", ConfigFormat::resource);
-    // An older node may have declared the same resource since, and that is what it runs.
+    // If an older node has declared the resource since, its definition wins: that is the one it
+    // runs.
     fields
         .objects(NEWER_RESOURCES, ConfigFormat::resource)
         .forEach((id, newer) -> resources.putIfAbsent(id, newer));

@@ -28,10 +28,10 @@ import java.io.IOException;
 import java.util.Map;
 
 /**
- * How documents are written as JSON. Each says its {@code type} and the {@code format} of its type;
- * a later version may add fields to a format, and raises its number when an older version would
- * misunderstand the rest. Whatever cannot be understood is an {@link IllegalArgumentException} of
- * one sentence.
+ * Converts documents to and from JSON. Each document states its {@code type} and its {@code format}
+ * number. A later version may add fields to a format, and raises the number if older versions would
+ * misread the document. Invalid input causes an {@link IllegalArgumentException} with a
+ * one-sentence message.
  */
 public final class DocumentFormat {
   /** The format that is written, and the newest that is understood. */
@@ -108,7 +108,7 @@ public final class DocumentFormat {
     }
   }
 
-  /** Returns the kind of key under which a document belongs. */
+  /** Returns the kind of key under which a document is stored. */
   public static Kind kindOf(Document document) {
     Kind kind = KINDS.get(document.getClass());
     if (kind == null) {
@@ -117,7 +117,7 @@ public final class DocumentFormat {
     return kind;
   }
 
-  /** Returns the document of a kind that JSON says. */
+  /** Reads a document of the given kind from JSON. */
   public static Document read(Kind kind, JsonReader fields) {
     requireType(fields, JsonWriter.wordOf(kind), FORMAT);
     return switch (kind) {
@@ -141,7 +141,7 @@ public final class DocumentFormat {
     };
   }
 
-  /** Throws unless a document is of a type, in a format that this version understands. */
+  /** Throws unless a document has the expected type, and a format that this version can read. */
   public static void requireType(JsonReader fields, String expected, int newest) {
     String type = fields.text("type");
     if (!type.equals(expected)) {
@@ -156,10 +156,10 @@ public final class DocumentFormat {
   }
 
   /**
-   * Checks that JSON asks no more of memory than it may, before it is made a tree of.
+   * Checks the size of JSON before it is parsed into a tree, to limit the memory that takes.
    *
-   * @param depth how deep it may be nested
-   * @param tokens how many values, names and braces it may have
+   * @param depth the maximum nesting depth
+   * @param tokens the maximum number of values, names and braces
    */
   public static void requireWithin(byte[] bytes, int depth, int tokens) {
     try (JsonParser parser = JsonTrees.FACTORY.createParser(bytes)) {
@@ -182,7 +182,7 @@ public final class DocumentFormat {
     }
   }
 
-  /** Returns JSON as it is stored. */
+  /** Serializes JSON for the store. */
   public static byte[] bytes(JsonNode json) {
     try {
       return JsonTrees.write(json);
@@ -191,7 +191,7 @@ public final class DocumentFormat {
     }
   }
 
-  /** Returns the JSON object that is stored. */
+  /** Parses a stored JSON object. */
   public static ObjectNode parse(byte[] bytes) {
     if (bytes.length == 0) {
       throw new IllegalArgumentException("it is empty");

@@ -6,22 +6,22 @@ import io.pacekeeper.api.TargetRole;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How words are written that came later than the field that they are in. Versions that do not know
- * such a word find one in its place that is nearest to it and safe, and could not read the document
- * otherwise; a flag beside it tells those that do.
+ * Writes enum values that were added after their field. Older versions could not read a document
+ * with such a value, so the field holds the nearest safe value that they know. An extra field
+ * beside it gives newer versions the real value.
  */
 final class FallbackValues {
-  /** Beside a field {@code onFail}: what is demoted is not restarted. */
+  /** The flag beside {@code onFail} that turns "restart" into "demote". */
   static final String DEMOTES = "demotes";
 
   private FallbackValues() {}
 
-  /** Returns the word that every version knows. */
+  /** Returns the nearest value that every version knows. */
   static OnFail known(OnFail onFail) {
     return onFail == OnFail.DEMOTE ? OnFail.RESTART : onFail;
   }
 
-  /** Returns the word that every version knows. */
+  /** Returns the nearest value that every version knows. */
   static TargetRole known(TargetRole role) {
     return role == TargetRole.STOPPED ? role : TargetRole.STARTED;
   }
@@ -34,7 +34,7 @@ final class FallbackValues {
     return fields.flag(DEMOTES, false) && onFail == OnFail.RESTART ? OnFail.DEMOTE : onFail;
   }
 
-  /** Returns what stands beside a {@code targetRole} that is known to every version. */
+  /** Returns the value of the extra field {@code role}, which refines {@code targetRole}. */
   static Role role(TargetRole role) {
     return switch (role) {
       case PROMOTED -> Role.PROMOTED;

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** How fencing is written as JSON: the documents about it, and what is declared of devices. */
+/** The JSON format of fencing documents, devices and topologies. */
 final class FencingFormats {
   private FencingFormats() {}
 
@@ -105,7 +105,7 @@ final class FencingFormats {
     return text == null ? "" : text;
   }
 
-  /** Returns what is declared of fencing; empty if that is nothing. */
+  /** Returns the declared devices and topologies, or an empty object if there are none. */
   static JsonWriter definition(FencingDefinition fencing) {
     JsonWriter out = JsonWriter.empty();
     if (!fencing.devices().isEmpty()) {

@@ -8,8 +8,8 @@ import io.pacekeeper.api.ResourceHandling;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How live migration, notifications, multiple-active and external agents are written in a
- * resource's definition.
+ * The JSON format of a resource's live migration, notifications, multiple-active policy and
+ * external agent.
  */
 final class HandlingFormat {
   private HandlingFormat() {}
@@ -29,8 +29,8 @@ final class HandlingFormat {
   }
 
   /**
-   * Reads what fits the way the resource is cloned. An older node that changes the cloning keeps
-   * these fields without knowing them.
+   * Reads the settings, and drops those that do not fit how the resource is cloned. An older node
+   * that changes the cloning preserves these fields without understanding them.
    */
   static ResourceHandling read(JsonReader resource, @Nullable ClonePolicy cloning) {
     JsonReader migration = resource.objectOrNull("migration");

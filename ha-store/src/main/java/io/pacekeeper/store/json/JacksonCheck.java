@@ -5,14 +5,14 @@ import com.fasterxml.jackson.databind.cfg.PackageVersion;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.document.TermDocument;
 
-/** Whether the class path has a Jackson that can write and read documents. */
+/** Checks that the class path has a Jackson version that can write and read documents. */
 public final class JacksonCheck {
   private JacksonCheck() {}
 
   /**
-   * Throws if it has none.
+   * Throws if there is no usable Jackson.
    *
-   * @throws HaException with the version that is there, and where it is
+   * @throws HaException with the version that was found, and its location
    */
   public static void require() {
     try {

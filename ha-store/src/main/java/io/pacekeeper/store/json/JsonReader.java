@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a JSON object, read one by one, strictly: a field that is missing without a default
- * or of the wrong type is an {@link IllegalArgumentException} that names it. Remembers which fields
- * were asked for; the others are its {@link #extras}.
+ * Reads the fields of a JSON object strictly. A missing required field or a field of the wrong type
+ * causes an {@link IllegalArgumentException} that names it. Fields that are never read become the
+ * {@link #extras}.
  */
 public final class JsonReader {
   private static final String A_DURATION = "a duration such as PT20S";
@@ -149,7 +149,7 @@ public final class JsonReader {
         .collect(Collectors.joining(", ", "one of ", ""));
   }
 
-  /** Returns the constant that is written as this word, in small letters. */
+  /** Returns the constant with this lower-case name. */
   static <E extends Enum<E>> E wordOf(Class<E> words, String text) {
     for (E constant : words.getEnumConstants()) {
       if (JsonWriter.wordOf(constant).equals(text)) {
@@ -159,7 +159,7 @@ public final class JsonReader {
     throw new IllegalArgumentException("'" + text + "' should be " + oneOf(words));
   }
 
-  /** Reads a text by a function that refuses what it does not understand. */
+  /** Reads a text field with a parser that throws on invalid input. */
   <T> T parsed(String name, Function<String, T> parser, String expected) {
     return parse(name, text(name), parser, expected);
   }
@@ -179,7 +179,7 @@ public final class JsonReader {
     }
   }
 
-  /** Reads the whole numbers inside the object in a field; no such field means none. */
+  /** Reads an object of integers. A missing field gives an empty map. */
   SortedMap<String, Integer> integers(String name) {
     SortedMap<String, Integer> result = new TreeMap<>();
     JsonReader object = objectOrNull(name);
@@ -210,7 +210,7 @@ public final class JsonReader {
     return child;
   }
 
-  /** Reads each object inside the object in a field; no such field means none. */
+  /** Reads an object of objects. A missing field gives an empty map. */
   public <T> SortedMap<String, T> objects(String name, Entry<T> entry) {
     SortedMap<String, T> result = new TreeMap<>();
     JsonReader object = objectOrNull(name);
@@ -222,7 +222,7 @@ public final class JsonReader {
     return result;
   }
 
-  /** Reads the texts inside the object in a field; no such field means none. */
+  /** Reads an object of strings. A missing field gives an empty map. */
   public SortedMap<String, String> texts(String name) {
     SortedMap<String, String> result = new TreeMap<>();
     JsonReader object = objectOrNull(name);
@@ -234,7 +234,7 @@ public final class JsonReader {
     return result;
   }
 
-  /** Reads the objects of an array; no such field means none. */
+  /** Reads an array of objects. A missing field gives an empty list. */
   public <T> List<T> array(String name, Function<JsonReader, T> element) {
     List<T> result = new ArrayList<>();
     for (JsonNode value : elements(name)) {
@@ -246,7 +246,7 @@ public final class JsonReader {
     return result;
   }
 
-  /** Reads the texts of an array; no such field means none. */
+  /** Reads an array of strings. A missing field gives an empty list. */
   public List<String> textArray(String name) {
     List<String> result = new ArrayList<>();
     for (JsonNode value : elements(name)) {
@@ -258,7 +258,7 @@ public final class JsonReader {
     return result;
   }
 
-  /** Returns the numbers of an array; no such field means none. */
+  /** Reads an array of integers. A missing field gives an empty list. */
   public List<Integer> integerArray(String name) {
     List<Integer> result = new ArrayList<>();
     for (JsonNode value : elements(name)) {
@@ -278,7 +278,7 @@ public final class JsonReader {
     return value;
   }
 
-  /** Returns what nobody has asked for, here and in the objects inside that were asked for. */
+  /** Returns the fields that were never read, including those of the nested objects that were. */
   public UnknownFields extras() {
     if (asked.size() == node.size() && children.isEmpty()) {
       return UnknownFields.NONE;

@@ -66,7 +66,7 @@ final class JsonTrees {
             case LONG -> NODES.numberNode(parser.getLongValue());
             default -> NODES.numberNode(parser.getBigIntegerValue());
           };
-      // Numbers that this version does not know are to be written back as they were.
+      // Keep the exact value, so that unknown fields are written back unchanged.
       case VALUE_NUMBER_FLOAT -> DecimalNode.valueOf(parser.getDecimalValue());
       case VALUE_TRUE, VALUE_FALSE -> NODES.booleanNode(parser.getBooleanValue());
       default -> NODES.nullNode();

@@ -9,8 +9,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JSON object that is being written. What equals its default, is empty or is null is left out, so
- * that documents stay small; names and order are those of the calls.
+ * Builds a JSON object, with the fields in the order of the calls. Default, empty and null values
+ * are left out to keep documents small.
  */
 public final class JsonWriter {
   private final ObjectNode node;
@@ -23,7 +23,7 @@ public final class JsonWriter {
     return new JsonWriter(JsonNodeFactory.instance.objectNode());
   }
 
-  /** Returns what was written already, to be put into something else. */
+  /** Wraps an existing object, so that it can be nested in another. */
   public static JsonWriter of(ObjectNode node) {
     return new JsonWriter(node);
   }
@@ -32,7 +32,9 @@ public final class JsonWriter {
     return node;
   }
 
-  /** Puts a text; numbers of orders, durations and times are texts, too. */
+  /**
+   * Puts a value as a string, unless it is null. Used for order numbers, durations and times too.
+   */
   public JsonWriter text(String name, @Nullable Object value) {
     if (value != null) {
       node.put(name, value.toString());
@@ -61,7 +63,7 @@ public final class JsonWriter {
     return this;
   }
 
-  /** Puts a constant as a word in small letters. */
+  /** Puts a constant as its lower-case name. */
   public JsonWriter word(String name, Enum<?> value) {
     node.put(name, wordOf(value));
     return this;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** How the documents about a node's existence are written as JSON. */
+/** The JSON format of the documents about nodes: settings, membership, leases and elections. */
 final class NodeFormats {
   private NodeFormats() {}
 
@@ -28,14 +28,16 @@ final class NodeFormats {
     AdministrationFormats.writeChanges(out, node.changes());
   }
 
-  /** Returns nothing if there is nothing to say but that something is claimed. */
+  /**
+   * Returns the claims to write: none for a single unnamed claim, which the flag already implies.
+   */
   private static List<Claim> named(List<Claim> claims) {
     return claims.equals(List.of(NodeDocument.unnamed())) ? List.of() : claims;
   }
 
   /**
-   * Reads who claims something. An older version writes only whether it is so, and leaves the
-   * claims as they were.
+   * Reads a list of claims. The flag takes precedence, because older versions write only the flag
+   * and leave the list unchanged.
    */
   private static List<Claim> claims(JsonReader fields, String flag, String name) {
     List<Claim> claims = fields.array(name, AdministrationFormats::claim);

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** How orders and reports are written as JSON. */
+/** The JSON format of orders and reports. */
 public final class OperationFormats {
   private static final long NEVER = Long.MIN_VALUE;
 
@@ -223,7 +223,10 @@ public final class OperationFormats {
                 .text("namespaces", machine.namespaces()));
   }
 
-  /** The fields that older versions keep without knowing them count only for their incarnation. */
+  /**
+   * Reads the probes. Older versions preserve the newer fields unread, so those count only for the
+   * incarnation that wrote them.
+   */
   private static Probes probes(@Nullable JsonReader fields, String incarnation) {
     if (fields == null) {
       return Probes.NONE;
@@ -249,7 +252,7 @@ public final class OperationFormats {
         : new Probes(all.host(), all.everything(), results);
   }
 
-  /** Writes what a node has released, unless that is nothing. */
+  /** Writes the resources that a node has released, if any. */
   public static void released(JsonWriter out, SortedMap<String, Long> released) {
     if (!released.isEmpty()) {
       out.objects("released", released, (each, token) -> each.number("token", token));
@@ -267,7 +270,7 @@ public final class OperationFormats {
         .number("failcount", state.failcount(), 0);
     Instant since = state.since();
     if (since != null) {
-      // As a number: there are many of them, and services wait for whoever reads them.
+      // A number parses faster: there are many of these, and a failover waits for them.
       out.number("since", since.toEpochMilli());
     }
     Instant lockedSince = state.lockedSince();

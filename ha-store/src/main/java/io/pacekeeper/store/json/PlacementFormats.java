@@ -9,7 +9,7 @@ import io.pacekeeper.core.document.PlacementOptions;
 import io.pacekeeper.core.document.PlacementStrategy;
 import org.jspecify.annotations.Nullable;
 
-/** How is written what the capacity and the health of nodes mean, and what resources need. */
+/** The JSON format of the placement strategy, node health and the needs of resources. */
 final class PlacementFormats {
   private PlacementFormats() {}
 

@@ -6,7 +6,7 @@ import io.pacekeeper.core.document.PlanDocument;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** How a succession plan is written as JSON. */
+/** The JSON format of a succession plan. */
 final class PlanFormat {
   private PlanFormat() {}
 

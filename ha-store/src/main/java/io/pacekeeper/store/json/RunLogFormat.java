@@ -9,8 +9,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the log of a node's runs is written as JSON. Times are milliseconds, because a failover waits
- * for whoever reads them.
+ * The JSON format of a node's run log. Times are in milliseconds, which parse faster, because a
+ * failover waits for them.
  */
 final class RunLogFormat {
   private RunLogFormat() {}

@@ -44,7 +44,7 @@ public final class SavedInputFormat {
   private static final int MAX_BYTES = 32 << 20;
   private static final int MAX_DEPTH = 64;
 
-  /** Enough for some thousand resources on some dozen nodes. */
+  /** Enough for a few thousand resources on a few dozen nodes. */
   private static final int MAX_TOKENS = 2_000_000;
 
   private SavedInputFormat() {}
@@ -196,7 +196,7 @@ public final class SavedInputFormat {
     return new SavedInput(fields.text("cluster"), fields.text("version"), run);
   }
 
-  /** Reads a document, and says in which one a mistake is. */
+  /** Reads a document, and adds its location to any error. */
   private static <D extends Document> D document(
       JsonReader fields, String where, Kind kind, Class<D> type) {
     try {
@@ -207,12 +207,12 @@ public final class SavedInputFormat {
   }
 
   private static NodeFacts facts(String node, JsonReader fields) {
-    JsonReader said = fields.objectOrNull("node");
+    JsonReader settings = fields.objectOrNull("node");
     JsonReader member = fields.objectOrNull("member");
     String where = "node " + node;
     return new NodeFacts(
         fields.word("membership", Membership.class),
-        said == null ? null : document(said, where, Kind.NODE, NodeDocument.class),
+        settings == null ? null : document(settings, where, Kind.NODE, NodeDocument.class),
         member == null ? null : document(member, where, Kind.MEMBER, MemberDocument.class),
         fields.flag("leaving", false),
         fields.objects("resources", (name, state) -> OperationFormats.state(state)),

@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 
 /**
- * What a stored document holds that this version does not know, written by a later one. It is kept
- * aside when the document is read and put back when the document is written again, so that an older
- * node does not undo what a newer one has said.
+ * The fields of a stored document that a later version wrote and this version does not know. They
+ * are set aside on reading and put back on writing, so that an older node does not undo the changes
+ * of a newer one.
  *
  * @param fields the unknown fields of an object, by name
- * @param nested the extras of the objects inside it, by name
+ * @param nested the unknown fields of its nested objects, by name
  */
 public record UnknownFields(Map<String, JsonNode> fields, Map<String, UnknownFields> nested) {
   public static final UnknownFields NONE = new UnknownFields(Map.of(), Map.of());
@@ -25,8 +25,8 @@ public record UnknownFields(Map<String, JsonNode> fields, Map<String, UnknownFie
   }
 
   /**
-   * Adds everything to an object that is about to be written. What was inside an object that is
-   * gone goes with it.
+   * Adds the fields to an object that is about to be written. Those of a nested object that no
+   * longer exists are dropped.
    */
   public void addTo(ObjectNode target) {
     fields.forEach(target::putIfAbsent);
