@@ -86,7 +86,7 @@ final class ClusterDestroy implements Callable<Integer> {
     }
   }
 
-  /** Tells every node to leave, and lets no other join. */
+  /** Asks every node to leave, and keeps other nodes from joining. */
   private static Set<String> stopAll(ClusterClient client, ChangeNote note, PrintWriter out) {
     Set<String> stopping = new LinkedHashSet<>();
     ParticipationChange.change(
@@ -94,13 +94,13 @@ final class ClusterDestroy implements Callable<Integer> {
         config -> {
           ClusterSnapshot snapshot = ClusterSnapshot.of(client);
           SortedMap<String, Integer> nodes = new TreeMap<>();
-          SortedMap<String, Participation> said = new TreeMap<>();
+          SortedMap<String, Participation> participation = new TreeMap<>();
           for (String node : snapshot.nodes()) {
             SortedMap<String, Integer> listed = config.nodes();
             nodes.put(node, listed == null ? nodes.size() + 1 : listed.getOrDefault(node, 0));
-            said.put(node, config.participation(node).withEnabled(false));
+            participation.put(node, config.participation(node).withEnabled(false));
           }
-          ConfigDocument closed = config.withNodes(nodes).withParticipation(said);
+          ConfigDocument closed = config.withNodes(nodes).withParticipation(participation);
           ParticipationChange change = ParticipationChange.of(closed, note);
           stopping.clear();
           for (NodeSnapshot node : snapshot.nodes(nodes.keySet())) {

@@ -69,7 +69,7 @@ final class ClusterNode extends CommandGroup {
         PrintWriter out = spec.commandLine().getOut();
         client.requireFeatureSet(ClusterStart.NEEDED);
         ChangeNote note = CommandAuthor.note(spec, "node add " + node);
-        // Its JVM may be on its way in as soon as that is written.
+        // Read this first, because the JVM may start to join as soon as the node is added.
         NodeSnapshot before = ClusterSnapshot.of(client).node(node);
         add(client, note);
         NodeSnapshot current = ClusterSnapshot.of(client).node(node);
@@ -104,11 +104,11 @@ final class ClusterNode extends CommandGroup {
             SortedMap<String, Integer> all = new TreeMap<>(nodes);
             int next = nodes.values().stream().mapToInt(Integer::intValue).max().orElse(0) + 1;
             all.putIfAbsent(node, next);
-            SortedMap<String, Participation> said = new TreeMap<>(config.participation());
+            SortedMap<String, Participation> participation = new TreeMap<>(config.participation());
             if (!nodes.containsKey(node) || enable) {
-              said.put(node, new Participation(enable, null));
+              participation.put(node, new Participation(enable, null));
             }
-            ConfigDocument listed = config.withNodes(all).withParticipation(said);
+            ConfigDocument listed = config.withNodes(all).withParticipation(participation);
             ConfigDocument wanted =
                 ParticipationChange.of(listed, note)
                     .want(current, start || current.state() == NodeSnapshot.State.STARTED)
@@ -117,7 +117,10 @@ final class ClusterNode extends CommandGroup {
           });
     }
 
-    /** It may be on the list if that was interrupted: its JVM is still to be enabled or started. */
+    /**
+     * Throws if the node is already listed, unless it still has to be enabled or started, as after
+     * an interrupted command.
+     */
     private void requireNew(ConfigDocument config, NodeSnapshot current) {
       boolean listed = config.nodes() != null && config.nodes().containsKey(node);
       boolean continues = (enable || start) && current.state() != NodeSnapshot.State.STARTED;
@@ -174,7 +177,8 @@ final class ClusterNode extends CommandGroup {
         if (lease != null
             && snapshot.config().nodes() == null
             && !snapshot.nodes().contains(node)) {
-          // No error, because the cluster may have been faster than a script.
+          // This is no error, because the cluster may have forgotten the node before a script
+          // deletes it.
           out.println(node + ": already deleted or forgotten");
           return ExitStatus.DONE;
         }
@@ -183,7 +187,7 @@ final class ClusterNode extends CommandGroup {
         NodeSnapshot current = snapshot.node(node);
         requireOthers(snapshot.config());
         NodeState state = client.view().cib().nodes().get(node);
-        // Its lease may be over while its host still runs what external agents have started.
+        // The lease may have ended while the host still runs resources of external agents.
         boolean unclean =
             current.state() == NodeSnapshot.State.UNCLEAN
                 || (state != null && state.membership() == NodeState.Membership.UNCLEAN);
@@ -198,7 +202,7 @@ final class ClusterNode extends CommandGroup {
         }
         new NodeRemoval(client, node, note).remove(force);
         out.println(node + ": deleted");
-        tell(ClusterSnapshot.of(client), out);
+        printRemarks(ClusterSnapshot.of(client), out);
       }
       return ExitStatus.DONE;
     }
@@ -238,7 +242,7 @@ final class ClusterNode extends CommandGroup {
       out.println(node + ": confirmed dead by hand, incarnation " + incarnation);
     }
 
-    private void tell(ClusterSnapshot snapshot, PrintWriter out) {
+    private void printRemarks(ClusterSnapshot snapshot, PrintWriter out) {
       if (snapshot.config().nodes() == null) {
         out.println("The cluster is open: a JVM of this name can join again when it starts.");
       } else if (snapshot.node(node).process() != null) {

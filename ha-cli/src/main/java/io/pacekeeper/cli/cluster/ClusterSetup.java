@@ -102,7 +102,7 @@ final class ClusterSetup implements Callable<Integer> {
     }
   }
 
-  /** Returns whether it made the cluster; false if somebody began to, with the same nodes. */
+  /** Returns true if it created the cluster, false if it resumed a setup with these nodes. */
   private boolean setUp(ClusterClient client, ChangeNote note) {
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       ClusterSnapshot snapshot = ClusterSnapshot.of(client);
@@ -110,7 +110,7 @@ final class ClusterSetup implements Callable<Integer> {
         continueWith(client, snapshot, note);
         return false;
       }
-      requireNobody(snapshot);
+      requireNoMembers(snapshot);
       ConfigDocument config = config(snapshot, note);
       WriteResult result =
           client.write(Transaction.of(new Transaction.Create(DocumentKey.CONFIG, config)));
@@ -119,14 +119,14 @@ final class ClusterSetup implements Callable<Integer> {
       }
       Stored stored = client.read(DocumentKey.CONFIG);
       if (stored != null && config.equals(stored.document())) {
-        return true; // There was no answer, and it had happened.
+        return true; // The write succeeded, but its answer was lost.
       }
     }
     throw new HaException(
         "the cluster could not be set up in %s attempts; try again".formatted(MAX_ATTEMPTS));
   }
 
-  /** A cluster of these nodes that nobody has been in is one of which the setup was interrupted. */
+  /** Resumes an interrupted setup: a cluster with exactly these nodes, none of which has joined. */
   private void continueWith(ClusterClient client, ClusterSnapshot snapshot, ChangeNote note) {
     ConfigDocument config = snapshot.config();
     SortedMap<String, Integer> listed = config.nodes();
@@ -156,7 +156,7 @@ final class ClusterSetup implements Callable<Integer> {
     }
   }
 
-  private void requireNobody(ClusterSnapshot snapshot) {
+  private void requireNoMembers(ClusterSnapshot snapshot) {
     for (Stored member : snapshot.all(Kind.MEMBER)) {
       throw new HaException(
           "%s takes part in a cluster %s whose configuration is missing; wait until its DC restores it, or stop the JVM"

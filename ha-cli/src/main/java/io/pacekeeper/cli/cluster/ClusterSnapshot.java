@@ -74,8 +74,8 @@ final class ClusterSnapshot {
   }
 
   /**
-   * Returns the nodes: those on the list of a closed cluster; in an open one whoever took part, or
-   * waits.
+   * Returns the listed nodes of a closed cluster, or those that have joined or wait to join an open
+   * one.
    */
   SortedSet<String> nodes() {
     ConfigDocument config = config();
@@ -93,7 +93,7 @@ final class ClusterSnapshot {
           }
         }
         default -> {
-          // No trace of a node.
+          // The other kinds do not show that a node exists.
         }
       }
     }
@@ -122,7 +122,7 @@ final class ClusterSnapshot {
     }
   }
 
-  /** Returns what the documents say about a node. */
+  /** Returns the state of a node. */
   NodeSnapshot node(String node) {
     Stored stored = storedConfig();
     ConfigDocument config = stored == null ? null : stored.as(ConfigDocument.class);

@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 
 /** Makes running JVMs join the cluster, or leave it without ending. */
 abstract class ClusterStart implements Callable<Integer> {
-  /** The feature set in which a JVM joins and leaves when an administrator says so. */
+  /** The first feature set in which JVMs join and leave at an administrator's request. */
   static final int NEEDED = 2;
 
   private final boolean started;

@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** {@code pk cluster status}: who belongs to the cluster, and which JVMs take part or wait. */
+/** {@code pk cluster status}: shows the cluster's nodes, and which JVMs take part or wait. */
 @Command(
     name = "status",
     description = {

@@ -29,42 +29,42 @@ final class LeaseExpiryWait {
   private final PrintWriter out;
   private final Semaphore changes = new Semaphore(0);
   private final Map<String, LeaseObservation> seen = new TreeMap<>();
-  private final Set<String> untold;
+  private final Set<String> unreported;
 
   /**
-   * Makes it.
+   * Creates the wait.
    *
-   * @param stopping the nodes of which it tells when they have stopped, beside those that it has to
-   *     wait for
+   * @param stopping the nodes whose stop is reported even if their lease has already ended
    */
   LeaseExpiryWait(ClusterClient client, Set<String> stopping, PrintWriter out) {
     this.client = client;
     this.out = out;
-    this.untold = new LinkedHashSet<>(stopping);
+    this.unreported = new LinkedHashSet<>(stopping);
     client.watch(changes::release);
   }
 
   /**
-   * Waits.
+   * Waits until all leases have ended.
    *
-   * @throws HaException if a lease is not over in time, or its end would not be enough
+   * @throws HaException if a lease does not end in time, or its expiry would not prove the node
+   *     dead
    */
   void await(Duration limit) throws InterruptedException {
     long until = System.nanoTime() + limit.toNanos();
     while (true) {
       ClusterSnapshot snapshot = ClusterSnapshot.of(client);
-      // After the reply: what was observed before it could be older than a renewal that it shows.
+      // Take the time after the read: an earlier time could precede a renewal that the read shows.
       long now = System.nanoTime();
       long wake = until;
       boolean over = true;
       for (Stored lease : snapshot.all(Kind.LEASE)) {
         String node = lease.key().node();
         if (NodeRemoval.isOver(lease)) {
-          tell(node, lease);
+          reportEnd(node, lease);
           continue;
         }
         over = false;
-        untold.add(node);
+        unreported.add(node);
         LeaseObservation observed =
             LeaseObservation.of(seen.get(node), lease, snapshot.config().options().maxLease(), now);
         seen.put(node, observed);
@@ -89,9 +89,9 @@ final class LeaseExpiryWait {
     }
   }
 
-  private void tell(String node, Stored lease) {
+  private void reportEnd(String node, Stored lease) {
     LeaseDocument over = lease.as(LeaseDocument.class);
-    if (untold.remove(node)) {
+    if (unreported.remove(node)) {
       boolean released = over != null && over.state() == LeaseDocument.State.RELEASED;
       out.println(node + ": " + (released ? "stopped" : "its lease has ended"));
       out.flush();
@@ -116,7 +116,7 @@ final class LeaseExpiryWait {
                 .restingOn(lease));
     if (result == WriteResult.WRITTEN) {
       out.println(node + ": its lease was not renewed, and has been revoked");
-      untold.remove(node);
+      unreported.remove(node);
     }
   }
 }

@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a node off the list and its traces away, when its lease is over. The lease and the election
- * record are left to the DC, which knows when they can go.
+ * Removes a node from the list and deletes its documents, once its lease has ended. The lease and
+ * the election record are left to the DC, which knows when it is safe to delete them.
  */
 final class NodeRemoval {
 
@@ -40,12 +40,12 @@ final class NodeRemoval {
   /**
    * Removes the node.
    *
-   * @param force whether that is done though its host is still to be confirmed dead
-   * @throws HaException if its lease is not over
+   * @param force whether to remove it even if a request to fence it is pending
+   * @throws HaException if its lease has not ended
    */
   void remove(boolean force) {
     requireOver(ClusterSnapshot.of(client), force);
-    // Off the list first, so that it cannot come back before its traces are gone.
+    // Remove it from the list first, so that it cannot rejoin while its documents are deleted.
     leaveList();
     forgetLocations();
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
@@ -82,15 +82,15 @@ final class NodeRemoval {
         config -> {
           NodeSnapshot current = ClusterSnapshot.of(client).node(node);
           SortedMap<String, Integer> nodes = config.nodes();
-          ParticipationChange said = ParticipationChange.of(config, note);
+          ParticipationChange edit = ParticipationChange.of(config, note);
           if (nodes == null && current.process() != null) {
-            // It may join an open cluster: the JVM that is there is not to come back by itself.
-            said.want(current, false);
+            // Any node may join an open cluster, so keep the running JVM from rejoining by itself.
+            edit.want(current, false);
           } else {
-            said.forget(node);
+            edit.forget(node);
           }
-          ConfigDocument changed = said.in(config);
-          // The history has the deletion, also if the configuration has nothing else of the node.
+          ConfigDocument changed = edit.in(config);
+          // Record the deletion for the history, even if nothing else in the configuration changes.
           ConfigDocument next = changed.equals(config) ? config.with(note) : changed;
           if (nodes != null && nodes.containsKey(node)) {
             SortedMap<String, Integer> others = new TreeMap<>(nodes);
@@ -119,8 +119,8 @@ final class NodeRemoval {
   }
 
   /**
-   * Returns what takes the traces of a node away if its lease has not moved meanwhile; null if
-   * there are none.
+   * Returns a transaction that deletes a node's documents if its lease is unchanged, or null if
+   * there is nothing to delete.
    */
   static @Nullable Transaction transaction(ClusterSnapshot snapshot, String node) {
     List<Transaction.Step> steps = new ArrayList<>();
@@ -140,7 +140,7 @@ final class NodeRemoval {
     return new Transaction(steps).restingOn(lease);
   }
 
-  /** Returns whether nothing of a lease's holder can be active any more. */
+  /** Returns whether the lease has ended, so that its holder can no longer run resources. */
   static boolean isOver(Stored lease) {
     LeaseDocument read = lease.as(LeaseDocument.class);
     return read != null && read.state().isOver();

@@ -11,15 +11,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a node is on its way in and out, as its documents show it.
+ * The state of a node's participation, as its documents show it.
  *
  * @param name its name
- * @param lease its lease as it was read, or null if it never had one
- * @param member its incarnation that takes part, or null if none shows itself
- * @param host its JVM that waits, or null if none shows itself
- * @param report what it says is so, or null if that is not there or cannot be read
- * @param fencing what is known of its deaths, or null
- * @param participation whether it is to take part
+ * @param lease its stored lease, or null if it never had one
+ * @param member the document of the incarnation that takes part, or null
+ * @param host the document of the JVM that waits to join, or null
+ * @param report its report, or null if that is absent or unreadable
+ * @param fencing its fencing document, or null
+ * @param participation whether it should take part
  */
 record NodeSnapshot(
     String name,
@@ -30,15 +30,14 @@ record NodeSnapshot(
     @Nullable FencingDocument fencing,
     Participation participation) {
 
-  /** Where a node can be. */
   enum State {
-    /** It takes part. */
+    /** The node takes part. */
     STARTED,
-    /** A JVM of it waits. */
+    /** A JVM of the node waits to join. */
     WAITING,
-    /** It takes no part, and no JVM of it shows itself. */
+    /** The node does not take part, and has no visible JVM. */
     ABSENT,
-    /** Its lease is not over, and nobody shows himself who holds it. */
+    /** The node's lease has not ended, but no member holds it. */
     UNCLEAN
   }
 
@@ -55,24 +54,24 @@ record NodeSnapshot(
     return host != null ? State.WAITING : State.ABSENT;
   }
 
-  /** Returns the JVM that would heed what is wanted of the node, or null if none shows itself. */
+  /** Returns the JVM that would obey a request to start or stop, or null if none is visible. */
   @Nullable String process() {
     return switch (state()) {
       case STARTED -> member == null ? null : member.process();
       case WAITING -> host == null ? null : host.process();
-      // Whoever shows himself may be about to stop, or to take the lease of his former life.
+      // A visible JVM may be about to stop, or to take over the lease of its last incarnation.
       case UNCLEAN -> member != null ? member.process() : host == null ? null : host.process();
       case ABSENT -> null;
     };
   }
 
-  /** Returns whether the JVM that is there is to take part. */
+  /** Returns whether the node's current JVM should take part. */
   boolean isWanted() {
     String process = process();
     return process == null ? participation.enabled() : participation.isWanted(process);
   }
 
-  /** Returns what is active on it, as it says itself. */
+  /** Returns the resources that the node reports as possibly active. */
   List<String> active() {
     return state() != State.STARTED || report == null
         ? List.of()
@@ -82,7 +81,7 @@ record NodeSnapshot(
             .toList();
   }
 
-  /** Returns where its JVM runs, in brackets; empty if none shows itself. */
+  /** Returns the JVM's host and pid in parentheses, or an empty string if none is visible. */
   String place() {
     if (state() == State.STARTED && member != null) {
       return " (host %s, pid %s)".formatted(member.host(), member.pid());
@@ -90,7 +89,7 @@ record NodeSnapshot(
     return host == null ? "" : " (host %s, pid %s)".formatted(host.host(), host.pid());
   }
 
-  /** Returns how it is, as a part of a sentence that begins with its name. */
+  /** Describes the state, as the rest of a sentence that begins with the node's name. */
   String describe() {
     return switch (state()) {
       case STARTED ->
@@ -103,10 +102,12 @@ record NodeSnapshot(
     };
   }
 
-  /** That it is disabled is said beside this. */
+  /**
+   * Describes why the JVM waits. Leaves out that the node is disabled, which is shown separately.
+   */
   private String waitsFor(HostDocument waiting) {
     Participation.Wish wish = participation.wish();
-    boolean told = wish != null && wish.process().equals(waiting.process());
-    return participation.enabled() || told ? waiting.waitsFor() : "waits";
+    boolean requested = wish != null && wish.process().equals(waiting.process());
+    return participation.enabled() || requested ? waiting.waitsFor() : "waits";
   }
 }

@@ -11,57 +11,59 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Which JVMs should take part in the cluster, stored in one change. */
+/** Collects changes to which JVMs take part in the cluster, so that they are stored together. */
 final class ParticipationChange {
-  private final SortedMap<String, Participation> said;
+  private final SortedMap<String, Participation> byNode;
   private final ChangeNote note;
 
-  private ParticipationChange(SortedMap<String, Participation> said, ChangeNote note) {
-    this.said = said;
+  private ParticipationChange(SortedMap<String, Participation> byNode, ChangeNote note) {
+    this.byNode = byNode;
     this.note = note;
   }
 
-  /** Begins with what is said already. */
+  /** Starts from the participation in this configuration. */
   static ParticipationChange of(ConfigDocument config, ChangeNote note) {
     return new ParticipationChange(new TreeMap<>(config.participation()), note);
   }
 
   /**
-   * Wants the JVM of a node that is there to take part or not; says nothing where none is, or where
-   * that follows from what is said already.
+   * Starts or stops a running node's participation. Does nothing if the node is down or already in
+   * that state.
    */
   ParticipationChange want(NodeSnapshot node, boolean started) {
     String process = node.process();
     if (process != null && !process.isEmpty() && before(node.name()).isWanted(process) != started) {
       Participation.Wish wish = new Participation.Wish(started, process, note.by(), note.at());
-      said.put(node.name(), before(node.name()).withWish(wish));
+      byNode.put(node.name(), before(node.name()).withWish(wish));
     }
     return this;
   }
 
-  /** Has JVMs of a node take part when they start, or not; one that is there goes on as it is. */
+  /** Sets whether a node's JVMs join when they start. A running JVM keeps its current state. */
   ParticipationChange enable(NodeSnapshot node, boolean enabled) {
     boolean wanted = node.isWanted();
-    said.put(node.name(), before(node.name()).withEnabled(enabled));
+    byNode.put(node.name(), before(node.name()).withEnabled(enabled));
     return want(node, wanted);
   }
 
   /** Forgets a node. */
   ParticipationChange forget(String node) {
-    said.remove(node);
+    byNode.remove(node);
     return this;
   }
 
   private Participation before(String node) {
-    return said.getOrDefault(node, Participation.ENABLED);
+    return byNode.getOrDefault(node, Participation.ENABLED);
   }
 
-  /** Returns a configuration with what is said. */
+  /** Returns the configuration with these changes applied. */
   ConfigDocument in(ConfigDocument config) {
-    return said.equals(config.participation()) ? config : config.withParticipation(said).with(note);
+    return byNode.equals(config.participation())
+        ? config
+        : config.withParticipation(byNode).with(note);
   }
 
-  /** Has the JVMs of these nodes take part or not, all in one change. */
+  /** Starts or stops the participation of these nodes in one write. */
   static void want(
       ClusterClient client, Collection<NodeSnapshot> snapshot, boolean started, ChangeNote note) {
     change(
@@ -78,7 +80,7 @@ final class ParticipationChange {
    *
    * @return whether anything was written
    */
-  @SuppressWarnings("ReferenceEquality") // Any other that says the same was read.
+  @SuppressWarnings("ReferenceEquality") // A stored configuration may equal the placeholder.
   static boolean change(ClusterClient client, UnaryOperator<ConfigDocument> change) {
     ConfigDocument absent = ConfigDocument.EMPTY.withNodes(null);
     return client.change(

@@ -20,9 +20,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes JVMs join or leave the cluster, and reports the progress of each node. It compares what is
- * with what is wanted until both agree: a JVM that is restarted meanwhile gets the request, too,
- * and an interrupted command can be repeated.
+ * Makes JVMs join or leave the cluster, and reports the progress of each node. It compares the
+ * actual with the wanted state until they agree, so a JVM that restarts in the meantime also gets
+ * the request, and an interrupted command can be repeated.
  */
 final class ParticipationProgress {
   /** How long to wait by default. */
@@ -36,12 +36,14 @@ final class ParticipationProgress {
   private final ChangeNote note;
   private final Semaphore changes = new Semaphore(0);
 
-  /** Since when a node looks as if nothing were to be waited for; see {@link #lasts}. */
+  /** Since when each node has looked absent or blocked; see {@link #lasts}. */
   private final Map<String, Long> suspected = new HashMap<>();
 
   private final Set<String> begun = new LinkedHashSet<>();
 
-  /** The nodes of which a JVM has shown itself: if it goes, it is waited for. */
+  /**
+   * The nodes whose JVM has been seen. If such a JVM disappears, the command waits for its return.
+   */
   private final Set<String> seen = new HashSet<>();
 
   private final List<String> failed = new ArrayList<>();
@@ -53,25 +55,27 @@ final class ParticipationProgress {
     client.watch(changes::release);
   }
 
-  /** Does not say that these begin: what was done before has them begin already. */
+  /**
+   * Marks nodes that an earlier step has already asked to start, so that this is not printed again.
+   */
   ParticipationProgress begun(Collection<String> nodes) {
     begun.addAll(nodes);
     return this;
   }
 
   /**
-   * Has the JVMs of nodes take part, and waits until they do.
+   * Makes the JVMs of nodes join, and waits until they have.
    *
-   * @throws HaException if one of them does not, with the reason of each
+   * @throws HaException with the reason for each node that did not
    */
   void start(Collection<String> nodes, Duration limit) throws InterruptedException {
     bring(nodes, true, limit);
   }
 
   /**
-   * Has the JVMs of nodes step out, and waits until their leases are over.
+   * Makes the JVMs of nodes leave, and waits until their leases have ended.
    *
-   * @throws HaException if one of them does not, with the reason of each
+   * @throws HaException with the reason for each node that did not
    */
   void stop(Collection<String> nodes, Duration limit) throws InterruptedException {
     bring(nodes, false, limit);
@@ -145,8 +149,9 @@ final class ParticipationProgress {
   }
 
   /**
-   * Returns whether a node has looked so for a while. Documents are read one by one: between two of
-   * them a JVM may have taken its lease, or given it back and shown that it waits.
+   * Returns whether a node has looked absent or blocked for long enough to trust it. Documents are
+   * read one by one, and between two reads a JVM may take its lease, or release it and start to
+   * wait.
    */
   private boolean lasts(NodeSnapshot node) {
     long now = System.nanoTime();
@@ -162,9 +167,7 @@ final class ParticipationProgress {
     return (already ? "already " : "") + (started ? "started" : "stopped");
   }
 
-  /**
-   * Returns what keeps a node from being started that waiting will not change; null for nothing.
-   */
+  /** Returns why a node cannot start however long the command waits, or null if it can. */
   private @Nullable String obstacle(NodeSnapshot node, ConfigDocument config) {
     HostDocument host = node.host();
     if (!seen.contains(node.name())) {
@@ -184,7 +187,9 @@ final class ParticipationProgress {
     return null;
   }
 
-  /** Returns why nobody would heed that a node is to stop; null if somebody would, or has. */
+  /**
+   * Returns why no JVM would obey a request to stop the node, or null if one would or already has.
+   */
   private @Nullable String unstoppable(NodeSnapshot node) {
     if (node.state() != NodeSnapshot.State.UNCLEAN || seen.contains(node.name())) {
       return null;

@@ -1,12 +1,12 @@
 package io.pacekeeper.cli.demo;
 
 /**
- * What a service wrote down: {@code <CLOCK_MONOTONIC ns> <node> <service> start|stop <token>}.
+ * A line of the activity log: {@code <CLOCK_MONOTONIC ns> <node> <service> start|stop <token>}.
  *
- * @param nanos when, by the clock that all processes of this host share
- * @param node where
- * @param service which service
- * @param start whether it began to start, or had stopped
+ * @param nanos the time, by the clock that all processes of this host share
+ * @param node the node's name
+ * @param service the service's name
+ * @param start true if the service began to start, false if it finished stopping
  * @param token the fencing token of the activation
  */
 record ActivityEntry(long nanos, String node, String service, boolean start, long token) {

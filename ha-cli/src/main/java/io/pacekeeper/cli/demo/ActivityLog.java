@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The file in which the services of all nodes write down when they start and stop. A line is one
- * write to a file opened for appending: it is there whatever becomes of the process. {@link
- * System#nanoTime} is CLOCK_MONOTONIC on Linux, one clock for all processes of the host.
+ * The file in which the services of all nodes record their starts and stops. Each line is a single
+ * append, so it survives a kill of the process. {@link System#nanoTime} is CLOCK_MONOTONIC on
+ * Linux, which all processes of the host share.
  */
 final class ActivityLog implements Closeable {
   private final FileChannel channel;
@@ -43,7 +43,7 @@ final class ActivityLog implements Closeable {
     channel.close();
   }
 
-  /** Returns what has been written down by now, by time. */
+  /** Returns the complete entries so far, sorted by time. */
   static List<ActivityEntry> read(Path file) throws IOException {
     if (!Files.exists(file)) {
       return List.of();
@@ -57,9 +57,9 @@ final class ActivityLog implements Closeable {
   }
 
   /**
-   * Returns when a service was active where, the earliest first.
+   * Returns the periods in which a service was active, the earliest first.
    *
-   * @param deaths when each process that was killed was killed, by node
+   * @param deaths the times at which processes were killed, by node
    */
   static List<Stay> stays(
       List<ActivityEntry> lines, Map<String, List<Long>> deaths, String service) {
@@ -83,11 +83,11 @@ final class ActivityLog implements Closeable {
   }
 
   /**
-   * A time during which a service was active on a node.
+   * A period during which a service was active on a node.
    *
-   * @param node where
-   * @param from since when
-   * @param to until when, {@link Long#MAX_VALUE} if it is active now
+   * @param node the node's name
+   * @param from its start
+   * @param to its end, or {@link Long#MAX_VALUE} if the service is still active
    */
   record Stay(String node, long from, long to) {
     boolean isOver() {

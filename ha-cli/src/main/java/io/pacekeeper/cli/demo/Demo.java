@@ -26,22 +26,22 @@ public final class Demo {
   private final DemoOptions options;
   private final DemoCluster cluster;
   private final PrintWriter out;
-  private final ProgressWait timeout;
+  private final ProgressWait progress;
   private final List<String> running = new ArrayList<>();
 
   private Demo(DemoOptions options, DemoCluster cluster, PrintWriter out) {
     this.options = options;
     this.cluster = cluster;
     this.out = out;
-    this.timeout = new ProgressWait(out, this::requireRunning);
+    this.progress = new ProgressWait(out, this::requireRunning);
   }
 
   /**
-   * Runs the demonstration, and leaves neither process nor file behind, however it ends.
+   * Runs the demonstration, and always cleans up its processes and files.
    *
-   * @param out where it is shown
-   * @param err where the end of every log goes if it fails
-   * @throws DemoFailure if something did not happen in time
+   * @param out receives the progress
+   * @param err receives the end of every log after a failure
+   * @throws DemoFailure if a step timed out
    */
   public static void run(DemoOptions options, PrintWriter out, PrintWriter err)
       throws DemoFailure, InterruptedException {
@@ -100,9 +100,9 @@ public final class Demo {
     for (String node : DemoService.NODES) {
       start(node);
     }
-    timeout.await("the cluster to form", cluster::isThere);
+    progress.await("the cluster to form", cluster::isThere);
     endStandbyOfEarlierRuns();
-    timeout.await("all six services to run on their preferred nodes", this::areAllServicesHome);
+    progress.await("all six services to run on their preferred nodes", this::areAllServicesHome);
     table();
   }
 
@@ -144,7 +144,7 @@ public final class Demo {
     NodeProcess process = cluster.process(LEAVING);
     process.terminate();
     conclude("leave", "the services of " + LEAVING + " to move", before);
-    timeout.await("the JVM of " + LEAVING + " to end", () -> !process.isAlive());
+    progress.await("the JVM of " + LEAVING + " to end", () -> !process.isAlive());
     if (process.exitStatus() != 0) {
       throw new DemoFailure(LEAVING + " exited with status " + process.exitStatus());
     }
@@ -171,7 +171,7 @@ public final class Demo {
     title("unstandby: " + command("node unstandby " + STANDBY));
     setStandby(STANDBY, false);
     conclude("unstandby", "the services of " + STANDBY + " to come back", before);
-    timeout.await("every service to run on its preferred node", this::areAllServicesHome);
+    progress.await("every service to run on its preferred node", this::areAllServicesHome);
     table();
   }
 
@@ -183,7 +183,7 @@ public final class Demo {
   private void comeBack(String node, String how) throws DemoFailure, InterruptedException {
     title(node + " " + how);
     start(node);
-    timeout.await("every service to run on its preferred node", this::areAllServicesHome);
+    progress.await("every service to run on its preferred node", this::areAllServicesHome);
     table();
   }
 
@@ -218,17 +218,17 @@ public final class Demo {
     return services;
   }
 
-  /** Waits until every service has gone on elsewhere, and says how long that took. */
+  /** Waits until every service has started elsewhere, and prints how long that took. */
   private void conclude(String step, String what, Map<String, Stay> before)
       throws DemoFailure, InterruptedException {
-    timeout.await(what, () -> moves(before).size() == before.size());
+    progress.await(what, () -> moves(before).size() == before.size());
     List<ServiceMove> moves = moves(before);
     moves.forEach(move -> say(move.describe()));
-    // The slowest one counts.
+    // The result of the step is its longest gap.
     moves.stream()
         .max(Comparator.comparingLong(ServiceMove::gapNanos))
         .ifPresent(slowest -> say(slowest.result(step)));
-    timeout.await("the status to show that", this::isStatusUpToDate);
+    progress.await("the status to show that", this::isStatusUpToDate);
   }
 
   private List<ServiceMove> moves(Map<String, Stay> before) {
@@ -306,7 +306,7 @@ public final class Demo {
   }
 
   private String command(String verb) {
-    // The script says by which name it was called.
+    // The launcher script passes the name by which it was called.
     String pk = System.getProperty("pk.command", "pk");
     return "%s --zookeeper %s %s".formatted(pk, cluster.connectString(), verb);
   }

@@ -18,11 +18,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster of the demonstration: a ZooKeeper server in this process, the nodes' processes, and
- * what they wrote down. Closing it ends all of them and deletes the folder, on any thread, once.
+ * their activity log. Closing it ends them all and deletes the folder. Any thread may close it, and
+ * only the first call has an effect.
  */
 final class DemoCluster implements AutoCloseable {
-  private static final Duration POLITENESS = Duration.ofSeconds(8);
-  private static final Duration LAST_BREATH = Duration.ofSeconds(5);
+  private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(8);
+  private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
   private static final int LAST_LINES = 12;
 
   private final DemoOptions options;
@@ -55,7 +56,7 @@ final class DemoCluster implements AutoCloseable {
   }
 
   /**
-   * Returns what an administrator sees and does.
+   * Returns the client, and connects it on first use.
    *
    * @throws HaException if no node has joined yet
    */
@@ -68,7 +69,7 @@ final class DemoCluster implements AutoCloseable {
     return open;
   }
 
-  /** Returns whether there is a cluster yet. */
+  /** Returns whether the cluster exists yet. */
   boolean isThere() {
     try {
       client();
@@ -107,13 +108,13 @@ final class DemoCluster implements AutoCloseable {
     return process;
   }
 
-  /** Kills a node's JVM, and notes when. */
+  /** Kills a node's JVM, and records the time. */
   void kill(String node) {
     NodeProcess process = process(node);
     deaths.computeIfAbsent(node, n -> new ArrayList<>()).add(process.kill());
   }
 
-  /** Returns when a service was active where. */
+  /** Returns the periods in which a service was active. */
   List<Stay> stays(String service) {
     try {
       return ActivityLog.stays(ActivityLog.read(activityLog), deaths, service);
@@ -122,12 +123,12 @@ final class DemoCluster implements AutoCloseable {
     }
   }
 
-  /** Returns where a service is active now, or null for nowhere. */
+  /** Returns the current stay of a service, or null if it is not active. */
   @Nullable Stay stay(String service) {
     return stays(service).stream().filter(stay -> !stay.isOver()).findFirst().orElse(null);
   }
 
-  /** Returns a node whose process ended though nobody asked for that, or null. */
+  /** Returns a process that should be running but has ended, or null. */
   @Nullable NodeProcess deadUnasked(List<String> expected) {
     return expected.stream()
         .map(this::process)
@@ -150,10 +151,10 @@ final class DemoCluster implements AutoCloseable {
     return lines;
   }
 
-  /** Ends the nodes politely, as far as they do that in time. */
+  /** Asks the nodes to leave gracefully, and waits a limited time for them to exit. */
   void leave() throws InterruptedException {
     processes.values().forEach(NodeProcess::terminate);
-    long deadline = System.nanoTime() + POLITENESS.toNanos();
+    long deadline = System.nanoTime() + LEAVE_TIMEOUT.toNanos();
     for (NodeProcess process : processes.values()) {
       process.awaitExit(Duration.ofNanos(deadline - System.nanoTime()));
     }
@@ -167,7 +168,7 @@ final class DemoCluster implements AutoCloseable {
     processes.values().forEach(NodeProcess::killWithCompanion);
     try {
       for (NodeProcess process : processes.values()) {
-        process.awaitExit(LAST_BREATH);
+        process.awaitExit(KILL_TIMEOUT);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

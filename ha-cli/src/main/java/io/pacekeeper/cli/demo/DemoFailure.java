@@ -2,7 +2,7 @@ package io.pacekeeper.cli.demo;
 
 import org.jspecify.annotations.Nullable;
 
-/** The demonstration could not go on; says why in one sentence. */
+/** Thrown if the demonstration cannot continue, with the reason in one sentence. */
 public final class DemoFailure extends Exception {
   DemoFailure(String message) {
     this(message, null);

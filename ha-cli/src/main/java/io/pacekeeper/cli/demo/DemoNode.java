@@ -15,11 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node of the demonstration, in a JVM of its own. Leaves politely on SIGTERM and halts when the
- * demonstration is gone, which it knows by the end of its input.
+ * A node of the demonstration, in its own JVM. It leaves gracefully on SIGTERM. It halts at the end
+ * of its input, which means that the demonstration has ended.
  */
 public final class DemoNode {
-  /** More than the stickiness, so that a service comes home. */
+  /** More than the stickiness, so that a service returns to its preferred node. */
   private static final int PREFERENCE = 10;
 
   private static final Logger log = LoggerFactory.getLogger(DemoNode.class);
@@ -27,9 +27,9 @@ public final class DemoNode {
   private DemoNode() {}
 
   /**
-   * Runs the node until it is told to leave.
+   * Runs the node until the JVM is terminated.
    *
-   * @param args the node's name, where ZooKeeper is, the cluster's name, the activity log, and the
+   * @param args the node's name, ZooKeeper's address, the cluster's name, the activity log, and the
    *     lease in milliseconds
    */
   public static void main(String[] args) throws IOException {
@@ -59,7 +59,7 @@ public final class DemoNode {
     }
   }
 
-  /** A JVM that ends by SIGTERM has the exit status 143, however politely it left. */
+  /** Leaves and exits with status 0. Otherwise SIGTERM gives 143, even after a graceful leave. */
   private static void leave(HaNode node) {
     node.close();
     Runtime.getRuntime().halt(0);
@@ -72,7 +72,7 @@ public final class DemoNode {
               try {
                 System.in.transferTo(OutputStream.nullOutputStream());
               } catch (IOException e) {
-                // As good as an end.
+                // Treat an error as the end of the input.
               }
               Runtime.getRuntime().halt(1);
             },

@@ -5,12 +5,12 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the demonstration is run.
+ * The options of the demonstration.
  *
- * @param folder everything that it writes is below this folder, which is deleted at its end
- * @param data where ZooKeeper's data is kept beyond that, or null to delete it, too
- * @param lease how long a node's lease lasts
- * @param keep whether the cluster goes on running afterwards until somebody ends it
+ * @param folder holds all its files, and is deleted at the end
+ * @param data a folder that keeps ZooKeeper's data afterwards, or null to delete the data too
+ * @param lease the length of a node's lease
+ * @param keep whether the cluster keeps running afterwards until the user ends it
  */
 public record DemoOptions(Path folder, @Nullable Path data, Duration lease, boolean keep) {
   /** Long enough for four JVMs that start at once on two processors, short enough to wait for. */

@@ -6,7 +6,8 @@ import java.util.List;
  * A service of the demonstration.
  *
  * @param id its name
- * @param home the node that it prefers, so that all are spread over the nodes and come back
+ * @param home the node that it prefers, so that the services spread over the nodes and return after
+ *     a failover
  */
 record DemoService(String id, String home) {
   static final List<String> NODES = List.of("node1", "node2", "node3", "node4");

@@ -2,11 +2,11 @@ package io.pacekeeper.cli.demo;
 
 import java.io.IOException;
 
-/** The Enter that ends a cluster that is kept. */
+/** Waits for the Enter key that ends a demo with {@code --keep}. */
 final class EnterKey {
   private EnterKey() {}
 
-  /** Waits for the end of a line; for ever if there is nobody who could press a key. */
+  /** Waits for the end of a line, or forever if the input is closed. */
   static void await() throws InterruptedException {
     try {
       int key;
@@ -17,7 +17,7 @@ final class EnterKey {
         return;
       }
     } catch (IOException e) {
-      // As if there were nobody.
+      // Treat an error as closed input.
     }
     while (true) {
       Thread.sleep(Long.MAX_VALUE);

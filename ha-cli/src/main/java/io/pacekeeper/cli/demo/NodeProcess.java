@@ -24,7 +24,7 @@ final class NodeProcess {
   /**
    * Starts a node with the class path of this process.
    *
-   * @param arguments what {@link DemoNode} wants, except for the node's name
+   * @param arguments the arguments of {@link DemoNode}, except for the node's name
    */
   static NodeProcess start(String node, Path folder, List<String> arguments) throws IOException {
     List<String> command = new ArrayList<>();
@@ -34,7 +34,7 @@ final class NodeProcess {
             "-Xmx64m",
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
-            // Or each would leave a file behind in the system's folder for temporary files.
+            // Otherwise each JVM would leave a file in the system's temporary folder.
             "-XX:-UsePerfData",
             "-Djava.io.tmpdir=" + folder,
             "-Dlogback.configurationFile=io/pacekeeper/cli/demo/node-logback.xml",
@@ -49,13 +49,15 @@ final class NodeProcess {
             .directory(folder.toFile())
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-    // They are meant for another JVM, and may name a second collector or a port that is taken.
+    // These options are for another JVM, and may name a second collector or a port that is in use.
     List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
         .forEach(builder.environment()::remove);
     return new NodeProcess(node, log, builder.start());
   }
 
-  /** The children run in another folder, so what is relative here would be lost there. */
+  /**
+   * Returns this JVM's class path with absolute entries, because the nodes run in another folder.
+   */
   private static String classPath() {
     List<String> entries = new ArrayList<>();
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
@@ -80,25 +82,27 @@ final class NodeProcess {
     return process.isAlive();
   }
 
-  /** Sends SIGKILL, and returns when that was, by {@link System#nanoTime}. */
+  /** Sends SIGKILL, and returns the {@link System#nanoTime} of the kill. */
   long kill() {
     long now = System.nanoTime();
     process.destroyForcibly();
     return now;
   }
 
-  /** Sends SIGKILL to its companion, too, which has nothing to say any more. */
+  /** Sends SIGKILL to the JVM and to its companion, whose report is no longer needed. */
   void killWithCompanion() {
     process.descendants().forEach(ProcessHandle::destroyForcibly);
     process.destroyForcibly();
   }
 
-  /** Sends SIGTERM. By the handle: the process itself would close the pipe first. */
+  /**
+   * Sends SIGTERM through the handle, because {@link Process#destroy} would also close the pipe.
+   */
   void terminate() {
     process.toHandle().destroy();
   }
 
-  /** Returns whether the process is gone within that time. */
+  /** Waits for the process to exit, and returns whether it did in time. */
   boolean awaitExit(Duration timeout) throws InterruptedException {
     return process.waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS);
   }
@@ -107,7 +111,7 @@ final class NodeProcess {
     return process.exitValue();
   }
 
-  /** Returns the end of what the node wrote. */
+  /** Returns the last lines of the node's log. */
   List<String> lastLines(int count) {
     try {
       List<String> lines = Files.readAllLines(log);

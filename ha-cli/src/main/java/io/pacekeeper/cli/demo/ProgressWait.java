@@ -29,7 +29,7 @@ final class ProgressWait {
   /**
    * Waits until a condition holds.
    *
-   * @param what what is waited for, for the line {@code waiting for ...}
+   * @param what describes the condition, for the line {@code waiting for...}
    */
   void await(String what, Condition condition) throws DemoFailure, InterruptedException {
     long begun = System.nanoTime();

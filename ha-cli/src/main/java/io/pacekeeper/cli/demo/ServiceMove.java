@@ -5,17 +5,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * That a service went on elsewhere.
+ * The move of a service to another node.
  *
- * @param service which service
- * @param from where it was
- * @param to where it is
- * @param gapNanos how long it was active nowhere
+ * @param service the service's name
+ * @param from the old node
+ * @param to the new node
+ * @param gapNanos how long the service was down
  */
 record ServiceMove(String service, String from, String to, long gapNanos) {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** Returns how a service went on after a stay, or null if it has not yet. */
+  /** Returns the move that followed a stay, or null if there is none yet. */
   static @Nullable ServiceMove after(String service, Stay before, List<Stay> stays) {
     @Nullable Stay left = null;
     for (Stay stay : stays) {
@@ -33,13 +33,13 @@ record ServiceMove(String service, String from, String to, long gapNanos) {
     return Math.round((double) gapNanos / NANOS_PER_MILLI);
   }
 
-  /** Returns the line for whoever measures. */
+  /** Returns the move as a machine-readable line. */
   String result(String step) {
     return "RESULT %s resource=%s from=%s to=%s gap_ms=%s"
         .formatted(step, service, from, to, gapMillis());
   }
 
-  /** Returns the line for people. */
+  /** Returns the move as a human-readable line. */
   String describe() {
     return "%s: %s -> %s, %s ms without service".formatted(service, from, to, gapMillis());
   }

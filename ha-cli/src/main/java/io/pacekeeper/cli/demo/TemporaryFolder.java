@@ -23,7 +23,7 @@ final class TemporaryFolder {
     }
   }
 
-  /** Deletes a folder, again if something was written into it meanwhile. */
+  /** Deletes a folder, and retries if files are created in it in the meantime. */
   static void delete(Path folder) {
     for (int attempt = 1; Files.exists(folder); attempt++) {
       try (Stream<Path> files = Files.walk(folder)) {

@@ -1,7 +1,6 @@
 /**
- * The demonstration: a cluster of four JVMs on this host with a ZooKeeper server in the
- * demonstration's own process, which shows by what the services themselves wrote down how long each
- * was without service.
+ * The demonstration: a cluster of four JVMs on this host, with an embedded ZooKeeper server. It
+ * shows how long each service was down, from times that the services record themselves.
  */
 @NullMarked
 @ToolApi

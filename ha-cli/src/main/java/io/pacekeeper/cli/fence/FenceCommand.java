@@ -69,7 +69,7 @@ public final class FenceCommand extends CommandGroup {
             "Waits until the node is confirmed dead, for 5m by default, and fails if it is not.")
     private @Nullable String timeout;
 
-    /** What is done to the host; one of the two, or what the cluster's options say. */
+    /** The action for the host. Without either option, the cluster's setting applies. */
     static final class Action {
       @Option(names = "--off", description = "Switches its host off.")
       private boolean off;
@@ -198,7 +198,7 @@ public final class FenceCommand extends CommandGroup {
       }
     }
 
-    /** What happened at the same moment is told in the order in which it is written down. */
+    /** Adds a line. Lines with equal times stay in the order in which they were added. */
     private static void add(SortedMap<Instant, String> lines, Instant at, String line) {
       lines.merge(at, line, (one, other) -> one + System.lineSeparator() + other);
     }

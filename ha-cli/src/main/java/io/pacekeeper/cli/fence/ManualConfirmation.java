@@ -24,12 +24,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An administrator confirms that a node is dead. A node that renews its lease is alive. So the
- * lease is observed for as long as two renewals take, and the confirmation is stored only if the
- * lease has not changed.
+ * Confirms on an administrator's word that a node is dead. A node that renews its lease is alive,
+ * so the lease is observed for two renewal periods, and the confirmation is stored only if it has
+ * not changed.
  */
 public final class ManualConfirmation {
-  /** What the lease's own period leaves out: a slow server, a slow disk. */
+  /** Extra time for a slow server or disk, on top of the renewal periods. */
   private static final Duration GRACE = Duration.ofMillis(500);
 
   private final ClusterClient client;
@@ -40,7 +40,7 @@ public final class ManualConfirmation {
     this.node = node;
   }
 
-  /** Returns how long it has to be looked at before it can be confirmed. */
+  /** Returns how long the lease must be observed before the death can be confirmed. */
   public Duration watchFor() {
     return held(client.documents()).document(LeaseDocument.class).length().dividedBy(4).plus(GRACE);
   }
@@ -48,9 +48,9 @@ public final class ManualConfirmation {
   /**
    * Confirms the node dead.
    *
-   * @param by who says so
+   * @param by the author of the confirmation
    * @return the incarnation
-   * @throws HaException if the node is not known, has nothing to confirm, or lives
+   * @throws HaException if the node is unknown, has nothing to confirm, or is alive
    */
   public String confirm(String by) throws InterruptedException {
     Held seen = held(client.documents());
@@ -112,7 +112,7 @@ public final class ManualConfirmation {
     }
   }
 
-  /** A lease that somebody holds. */
+  /** The readable lease of a node that is not yet known to be dead. */
   private record Held(Stored stored) {
     <D extends io.pacekeeper.core.document.Document> D document(Class<D> type) {
       D document = stored.as(type);
@@ -143,7 +143,7 @@ public final class ManualConfirmation {
     return new Held(stored);
   }
 
-  /** Returns a document as it was read, or null if it is not there. */
+  /** Returns the document with this key, or null if there is none. */
   static @Nullable Stored find(List<Stored> documents, DocumentKey key) {
     return documents.stream().filter(stored -> stored.key().equals(key)).findFirst().orElse(null);
   }

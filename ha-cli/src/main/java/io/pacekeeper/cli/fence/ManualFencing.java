@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An administrator's request to fence a node, dead or alive. It is stored in {@code fencing/<node>}
- * like the requests of the DC, which carries it out. If the node has a fencing device, its host
- * must end up dead; otherwise its process, by way of its lease and its companion.
+ * like the requests of the DC, which carries it out. If the node has a fencing device, its host is
+ * fenced. Otherwise only its process is, through its lease and its companion.
  */
 final class ManualFencing {
 
@@ -48,11 +48,11 @@ final class ManualFencing {
   }
 
   /**
-   * Writes the request, or joins the one that is there, and says what it counts on.
+   * Stores the request, or joins a pending one, and prints how the node will be fenced.
    *
-   * @param wanted what is to be done to its host; null: what the cluster's options say
-   * @return the request as it is carried out
-   * @throws HaException if the node is not known, or nothing and nobody could fence it
+   * @param wanted the action for the host, or null for the cluster's setting
+   * @return the request that will be carried out
+   * @throws HaException if the node is unknown, or cannot be fenced
    */
   Request put(@Nullable FencingAction wanted, String by) {
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
@@ -80,7 +80,7 @@ final class ManualFencing {
         "nothing was requested because others keep changing fencing/" + node + "; try again");
   }
 
-  /** Takes the request back, if there is one. */
+  /** Withdraws the pending request, or throws if there is none. */
   void withdraw() {
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       List<Stored> documents = client.documents();
@@ -101,19 +101,19 @@ final class ManualFencing {
   }
 
   /**
-   * Tells what becomes of the request, until that is known.
+   * Prints the progress of the request until it ends.
    *
-   * @throws HaException if it is not done, or not yet
+   * @throws HaException if the node was not fenced, or not in time
    */
   void await(Request request, Duration limit) throws InterruptedException {
     Semaphore changes = new Semaphore(0);
     client.watch(changes::release);
-    Set<Attempt> told = new HashSet<>(ledger(client.documents()).attempts());
+    Set<Attempt> printed = new HashSet<>(ledger(client.documents()).attempts());
     long until = System.nanoTime() + limit.toNanos();
     for (long left = limit.toNanos(); left > 0; left = until - System.nanoTime()) {
       List<Stored> documents = client.documents();
       FencingDocument ledger = ledger(documents);
-      ledger.attempts().stream().filter(told::add).forEach(this::tell);
+      ledger.attempts().stream().filter(printed::add).forEach(this::print);
       Confirmation confirmed = ledger.confirmation(request.incarnation(), request.scope());
       if (confirmed != null) {
         out.println(
@@ -138,7 +138,10 @@ final class ManualFencing {
             .formatted(node, limit.toMillis(), node, node));
   }
 
-  /** The request is gone without a confirmation that is enough for it. */
+  /**
+   * Handles a request that ended without a sufficient confirmation: throws unless the node has
+   * stopped everything, and that was all that was requested.
+   */
   private void requireOver(Request request, LeaseDocument lease) {
     if (request.scope() == Scope.HOST) {
       throw new HaException(
@@ -153,7 +156,7 @@ final class ManualFencing {
     out.println(node + " has stopped everything, incarnation " + request.incarnation());
   }
 
-  private void tell(Attempt attempt) {
+  private void print(Attempt attempt) {
     out.println(
         "%s by %s %s: %s"
             .formatted(

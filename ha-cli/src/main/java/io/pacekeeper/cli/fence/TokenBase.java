@@ -17,18 +17,18 @@ import org.jspecify.annotations.Nullable;
  * The base of fencing tokens: every new token is larger. A token begins with the term of the DC,
  * and the next term is above the stored one.
  *
- * <p>It is raised by writing a term that was nobody's, compared and set. Whoever is DC can write
- * nothing from that moment on, since all it writes checks the term; it sees that the term is not
- * the one it was elected in, and has itself elected in one above.
+ * <p>The base is raised by writing an unused term with compare-and-set. From then on the DC cannot
+ * write, because all its writes check the term. It notices that the term has changed, and runs for
+ * election in a higher one.
  */
 final class TokenBase {
   /**
-   * How far it is raised unless told otherwise. A backup lacks the elections that were held after
-   * it: this is more than one each second for eleven days.
+   * The default number of terms to add. It must cover the elections since a backup, and allows for
+   * one each second for eleven days.
    */
   static final long DEFAULT_TERMS = 1_000_000;
 
-  /** The terms that must be left, so that nobody uses them up by mistyping a token. */
+  /** The number of terms that must remain, so that a mistyped token cannot use them up. */
   private static final long MIN_TOKENS_LEFT = 1_000_000;
 
   private static final long MAX_NUMBER = 0xFFFF_FFFFL;
@@ -40,12 +40,11 @@ final class TokenBase {
   }
 
   /**
-   * Raises it.
+   * Raises the base.
    *
-   * @param above a token that every later one is to be larger than, or null for a base that is
-   *     above everything that was given since a backup that is not too old
-   * @return what every later token is larger than
-   * @throws HaException if every later token is larger already, or no term was ever stored
+   * @param above a token that all later ones must exceed, or null to add {@link #DEFAULT_TERMS}
+   * @return the new base
+   * @throws HaException if new tokens are already larger, or no term was ever stored
    */
   OrderNumber raise(@Nullable OrderNumber above) {
     long wanted = -1;
@@ -59,7 +58,7 @@ final class TokenBase {
                 + "; the next election replaces it");
       }
       if (wanted >= 0 && before.term() >= wanted) {
-        // A write without an answer has happened after all.
+        // An earlier write succeeded, but its answer was lost.
         return new OrderNumber(wanted, MAX_NUMBER);
       }
       wanted = above == null ? before.term() + DEFAULT_TERMS : base(above, before.term());

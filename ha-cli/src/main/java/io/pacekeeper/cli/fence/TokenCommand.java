@@ -18,7 +18,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** {@code pk token}: what fencing tokens are counted from. */
+/** {@code pk token}: raises the base of fencing tokens. */
 @Command(
     name = "token",
     description = "Raises the base of fencing tokens after ZooKeeper was restored from a backup.",
@@ -86,7 +86,7 @@ public final class TokenCommand extends CommandGroup {
           return OrderNumber.ofToken(Long.parseLong(token));
         }
       } catch (IllegalArgumentException tooLarge) {
-        // As below.
+        // Reported below as an invalid token.
       }
       throw new ParameterException(
           spec.commandLine(),
