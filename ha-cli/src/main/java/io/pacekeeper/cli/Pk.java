@@ -79,7 +79,7 @@ import picocli.CommandLine.ScopeType;
 public final class Pk extends RootCommand {
   private static final int HELP_WIDTH = 100;
 
-  /** What Java puts into an argument for bytes that the charset of the locale lacks. */
+  /** The character that Java substitutes for bytes that the locale's charset cannot decode. */
   private static final char UNDECODABLE = '\uFFFD';
 
   private Pk(Map<String, String> environment, Prompt prompt) {
@@ -92,7 +92,7 @@ public final class Pk extends RootCommand {
       scope = ScopeType.INHERIT,
       description = "Shows this help.")
   void help(boolean wanted) {
-    // Picocli acts on it.
+    // Picocli handles this option.
   }
 
   @Option(
@@ -100,15 +100,15 @@ public final class Pk extends RootCommand {
       versionHelp = true,
       description = "Shows the version.")
   void version(boolean wanted) {
-    // Picocli acts on it.
+    // Picocli handles this option.
   }
 
   /** Runs a command and ends the JVM with its exit status. */
   public static void main(String[] args) {
-    // First, and for pk host run, which has to outlive updates of the JDK.
+    // This must come first. pk host run needs it to survive updates of the JDK.
     LaunchMechanism.preferFork();
     Logging.configure(List.of(args).contains("--debug"));
-    // Programs read what does not go to a terminal, and JSON and XML are UTF-8.
+    // Output that does not go to a terminal is read by programs, and JSON and XML are UTF-8.
     Charset charset =
         Boolean.getBoolean("pk.terminal") ? Charset.defaultCharset() : StandardCharsets.UTF_8;
     PrintWriter out = new PrintWriter(System.out, true, charset);
@@ -124,7 +124,7 @@ public final class Pk extends RootCommand {
     return run(environment, Prompt.CONSOLE, out, err, args);
   }
 
-  /** Runs a command that may ask somebody, and returns its exit status. */
+  /** Runs a command with this prompt for questions to the user, and returns its exit status. */
   static int run(
       Map<String, String> environment,
       Prompt prompt,

@@ -135,7 +135,7 @@ public final class AccessCommand extends CommandGroup {
     public Integer call() throws Exception {
       Role wanted = role(role);
       try (ZooKeeperClusterClient client = connect(parent.pk)) {
-        // Before anybody is asked for a password in vain.
+        // Check the permission first, so that the user does not type a password in vain.
         client.access().roles();
         char[] password =
             user.contains(":")
@@ -210,7 +210,7 @@ public final class AccessCommand extends CommandGroup {
             + " that they have them."
       })
   static final class Protect implements Callable<Integer> {
-    /** How long a JVM may take to prove it. */
+    /** How long a JVM may take to prove its credentials. */
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     @Spec private CommandSpec spec;

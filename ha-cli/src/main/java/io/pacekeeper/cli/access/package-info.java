@@ -1,5 +1,5 @@
 /**
- * {@code pk access} and {@code pk host}: who may do what with the cluster, and which JVMs hold its
+ * {@code pk access} and {@code pk host}: manage the cluster's roles, and check which JVMs hold its
  * credentials.
  */
 @NullMarked

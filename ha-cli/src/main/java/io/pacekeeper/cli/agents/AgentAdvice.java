@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the agent on this host says of a resource: its parameters, timeouts and intervals. */
+/** The parameters, timeouts and intervals that an agent on this host advises for a resource. */
 record AgentAdvice(List<AgentMetadata.Action> actions) {
   /** Advises the defaults. */
   static final AgentAdvice NONE = new AgentAdvice(List.of());
@@ -37,7 +37,7 @@ record AgentAdvice(List<AgentMetadata.Action> actions) {
         : NONE;
   }
 
-  /** Returns the full name of a resource agent. Its type is enough if only one has that. */
+  /** Returns the full name of a resource agent. The type alone is enough if it is unique. */
   static String fullName(String name) {
     if (name.startsWith("systemd:")) {
       return name;
@@ -95,7 +95,10 @@ record AgentAdvice(List<AgentMetadata.Action> actions) {
         role);
   }
 
-  /** Returns a resource as a clone. Takes the settings that cannot be overrides out of the map. */
+  /**
+   * Returns a resource as a clone. Removes from the map the settings that cannot be stored as
+   * overrides.
+   */
   ResourceDefinition cloned(
       ResourceDefinition definition, boolean promotable, Map<String, String> settings) {
     boolean promotes = takeFlag(settings, "promotable") || promotable;
@@ -132,7 +135,7 @@ record AgentAdvice(List<AgentMetadata.Action> actions) {
         : result;
   }
 
-  /** Returns a resource with the monitors that these settings give an interval. */
+  /** Returns a resource with each monitor for which the settings have an interval. */
   ResourceDefinition monitored(ResourceDefinition definition, Map<String, String> settings) {
     ResourceDefinition result =
         settings.containsKey("op.monitor.interval")

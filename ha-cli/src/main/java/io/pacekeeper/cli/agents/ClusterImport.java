@@ -150,7 +150,7 @@ public final class ClusterImport implements Callable<Integer> {
         && report.probes().everything();
   }
 
-  /** Adds what was imported to what applications have declared. */
+  /** Merges the imported configuration into the one that applications have declared. */
   private static ConfigDocument merged(ClusterView view, ConfigDocument imported) {
     ConfigEdit edit = new ConfigEdit(ClusterLookup.config(view));
     Application made = edit.config().administered();

@@ -121,7 +121,7 @@ public final class DeviceCommand extends CommandGroup {
         throw ClusterLookup.unknown("device", id, new TreeSet<>(devices.keySet()));
       }
       for (FencingTopology topology : topologies) {
-        // A level without one of its power supplies would confirm a host that still runs.
+        // A level that lacks one of a host's power supplies would confirm a running host as dead.
         if (topology.levels().stream().anyMatch(level -> level.contains(id))) {
           throw new HaException(
               "%s is in a level of %2$s: change that first with pk fence device level %2$s"

@@ -116,7 +116,7 @@ public final class HostRun implements Callable<Integer> {
     return ExitStatus.DONE;
   }
 
-  /** Returns where to serve meters, or null if nobody asked for them. */
+  /** Returns the address on which to serve meters, or null if no option enables them. */
   private @Nullable InetSocketAddress metricsAddress() {
     if (metricsPort == null && metricsAddress == null) {
       return null;

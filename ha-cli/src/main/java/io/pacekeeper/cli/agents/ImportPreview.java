@@ -31,11 +31,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What runs where after an import, and what Pacemaker would do. Both begin with the nodes and
- * resources as the status of the CIB shows them.
+ * Compares the placement after an import with Pacemaker's. Both start from the state of the nodes
+ * and resources in the CIB's status.
  *
- * @param ours the places of each resource here
- * @param pacemakers the same under Pacemaker
+ * @param ours the nodes of each resource under Pacekeeper
+ * @param pacemakers the nodes of each resource under Pacemaker
  */
 record ImportPreview(
     SortedMap<String, List<String>> ours, SortedMap<String, List<String>> pacemakers) {

@@ -249,7 +249,7 @@ final class ImportedConstraints {
             LossPolicy.class,
             Objects.requireNonNullElse(
                 ticket.lossPolicy(), role == Role.PROMOTED ? "demote" : "stop"));
-    // Pacemaker stops what needs the ticket in any role.
+    // Pacemaker stops a resource that needs the ticket in every role, instead of demoting it.
     LossPolicy loss =
         policy == LossPolicy.DEMOTE && role != Role.PROMOTED ? LossPolicy.STOP : policy;
     for (WorkingResource resource : resources(id)) {

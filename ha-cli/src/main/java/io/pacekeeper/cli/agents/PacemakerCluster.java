@@ -23,11 +23,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A cluster of Pacemaker's while it is imported, and what the import has to say about it.
+ * A Pacemaker cluster that is being imported, with the findings of the import.
  *
  * @param decided the cluster after the policy engine has decided as Pacemaker does
- * @param differences what Pacekeeper does in another way
- * @param unsupported what is left out
+ * @param differences the things that Pacekeeper does differently
+ * @param unsupported the things that are left out
  */
 record PacemakerCluster(WorkingSet decided, Set<String> differences, Set<String> unsupported) {
   static PacemakerCluster of(PolicyInput input, Instant now) {
@@ -126,7 +126,7 @@ record PacemakerCluster(WorkingSet decided, Set<String> differences, Set<String>
         .toList();
   }
 
-  /** Returns the name of a resource in Pacekeeper, where a clone has that of its content. */
+  /** Returns the name of a resource in Pacekeeper, where a clone is named after its child. */
   static String name(WorkingResource resource) {
     return resource instanceof WorkingClone clone
         ? clone.definition().child().id()

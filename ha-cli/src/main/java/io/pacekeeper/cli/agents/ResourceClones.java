@@ -18,7 +18,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The commands that clone resources that administrators have made. */
+/** The commands that clone resources created by administrators. */
 public final class ResourceClones {
   private ResourceClones() {}
 
@@ -47,7 +47,10 @@ public final class ResourceClones {
         });
   }
 
-  /** Instances with other names or roles could not be told from the new ones. */
+  /**
+   * Throws if the resource may be active. Its instances would get other names or roles, so the old
+   * ones could not be matched with the new ones.
+   */
   private static void requireStopped(ClusterView view, String id) {
     if (view.status().resources().stream()
         .anyMatch(one -> one.id().equals(id) && !one.active().isEmpty())) {

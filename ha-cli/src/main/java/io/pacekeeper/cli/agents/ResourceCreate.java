@@ -67,12 +67,12 @@ public final class ResourceCreate implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ResourceWords said = ResourceWords.parse(words);
-    SortedMap<String, String> settings = new TreeMap<>(said.settings());
+    ResourceWords parsed = ResourceWords.parse(words);
+    SortedMap<String, String> settings = new TreeMap<>(parsed.settings());
     if (disabled) {
       settings.put("target-role", "Stopped");
     }
-    ResourceDefinition definition = CommandInput.checked(() -> definition(said, settings));
+    ResourceDefinition definition = CommandInput.checked(() -> definition(parsed, settings));
     return ConfigEdit.apply(
         spec,
         "created the resource " + id,
@@ -89,21 +89,21 @@ public final class ResourceCreate implements Callable<Integer> {
         });
   }
 
-  private ResourceDefinition definition(ResourceWords said, Map<String, String> settings) {
+  private ResourceDefinition definition(ResourceWords parsed, Map<String, String> settings) {
     String name = force && agent.startsWith("ocf:") ? agent : AgentAdvice.fullName(agent);
-    AgentDefinition external = AgentAdvice.changed(new AgentDefinition(name), said.parameters());
+    AgentDefinition external = AgentAdvice.changed(new AgentDefinition(name), parsed.parameters());
     if (!force) {
       AgentAdvice.check(external);
     }
     AgentAdvice advice = AgentAdvice.of(external);
     ResourceDefinition plain = advice.definition(id, external);
-    String cloning = said.cloning();
+    String cloning = parsed.cloning();
     return advice.monitored(
         cloning == null ? plain : advice.cloned(plain, cloning.equals("promotable"), settings));
   }
 
   /** Changes the parameters and settings of a resource that an administrator has made. */
-  public static int update(CommandSpec spec, String resource, ResourceWords said, boolean force) {
+  public static int update(CommandSpec spec, String resource, ResourceWords parsed, boolean force) {
     return ConfigEdit.apply(
         spec,
         "updated the resource " + resource,
@@ -112,14 +112,14 @@ public final class ResourceCreate implements Callable<Integer> {
               edit.administered(
                   ResourceTarget.of(view, resource).single("which has no parameters"));
           AgentDefinition external =
-              AgentAdvice.changed(Objects.requireNonNull(before.agent()), said.parameters());
-          if (!force && !said.parameters().isEmpty()) {
+              AgentAdvice.changed(Objects.requireNonNull(before.agent()), parsed.parameters());
+          if (!force && !parsed.parameters().isEmpty()) {
             AgentAdvice.check(external);
           }
           edit.put(
               AgentAdvice.NONE.monitored(
-                  DefinitionChanges.withAgent(before, external), said.settings()));
-          set(edit, before.id(), said.settings());
+                  DefinitionChanges.withAgent(before, external), parsed.settings()));
+          set(edit, before.id(), parsed.settings());
         });
   }
 

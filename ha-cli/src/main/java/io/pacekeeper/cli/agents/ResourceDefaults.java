@@ -49,7 +49,7 @@ public final class ResourceDefaults implements Callable<Integer> {
     return CommandInput.pairs(words.stream().dropWhile("update"::equals).toList());
   }
 
-  /** Refuses a default that no resource can have. */
+  /** Throws if a default is invalid for every kind of resource. */
   public static void check(Map<String, String> defaults) {
     ResourceDefinition sample =
         AgentAdvice.NONE.monitored(

@@ -69,8 +69,8 @@ public final class ResourceGroups extends CommandGroup {
   }
 
   /**
-   * Prepares a group for the loss of members. Its constraints are stored with its first member, so
-   * they pass to the next one. They go if no member is left.
+   * Prepares a group for the removal of members. Its constraints are stored with its first member,
+   * so they move to the next one, or are deleted if no member is left.
    */
   public static void leave(ConfigEdit edit, ResourceTarget group, Collection<String> leaving) {
     keepTickets(edit, group, leaving);

@@ -16,18 +16,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What follows the name of a resource in the words of pcs: {@code ip=10.0.0.1 op monitor
+ * The arguments that follow a resource's name, in the syntax of pcs: {@code ip=10.0.0.1 op monitor
  * interval=5s meta priority=1 clone clone-max=2}.
  *
  * @param parameters the parameters of the agent
- * @param settings meta attributes and limits of operations, named as overrides are
+ * @param settings meta attributes and limits of operations, under their names as overrides
  * @param cloning {@code clone}, {@code promotable}, or null
  */
 public record ResourceWords(
     SortedMap<String, String> parameters,
     SortedMap<String, String> settings,
     @Nullable String cloning) {
-  /** Reads the words. */
   public static ResourceWords parse(List<String> words) {
     Deque<String> left = new ArrayDeque<>(words);
     SortedMap<String, String> parameters = pairs(left);
@@ -61,7 +60,7 @@ public record ResourceWords(
     boolean promoted =
         role != null && CommandInput.value("role", role, ResourceWords::role) == Role.PROMOTED;
     if (!name.endsWith("monitor") && rest.getOrDefault("interval", "").matches("0s?")) {
-      rest.remove("interval"); // pcs writes this for what does not recur.
+      rest.remove("interval"); // pcs writes this for one-off operations.
     }
     SortedMap<String, String> settings = new TreeMap<>();
     rest.forEach(

@@ -1,4 +1,4 @@
-/** The commands that make resources and fencing devices of the agents on the hosts. */
+/** The commands that create resources and fencing devices from the agents on the hosts. */
 @NullMarked
 @ToolApi
 package io.pacekeeper.cli.agents;

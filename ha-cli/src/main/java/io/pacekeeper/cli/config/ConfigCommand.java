@@ -146,10 +146,10 @@ public final class ConfigCommand extends CommandGroup {
         description = "Shows what would change and what the cluster would do, and changes nothing.")
     private boolean dry;
 
-    /** Returns whether the file has to be made from the present configuration. */
+    /** Returns whether the file must be based on the current configuration. */
     abstract boolean requiresNewest();
 
-    /** Returns what is to be applied of the file, and prints what is not. */
+    /** Returns the part of the file that can be applied, and prints the rest. */
     ConfigFile possible(ConfigFile wanted, ClusterView view, PrintWriter out) {
       return wanted;
     }

@@ -39,12 +39,11 @@ import org.jspecify.annotations.Nullable;
  * code, constraints, and the version of the configuration that they were read from.
  *
  * @param cluster the cluster's name
- * @param version the store's transaction that wrote the configuration it was taken from; 0 if there
- *     was none
+ * @param version the store's transaction that wrote that configuration; 0 if there was none
  * @param properties the options that administrators have set, by Pacemaker's names
- * @param fromCode the other options that differ from their default. The file lists them among the
- *     properties, too, but they count as set only if somebody has edited their value there
- * @param resources what lies over the declarations, by resource and name
+ * @param fromCode the other options that differ from their default. The file also lists them among
+ *     the properties, but they count as set only if their value was edited there
+ * @param resources the overrides of the declarations, by resource and name
  * @param constraints location constraints, in their order
  */
 record ConfigFile(
@@ -74,7 +73,7 @@ record ConfigFile(
   /**
    * Reads a file.
    *
-   * @throws HaException if it cannot be read or understood, with the place
+   * @throws HaException if it is unreadable or invalid; the message locates the error
    */
   static ConfigFile read(Path path) {
     JsonNode json;
@@ -199,7 +198,7 @@ record ConfigFile(
     }
   }
 
-  /** Returns what is about these resources and nodes, and reports the rest. */
+  /** Returns a copy with only the entries for these resources and nodes, and reports the others. */
   ConfigFile of(Set<String> known, Set<String> nodes, Consumer<String> left) {
     SortedMap<String, SortedMap<String, String>> settings = new TreeMap<>(resources);
     for (String resource : resources.keySet()) {
@@ -222,7 +221,7 @@ record ConfigFile(
     return new ConfigFile(cluster, version, properties, fromCode, settings, locations);
   }
 
-  /** Returns it as JSON, to be edited. */
+  /** Returns the file's JSON, formatted for editing. */
   String toJson() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("cluster", cluster);
@@ -258,7 +257,7 @@ record ConfigFile(
     return DisplayText.json(json);
   }
 
-  /** Returns everything that it says, a line each, by what it is about. */
+  /** Returns the value of each setting as one line, keyed by a description of the setting. */
   SortedMap<String, String> lines() {
     SortedMap<String, String> lines = new TreeMap<>();
     properties.forEach((name, value) -> lines.put("property " + name, value));

@@ -32,15 +32,15 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The commands that add orders and colocations, in the words of pcs. */
+/** The commands that add orders and colocations, in the syntax of pcs. */
 final class ConstraintAdd {
   private ConstraintAdd() {}
 
   /**
-   * What was typed: two sides with a word between them, and settings.
+   * The parsed arguments: two sides with a keyword between them, and settings.
    *
-   * @param left the words before it
-   * @param right the words after it
+   * @param left the words before the keyword
+   * @param right the words after the keyword
    * @param settings the settings, by name
    */
   private record Phrase(List<String> left, List<String> right, SortedMap<String, String> settings) {
@@ -107,18 +107,18 @@ final class ConstraintAdd {
     }
 
     static int add(CommandSpec spec, List<String> words) {
-      Phrase said = Phrase.of(spec, words, "then", List.of("kind", "symmetrical", "id"));
-      String action = Phrase.before(said.left(), "start");
+      Phrase phrase = Phrase.of(spec, words, "then", List.of("kind", "symmetrical", "id"));
+      String action = Phrase.before(phrase.left(), "start");
       if (!List.of("start", "promote").contains(action)
-          || !Phrase.before(said.right(), "start").equals("start")
-          || said.right().size() > 2) {
+          || !Phrase.before(phrase.right(), "start").equals("start")
+          || phrase.right().size() > 2) {
         throw refusal(spec, "the first resource can start or promote, and the second start");
       }
-      String first = Phrase.last(said.left());
-      String then = Phrase.last(said.right());
+      String first = Phrase.last(phrase.left());
+      String then = Phrase.last(phrase.right());
       OrderKind kind =
           CommandInput.checked(
-              () -> AttributeValue.word(OrderKind.class, said.setting("kind", "mandatory")));
+              () -> AttributeValue.word(OrderKind.class, phrase.setting("kind", "mandatory")));
       String symmetrical = String.valueOf(kind != OrderKind.SERIALIZE);
       OrderConstraint order =
           CommandInput.checked(
@@ -126,10 +126,10 @@ final class ConstraintAdd {
                   new OrderConstraint(
                       first,
                       kind,
-                      AttributeValue.flag(said.setting("symmetrical", symmetrical)),
+                      AttributeValue.flag(phrase.setting("symmetrical", symmetrical)),
                       action.equals("promote") ? Role.PROMOTED : Role.STARTED));
       String id = "order-%s-%s-%s".formatted(first, then, AttributeValue.wordOf(kind));
-      put(spec, then, first, said.setting("id", id), new AddedConstraint(order, null));
+      put(spec, then, first, phrase.setting("id", id), new AddedConstraint(order, null));
       spec.commandLine().getOut().println(ConstraintEntry.describe(then, order));
       return ExitStatus.DONE;
     }
@@ -156,16 +156,16 @@ final class ConstraintAdd {
 
     @Override
     public Integer call() {
-      Phrase said = Phrase.of(spec, words, "with", List.of("score", "id"));
-      List<String> right = new ArrayList<>(said.right());
-      String score = said.setting("score", "INFINITY");
+      Phrase phrase = Phrase.of(spec, words, "with", List.of("score", "id"));
+      List<String> right = new ArrayList<>(phrase.right());
+      String score = phrase.setting("score", "INFINITY");
       if (right.size() > 1 && Phrase.last(right).matches("[+-]?(\\d+|INFINITY)")) {
         score = right.remove(right.size() - 1);
       }
       if (right.size() > 2) {
         throw refusal(spec, "unexpected argument '" + Phrase.last(right) + "'");
       }
-      String of = Phrase.last(said.left());
+      String of = Phrase.last(phrase.left());
       String with = Phrase.last(right);
       String wanted = score;
       ColocationConstraint colocation =
@@ -174,10 +174,10 @@ final class ConstraintAdd {
                   new ColocationConstraint(
                       with,
                       AttributeValue.score(wanted),
-                      AttributeValue.word(Role.class, Phrase.before(said.left(), "started")),
+                      AttributeValue.word(Role.class, Phrase.before(phrase.left(), "started")),
                       AttributeValue.word(Role.class, Phrase.before(right, "started"))));
       String id = "colocation-%s-%s-%s".formatted(of, with, Score.format(colocation.score()));
-      put(spec, of, with, said.setting("id", id), new AddedConstraint(null, colocation));
+      put(spec, of, with, phrase.setting("id", id), new AddedConstraint(null, colocation));
       spec.commandLine().getOut().println(ConstraintEntry.describe(of, colocation));
       return ExitStatus.DONE;
     }
@@ -192,7 +192,7 @@ final class ConstraintAdd {
       ClusterView view = client.view();
       ResourceTarget target = ResourceTarget.of(view, of);
       ResourceTarget whole = target.whole(view);
-      // A clone may have been named as in pcs.
+      // Use the real name, because the user may have named a clone as pcs does.
       String value = added.format().replaceFirst(" \\S+", " " + ResourceTarget.of(view, on).name());
       if (whole.ids().stream().anyMatch(ResourceTarget.of(view, on).ids()::contains)) {
         throw new HaException(
@@ -202,7 +202,7 @@ final class ConstraintAdd {
                     .formatted(of, on, whole.name()));
       }
       ConstraintEntry.requireNew(view, id, null);
-      // Nodes of every version keep what is said of a group's first member.
+      // Store it on the group's first member, where nodes of every version preserve it.
       String resource = target.first().id();
       SortedMap<String, String> override = new TreeMap<>();
       override.put(AddedConstraint.PREFIX + id, value);

@@ -56,7 +56,7 @@ public final class ConstraintCommand extends CommandGroup {
     return pk.connect();
   }
 
-  /** Returns a constraint in the words of pcs. */
+  /** Returns a constraint in the syntax of pcs. */
   static String describe(String resource, LocationConstraint location) {
     String score = Score.format(Math.abs(location.score()));
     String verb = location.score() < 0 ? "avoids" : "prefers";
@@ -157,11 +157,11 @@ public final class ConstraintCommand extends CommandGroup {
 
     @Override
     public Integer call() {
-      // What is not possible is said before anybody is asked for anything.
+      // Validate the arguments before connecting, which may prompt for credentials.
       location(id, Instant.now());
       try (ClusterClient client = parent.parent.pk.connectToUpToDate()) {
         ClusterView view = client.view();
-        // Nodes of every version heed the constraint of a group's first member.
+        // Constrain the group's first member, which nodes of every version understand.
         String of = ResourceTarget.of(view, resource).first().id();
         ResourceLocation location = location(of, Instant.now());
         ClusterLookup.requireNode(view, node);
@@ -185,7 +185,7 @@ public final class ConstraintCommand extends CommandGroup {
     private ConfigDocument with(ConfigDocument before, ResourceLocation location) {
       for (ResourceLocation other : before.constraints()) {
         if (other.id().equals(id)) {
-          // Equal is what a try has written that had no answer: then there is nothing to change.
+          // An equal constraint comes from an earlier attempt whose answer was lost.
           if (other.equals(location)) {
             return before;
           }

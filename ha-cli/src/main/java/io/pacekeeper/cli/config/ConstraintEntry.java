@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param source where it comes from: {@code code}, {@code administrator} or {@code move}
  * @param application the application whose code declares it, or null
  * @param until when it ends, or null for never
- * @param text the constraint in the words of pcs
+ * @param text the constraint in the syntax of pcs
  * @param json its fields
  */
 record ConstraintEntry(
@@ -45,7 +45,6 @@ record ConstraintEntry(
     @Nullable Instant until,
     String text,
     ObjectNode json) {
-  /** What a constraint is about. */
   enum Kind {
     LOCATION("Location"),
     COLOCATION("Colocation"),
@@ -111,7 +110,7 @@ record ConstraintEntry(
         return colocation(resource, colocation, id, ADMINISTRATOR, null);
       }
     } catch (IllegalArgumentException unreadable) {
-      // A newer version may have written it: it is shown as it is, and can be removed.
+      // A newer version may have written it. Show its raw text, so that it can be removed.
     }
     return new ConstraintEntry(
         Kind.ORDER,
@@ -252,7 +251,6 @@ record ConstraintEntry(
     return "%s (%s%s)".formatted(text, origin, ends);
   }
 
-  /** Returns all of it as JSON. */
   ObjectNode toJson() {
     ObjectNode all = JsonNodeFactory.instance.objectNode();
     all.put("kind", AttributeValue.wordOf(kind)).put("id", id).put("resource", resource);
@@ -261,7 +259,9 @@ record ConstraintEntry(
     return all.put("source", source).put("application", application);
   }
 
-  /** Throws if another constraint has this id; what an unanswered try has written is the same. */
+  /**
+   * Throws if the id is taken, unless by an equal constraint from an attempt whose answer was lost.
+   */
   static void requireNew(ClusterView view, String id, @Nullable ResourceLocation same) {
     boolean taken =
         of(view).stream().anyMatch(one -> id.equals(one.id()))

@@ -40,7 +40,7 @@ final class ConstraintForms {
           spec.commandLine(),
           "expected add, remove, or a resource with prefers NODE, avoids NODE or rule EXPRESSION");
     }
-    Map<String, String> said = CommandInput.pairs(settings);
+    Map<String, String> values = CommandInput.pairs(settings);
     return ConfigEdit.apply(
         spec,
         "added the location " + String.join(" ", words),
@@ -49,12 +49,12 @@ final class ConstraintForms {
           Role role =
               CommandInput.value(
                   "role",
-                  said.getOrDefault("role", "started"),
+                  values.getOrDefault("role", "started"),
                   word -> AttributeValue.word(Role.class, word));
           if (role != Role.STARTED && !target.isPromotable()) {
             throw new HaException(words.get(0) + " is not promotable: leave the role out");
           }
-          String score = said.getOrDefault("score", "INFINITY");
+          String score = values.getOrDefault("score", "INFINITY");
           if (words.get(1).equals("rule")) {
             Rule rule = Rule.parse(String.join(" ", rest));
             add(edit, view, target.id(), new LocationConstraint(null, rule, score(score), role));

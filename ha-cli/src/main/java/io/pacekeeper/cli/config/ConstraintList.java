@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
         "Shows locations, colocations and orders from code, from administrators, and from moves and"
             + " bans.")
 final class ConstraintList implements Callable<Integer> {
-  /** Grows if a field of the JSON changes its name or meaning. */
+  /** Increment this if a JSON field changes its name or meaning. */
   private static final int SCHEMA = 1;
 
   @Spec private CommandSpec spec;

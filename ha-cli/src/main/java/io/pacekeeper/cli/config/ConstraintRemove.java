@@ -23,7 +23,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code pk constraint remove}, and the same for one kind of constraints. */
+/** {@code pk constraint remove}, and the {@code remove} command of each kind of constraint. */
 @Command(
     name = "remove",
     aliases = "delete",

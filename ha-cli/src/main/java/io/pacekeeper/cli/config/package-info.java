@@ -1,6 +1,6 @@
 /**
- * {@code pk config}, {@code pk property} and {@code pk constraint}: what the cluster is configured
- * to run, and how.
+ * {@code pk config}, {@code pk property} and {@code pk constraint}: show and change the
+ * configuration.
  */
 @NullMarked
 @ToolApi

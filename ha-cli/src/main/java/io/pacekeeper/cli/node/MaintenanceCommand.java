@@ -15,7 +15,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** {@code pk maintenance}: maintenance of the whole cluster, for as long as anybody wants it. */
+/**
+ * {@code pk maintenance}: maintenance of the whole cluster, which lasts while any owner claims it.
+ */
 @Command(
     name = "maintenance",
     description = "Puts the whole cluster in maintenance, and ends that.",

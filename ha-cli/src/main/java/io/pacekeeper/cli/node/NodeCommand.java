@@ -60,7 +60,7 @@ public final class NodeCommand extends CommandGroup {
       this.state = state;
     }
 
-    /** Returns how long to wait until nothing runs on the nodes, or null for not at all. */
+    /** Returns how long to wait until nothing runs on the nodes, or null not to wait. */
     @Nullable String timeout() {
       return null;
     }
@@ -97,7 +97,7 @@ public final class NodeCommand extends CommandGroup {
           try {
             new VerbRunner(spec).run(client, options.verb(state, List.of(node)));
           } catch (ChangeRefusedException e) {
-            // The others are released all the same.
+            // Continue with the other nodes.
             spec.commandLine().getErr().println("pk: " + e.getMessage());
             status = ExitStatus.FAILED;
           }

@@ -9,14 +9,14 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 
-/** Says where a resource is active, since when, and why it was started there. */
+/** Describes where a resource is active, since when, and why it was started there. */
 final class ActivationLines {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss zzz", Locale.ROOT);
 
   private ActivationLines() {}
 
-  /** Returns a line for each place where it is active for certain. */
+  /** Returns a line for each node on which the resource is confirmed to be active. */
   static List<String> of(ClusterStatus status, String resource) {
     return status.resources().stream()
         .filter(one -> one.id().equals(resource))

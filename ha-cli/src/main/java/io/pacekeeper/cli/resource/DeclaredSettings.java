@@ -20,7 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 
 /**
- * The settings of a resource as they hold, and where each comes from.
+ * The effective settings of a resource, and the source of each.
  *
  * @param attributes the meta attributes, with the names of {@code pk resource meta}
  * @param operations the operations
@@ -40,8 +40,8 @@ record DeclaredSettings(List<Setting> attributes, List<Operation> operations) {
    *
    * @param name its name
    * @param value its value
-   * @param source where that comes from
-   * @param isDefault whether it is what a resource has that says nothing
+   * @param source where the value comes from
+   * @param isDefault whether the value is the default
    */
   record Setting(String name, String value, String source, boolean isDefault) {}
 
@@ -49,7 +49,7 @@ record DeclaredSettings(List<Setting> attributes, List<Operation> operations) {
    * One operation.
    *
    * @param name its name, as in {@code pk resource update}
-   * @param limits its interval, timeout and what follows a failure, by name
+   * @param limits its interval, timeout and on-fail, by name
    * @param overridden which of them an administrator has set
    */
   record Operation(String name, Map<String, String> limits, Set<String> overridden) {}
@@ -57,9 +57,9 @@ record DeclaredSettings(List<Setting> attributes, List<Operation> operations) {
   /**
    * Returns the settings of a resource.
    *
-   * @param declared what its code declares
-   * @param effective what holds
-   * @param overrides what administrators have set, by name
+   * @param declared the definition from code
+   * @param effective the definition in force
+   * @param overrides the settings of administrators, by name
    */
   static DeclaredSettings of(
       ResourceDefinition declared,
@@ -83,14 +83,14 @@ record DeclaredSettings(List<Setting> attributes, List<Operation> operations) {
     return new DeclaredSettings(attributes, operations(effective, overrides));
   }
 
-  /** A request to stop a resource, or to leave it alone, wins over the setting. */
+  /** Returns whether a request to stop or maintain the resource has overruled the setting. */
   private static boolean isRequested(
       String name, String value, SortedMap<String, String> overrides) {
-    String said = overrides.getOrDefault(name, "").toLowerCase(Locale.ROOT);
-    return (name.equals("target-role") && value.equals("stopped") && !said.equals("stopped"))
+    String override = overrides.getOrDefault(name, "").toLowerCase(Locale.ROOT);
+    return (name.equals("target-role") && value.equals("stopped") && !override.equals("stopped"))
         || (name.equals("maintenance")
             && value.equals("true")
-            && Set.of("false", "off", "no", "n", "0").contains(said));
+            && Set.of("false", "off", "no", "n", "0").contains(override));
   }
 
   private static Map<String, String> attributes(ResourceDefinition of) {

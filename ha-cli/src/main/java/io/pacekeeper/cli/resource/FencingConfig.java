@@ -19,7 +19,7 @@ import java.util.Map;
  * @param kind {@code device} or {@code topology}
  * @param id the id of the device, or the nodes of the topology
  * @param application the application whose code declares it
- * @param settings its settings, by name; with where they come from if that is not the code
+ * @param settings its settings, by name; a value that does not come from code names its source
  */
 record FencingConfig(String kind, String id, String application, Map<String, String> settings) {
   private static final String PROPERTY = " (from the property stonith-timeout)";

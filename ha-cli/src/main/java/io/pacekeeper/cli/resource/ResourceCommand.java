@@ -163,7 +163,10 @@ public final class ResourceCommand extends CommandGroup {
       return ExitStatus.DONE;
     }
 
-    /** Returns what is to be explained, or null if nothing is declared or it cannot be read. */
+    /**
+     * Returns the resource or group to explain, or null if the configuration is empty or
+     * unreadable.
+     */
     private @Nullable ResourceTarget target(ClusterView view) {
       return view.cib().resources().isEmpty() ? null : ResourceTarget.of(view, resource);
     }

@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
       "What is not marked comes from code; pk constraint list --full shows constraints."
     })
 final class ResourceConfig implements Callable<Integer> {
-  /** Grows if a field of the JSON changes its name or meaning. */
+  /** Increment this if a JSON field changes its name or meaning. */
   private static final int SCHEMA = 1;
 
   @Spec private CommandSpec spec;
@@ -136,7 +136,7 @@ final class ResourceConfig implements Callable<Integer> {
         config.overrides().getOrDefault(effective.id(), new TreeMap<>()));
   }
 
-  /** Returns the application whose declaration holds: the first by name. */
+  /** Returns the application whose declaration applies: the first by name. */
   private static String application(ConfigDocument config, String resource) {
     return config.applications().entrySet().stream()
         .filter(one -> one.getValue().resources().containsKey(resource))

@@ -77,7 +77,7 @@ final class ResourceDelete implements Callable<Integer> {
           spec,
           "stopping " + names,
           (edit, now) -> {
-            // Nothing is stopped that could not be deleted afterwards.
+            // Try the deletion first, so that nothing is stopped that cannot be deleted.
             ConfigEdit trial = new ConfigEdit(edit.config());
             delete(trial, now, ids);
             ConfigChecks.withoutNewWarnings(edit.config(), trial.config());
@@ -106,7 +106,7 @@ final class ResourceDelete implements Callable<Integer> {
     return ExitStatus.DONE;
   }
 
-  /** The wait for the stop of a resource that the cluster leaves alone could only time out. */
+  /** Throws if the cluster would not stop a resource, because the wait could only time out. */
   private static void requireStoppable(ClusterView view, List<String> ids) {
     SortedMap<String, ResourceDefinition> stopped = new TreeMap<>(view.cib().resources());
     stopped.replaceAll(
@@ -123,7 +123,10 @@ final class ResourceDelete implements Callable<Integer> {
     }
   }
 
-  /** A probe that fails may do so for ever, and deleting a resource is one way to end that. */
+  /**
+   * Returns whether a resource has stopped. A failed probe counts as stopped: it may fail forever,
+   * and deleting the resource is one way to end that.
+   */
   private static boolean isEnded(ClusterView view, String id) {
     return Activities.of(view, id).stream()
         .allMatch(
@@ -135,7 +138,10 @@ final class ResourceDelete implements Callable<Integer> {
             });
   }
 
-  /** What the cluster has started is no typing error: nothing would stop it after the deletion. */
+  /**
+   * Throws if the cluster once started the resource and may have left it running. Its probe then
+   * does not fail because of a typing error, and nothing would stop it after the deletion.
+   */
   private static void requireNotLeftRunning(ClusterView view, String id) {
     for (NodeState node : view.cib().nodes().values()) {
       Failure probe = FailedProbes.find(node.resources(), id);

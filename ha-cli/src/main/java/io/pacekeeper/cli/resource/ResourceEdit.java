@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
 public final class ResourceEdit {
   private ResourceEdit() {}
 
-  /** Changes some of what lies over a declaration, an empty value taking it back; then shows it. */
+  /** Changes overrides of a resource, and shows them. An empty value removes one. */
   private static int change(
       ResourceCommand parent,
       CommandSpec command,
@@ -85,8 +85,8 @@ public final class ResourceEdit {
     wanted.forEach(
         (name, value) -> {
           try {
-            // A name is checked even if it is only taken back.
-            Overrides.apply(definition, name, value.isEmpty() ? current(name) : value);
+            // A name is checked even if its value is only removed.
+            Overrides.apply(definition, name, value.isEmpty() ? sampleValue(name) : value);
           } catch (IllegalArgumentException e) {
             throw new HaException(
                 "%s: invalid setting %s=%s: %s"
@@ -96,8 +96,8 @@ public final class ResourceEdit {
         });
   }
 
-  /** Returns a value that an attribute of this name can have. */
-  private static String current(String name) {
+  /** Returns a valid sample value for an attribute. */
+  private static String sampleValue(String name) {
     return switch (name) {
       case "target-role" -> "Started";
       case "multiple-active" -> "block";
@@ -304,13 +304,13 @@ public final class ResourceEdit {
         words.add(operation);
       }
       words.addAll(values);
-      ResourceWords said = ResourceWords.parse(words);
-      if (said.cloning() != null) {
-        throw new HaException("update does not clone: use pk resource " + said.cloning());
+      ResourceWords parsed = ResourceWords.parse(words);
+      if (parsed.cloning() != null) {
+        throw new HaException("update does not clone: use pk resource " + parsed.cloning());
       }
-      return said.parameters().isEmpty() && !isAdministered()
-          ? change(parent, spec, resource, said.settings())
-          : ResourceCreate.update(spec, resource, said, force);
+      return parsed.parameters().isEmpty() && !isAdministered()
+          ? change(parent, spec, resource, parsed.settings())
+          : ResourceCreate.update(spec, resource, parsed, force);
     }
 
     private boolean isAdministered() {

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** {@code pk resource forget}: removes the declaration of what no code is left for. */
+/** {@code pk resource forget}: removes resources that no node has code for any more. */
 @Command(
     name = "forget",
     sortOptions = false,
@@ -42,11 +42,11 @@ final class ResourceForget implements Callable<Integer> {
   public Integer call() {
     try (ClusterClient client = parent.connectToAny()) {
       ClusterView view = client.view();
-      // All of them are unused before anything is changed.
+      // Check that all of them are unused before changing anything.
       ClusterLookup.config(view);
       resources.forEach(resource -> requireUnused(view, resource));
       for (String resource : resources) {
-        // No error, because the cluster may have been faster than a script.
+        // This is no error, because the cluster may have dropped the resource before a script does.
         String result = forget(client, resource) ? " is forgotten" : " is not in the cluster";
         spec.commandLine().getOut().println(resource + result);
       }

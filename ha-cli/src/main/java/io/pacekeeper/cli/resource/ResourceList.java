@@ -58,7 +58,7 @@ final class ResourceList implements Callable<Integer> {
     return ExitStatus.DONE;
   }
 
-  /** Returns what is named; if nothing is, every group, and every resource that is in none. */
+  /** Returns the named targets, or by default all groups and all ungrouped resources. */
   static List<ResourceTarget> targets(ClusterView view, @Nullable List<String> named) {
     Set<String> names = new LinkedHashSet<>();
     if (named != null) {

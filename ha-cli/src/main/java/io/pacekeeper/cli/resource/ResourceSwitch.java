@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The commands that stop resources, start them, and have them left alone. */
+/** The commands that stop and start resources, and put them in maintenance. */
 final class ResourceSwitch {
   private ResourceSwitch() {}
 

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Who wants something, why, and for how long. */
+/** The options of a claim: its owner, reason and duration. */
 public final class ClaimOptions {
   @Option(
       names = "--owner",

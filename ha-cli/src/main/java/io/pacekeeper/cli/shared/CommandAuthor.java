@@ -4,7 +4,7 @@ import io.pacekeeper.core.document.ChangeNote;
 import java.time.Instant;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Who runs this command, for the note that is stored with each change. */
+/** Identifies the user who runs this command, for the note that is stored with each change. */
 public final class CommandAuthor {
   private CommandAuthor() {}
 
@@ -17,7 +17,7 @@ public final class CommandAuthor {
    * Returns the note of a change.
    *
    * @param command the command that makes it
-   * @param what what it changes, in a few words
+   * @param what a short description of the change
    */
   public static ChangeNote note(CommandSpec command, String what) {
     return new ChangeNote(name(), command.qualifiedName(), Instant.now(), LocalHost.name(), what);

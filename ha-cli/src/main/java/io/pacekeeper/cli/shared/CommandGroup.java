@@ -8,9 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/**
- * A command that does nothing itself: one of its subcommands has to be named, or is the default.
- */
+/** A command that only groups subcommands. It runs the one that is named, or its default. */
 public abstract class CommandGroup implements Callable<Integer> {
   private final @Nullable String byDefault;
 
@@ -23,7 +21,7 @@ public abstract class CommandGroup implements Callable<Integer> {
   /**
    * Creates a group.
    *
-   * @param byDefault the subcommand that runs if none is named, or null for a complaint
+   * @param byDefault the subcommand that runs if none is named, or null to require one
    */
   protected CommandGroup(@Nullable String byDefault) {
     this.byDefault = byDefault;
@@ -32,11 +30,11 @@ public abstract class CommandGroup implements Callable<Integer> {
   @Override
   public final Integer call() throws Exception {
     CommandLine shown = byDefault == null ? null : spec.subcommands().get(byDefault);
-    // Parsing its arguments, of which there are none, would forget the options of this command.
+    // Call it directly: parsing its empty arguments would reset the options of this command.
     if (shown != null && shown.getCommand() instanceof Callable<?> command) {
       return (Integer) command.call();
     }
-    // An alias stands for the same command once more.
+    // Aliases would list a command twice.
     List<String> commands =
         spec.subcommands().values().stream().map(CommandLine::getCommandName).distinct().toList();
     throw new ParameterException(

@@ -38,9 +38,9 @@ public final class CommandInput {
   }
 
   /**
-   * Returns the values of texts such as {@code name=value}, by name.
+   * Parses {@code name=value} arguments into a map.
    *
-   * @throws HaException if one has another form, or a name is there twice
+   * @throws HaException if an argument has another form, or a name occurs twice
    */
   public static SortedMap<String, String> pairs(List<String> texts) {
     SortedMap<String, String> pairs = new TreeMap<>();
@@ -71,7 +71,7 @@ public final class CommandInput {
     }
   }
 
-  /** Reads the value of a setting, and names both if that fails. */
+  /** Parses the value of a setting. An error names both the setting and the value. */
   public static <T> T value(String name, String text, Function<String, T> parser) {
     try {
       return parser.apply(text);

@@ -40,7 +40,7 @@ public final class ConfigEdit {
   /**
    * Changes the configuration of a command's cluster.
    *
-   * @param what what changes, for the history and the output; must not contain passwords
+   * @param what describes the change for the history and the output; must not contain passwords
    */
   public static int apply(
       CommandSpec spec, String what, BiConsumer<ConfigEdit, ClusterView> change) {
@@ -74,7 +74,7 @@ public final class ConfigEdit {
     config = change.apply(config);
   }
 
-  /** Returns a resource that an administrator has made, and refuses any other. */
+  /** Returns a resource that an administrator has created, and throws for any other. */
   public ResourceDefinition administered(String id) {
     ResourceDefinition definition = config.administered().resources().get(id);
     if (definition == null) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads credentials and passwords from a file, the environment or the terminal. Never from an
- * argument, which everybody on the host can read.
+ * argument, which all users of the host can read.
  */
 public final class CredentialSource {
   private static final String NEW_PASSWORD = "PACEKEEPER_NEW_PASSWORD";
@@ -28,9 +28,9 @@ public final class CredentialSource {
   /**
    * Returns the credentials, or null if there are none.
    *
-   * @param file a file that was named, or null
+   * @param file the credentials file from the command line, or null
    * @param ask whether to ask at the terminal
-   * @throws HaException if it cannot be read, or nobody answers
+   * @throws HaException if the credentials cannot be read, or there is no terminal to ask at
    */
   @Nullable Credentials credentials(@Nullable String file, boolean ask) {
     String named = file == null ? environment.get(Credentials.FILE_VARIABLE) : file;
@@ -68,9 +68,9 @@ public final class CredentialSource {
    * Returns a new password.
    *
    * @param user the user who gets it
-   * @param file a file that was named and has it, alone or after the user and a colon, so that the
-   *     same file can be a credentials file; or null
-   * @throws HaException if it cannot be read, or nobody answers
+   * @param file a file with the password, or null. It may hold {@code user:password}, so that it
+   *     can also serve as a credentials file
+   * @throws HaException if the password cannot be read, or there is no terminal to ask at
    */
   public char[] newPassword(String user, @Nullable String file) {
     String text = file == null ? environment.get(NEW_PASSWORD) : read("password", file).strip();

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Values as all commands show them. */
+/** Formats values consistently for all commands. */
 public final class DisplayText {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -33,7 +33,7 @@ public final class DisplayText {
         .collect(Collectors.joining(" "));
   }
 
-  /** Returns a JSON tree on as many lines as are readable. */
+  /** Returns a JSON tree, pretty-printed. */
   public static String json(JsonNode json) {
     try {
       return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(json);

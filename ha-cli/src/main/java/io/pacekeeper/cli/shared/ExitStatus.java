@@ -2,7 +2,7 @@ package io.pacekeeper.cli.shared;
 
 /** The exit statuses that all commands have in common. */
 public final class ExitStatus {
-  /** The command did what was asked for. */
+  /** The command succeeded. */
   public static final int DONE = 0;
 
   /** The command was understood and could not be carried out. */

@@ -12,13 +12,13 @@ import io.pacekeeper.core.admin.ClusterLookup;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What an explanation looks like that is not shown as it is: of one node only, as JSON. */
+/** Restricts an explanation to one node, and formats it as JSON. */
 public final class ExplanationOutput {
   private static final int SCHEMA = 1;
 
   private ExplanationOutput() {}
 
-  /** Returns what an explanation says of one node; null: of all. */
+  /** Returns the part of an explanation about one node, or all of it if the node is null. */
   public static Explanation on(Explanation all, @Nullable String node) {
     if (node == null) {
       return all;

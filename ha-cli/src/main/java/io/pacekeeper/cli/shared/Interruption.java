@@ -4,8 +4,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ctrl-C or SIGTERM during a command that takes back what it has begun. The JVM does not end before
- * the command has done that and reported it, or after ten seconds.
+ * Handles Ctrl-C or SIGTERM during a command that undoes its unfinished work. The JVM waits up to
+ * ten seconds for the command to do that and report it.
  */
 public final class Interruption implements AutoCloseable {
   private static final int TIMEOUT_SECONDS = 10;
@@ -16,7 +16,7 @@ public final class Interruption implements AutoCloseable {
   private final Thread command = Thread.currentThread();
   private final Thread hook = new Thread(this::interrupt, "pk-interruption");
 
-  /** Protects what the calling thread does until this is closed. */
+  /** Protects the calling thread's work until this is closed. */
   public Interruption() {
     Runtime.getRuntime().addShutdownHook(hook);
   }

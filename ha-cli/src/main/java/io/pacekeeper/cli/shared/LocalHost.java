@@ -4,7 +4,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
 
-/** The name of the host on which the command runs, as the nodes on it give it. */
+/** Finds the name of this host, in the way that nodes do. */
 public final class LocalHost {
   private LocalHost() {}
 

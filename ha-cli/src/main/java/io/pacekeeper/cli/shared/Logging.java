@@ -3,8 +3,8 @@ package io.pacekeeper.cli.shared;
 import java.nio.file.Path;
 
 /**
- * What becomes of the log: nothing, because a command says itself what there is to say, unless it
- * is asked for. Takes effect only before the first logger is made.
+ * Configures logging. It is off by default, because commands print their own messages. These
+ * methods take effect only before the first logger is created.
  */
 public final class Logging {
   private static final String CONFIGURATION = "logback.configurationFile";

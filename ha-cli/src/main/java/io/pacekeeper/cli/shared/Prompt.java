@@ -3,7 +3,7 @@ package io.pacekeeper.cli.shared;
 import java.io.Console;
 import org.jspecify.annotations.Nullable;
 
-/** Whoever sits at the terminal and can be asked. */
+/** Asks questions of the user at the terminal. */
 public interface Prompt {
   /** The terminal that this JVM was started at. */
   Prompt CONSOLE =
@@ -21,13 +21,13 @@ public interface Prompt {
         }
       };
 
-  /** Returns what was answered, or null if nobody is there. */
+  /** Returns the answer, or null if there is no terminal. */
   @Nullable String line(String question);
 
-  /** Returns what was answered without being shown, or null if nobody is there. */
+  /** Reads an answer without echoing it. Returns null if there is no terminal. */
   char @Nullable [] password(String question);
 
-  /** Returns the console if somebody sits there: before Java 22 there is none otherwise. */
+  /** Returns the console if it is a terminal, else null. Before Java 22, every console is one. */
   private static @Nullable Console terminal() {
     @SuppressWarnings("SystemConsoleNull")
     Console console = System.console();

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Whose claims end. */
+/** The options that select whose claims end. */
 public final class ReleaseOptions {
   @Option(
       names = "--owner",

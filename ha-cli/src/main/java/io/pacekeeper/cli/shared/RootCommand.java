@@ -120,9 +120,9 @@ public abstract class RootCommand extends CommandGroup {
   }
 
   /**
-   * Connects to a cluster that may not exist yet, and creates its place in ZooKeeper.
+   * Connects to a cluster, and prepares the store for it if it does not exist yet.
    *
-   * @param name the cluster's name, whatever the environment says
+   * @param name the cluster's name, which overrides the environment
    */
   public ClusterClient connectToNew(String name) {
     if (cluster != null && !cluster.equals(name)) {

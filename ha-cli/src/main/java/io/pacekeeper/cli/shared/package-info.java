@@ -1,6 +1,6 @@
 /**
- * What the commands of several packages use: the connection to a cluster, credentials, claims, and
- * looking things up by name.
+ * The parts that commands of several packages share: the connection to a cluster, credentials,
+ * claims, and lookups by name.
  */
 @NullMarked
 @ToolApi

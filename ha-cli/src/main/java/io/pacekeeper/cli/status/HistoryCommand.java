@@ -85,7 +85,7 @@ public final class HistoryCommand implements Callable<Integer> {
     }
   }
 
-  /** Returns since when, which is said as a time or as how long ago that is. */
+  /** Parses {@code --since}, which is a time or a duration before now. */
   private static Instant from(String since, Instant now) {
     try {
       return Instant.parse(since);
@@ -102,7 +102,7 @@ public final class HistoryCommand implements Callable<Integer> {
     }
   }
 
-  /** What is gone may be in the history all the same; but of a typing error one hears. */
+  /** Throws for a name that is in neither the cluster nor its history, to catch typing errors. */
   private void requireKnown(ClusterView view, ClusterHistory history) {
     if (node != null && history.events().stream().noneMatch(event -> event.isAboutNode(node))) {
       requireKnown("node", node, view.status().nodes().stream().map(one -> one.name()).toList());

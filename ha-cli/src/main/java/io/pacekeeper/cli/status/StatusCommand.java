@@ -32,16 +32,16 @@ import picocli.CommandLine.Spec;
           + " DC); 1 the status could not be read."
     })
 public final class StatusCommand implements Callable<Integer> {
-  /** The exit status where something needs to be looked at. */
+  /** The exit status if something needs attention. */
   public static final int DEGRADED = 3;
 
-  /** The exit status where something that is to be active is not. */
+  /** The exit status if a resource that should be active is not, or there is no DC. */
   public static final int CLUSTER_FAILED = 4;
 
-  /** Set by the script if a terminal is written to; the JVM itself cannot tell before 22. */
+  /** Set by the launcher script if the output is a terminal. Before Java 22 the JVM cannot tell. */
   private static final String TERMINAL = "pk.terminal";
 
-  /** Puts the cursor in the first corner and clears what follows. */
+  /** Moves the cursor to the top left corner and clears the screen. */
   private static final String CLEAR = "\u001b[H\u001b[2J\u001b[3J";
 
   @Spec private CommandSpec spec;
@@ -92,7 +92,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
   }
 
-  /** Shows a status unless it was shown already but for the time. */
+  /** Shows a status, unless only its time differs from the last one shown. */
   private void show(String cluster, ClusterStatus status) {
     ClusterStatus before = shown;
     if (before != null && status.at(before.lastUpdated()).equals(before)) {
@@ -112,7 +112,7 @@ public final class StatusCommand implements Callable<Integer> {
       text.append("Cluster name: ").append(cluster).append(System.lineSeparator());
       text.append(status.toText(ZoneId.systemDefault()));
     }
-    // At once, so that it does not flicker.
+    // Print it in one call, so that the screen does not flicker.
     out.print(text);
     out.flush();
   }

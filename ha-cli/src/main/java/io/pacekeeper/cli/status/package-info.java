@@ -1,4 +1,4 @@
-/** {@code pk status} and {@code pk history}: how the cluster is, and what has happened in it. */
+/** {@code pk status} and {@code pk history}: the state of the cluster, and its past events. */
 @NullMarked
 @ToolApi
 package io.pacekeeper.cli.status;
