@@ -106,13 +106,13 @@ public record ResourceState(
     this(phase, token, failcount, failure, since, promotion, null);
   }
 
-  /** Makes the state of what is not promoted. */
+  /** Creates an unpromoted state. */
   public ResourceState(
       Phase phase, long token, int failcount, @Nullable Failure failure, @Nullable Instant since) {
     this(phase, token, failcount, failure, since, PromotionState.NONE);
   }
 
-  /** Makes one of what is not promoted, and of which nobody says since when it is active. */
+  /** Creates an unpromoted state without a start time. */
   public ResourceState(Phase phase, long token, int failcount, @Nullable Failure failure) {
     this(phase, token, failcount, failure, null, PromotionState.NONE);
   }

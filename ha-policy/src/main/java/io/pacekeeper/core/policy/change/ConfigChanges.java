@@ -33,7 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The ConfigChanges are what has to be done since resources are not what they were started as. */
+/** Schedules restarts and reloads of resources whose definition has changed since they started. */
 public final class ConfigChanges {
   private static final String REASON = "resource definition change";
   private static final String NEVER_EQUAL = "calculated-failure-timeout";

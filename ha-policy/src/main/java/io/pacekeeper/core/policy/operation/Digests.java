@@ -27,7 +27,7 @@ public final class Digests {
   private static final Set<String> NOT_PARAMETERS =
       Set.of("id", "crm_feature_set", "op-digest", "on_node", "on_node_uuid", "pcmk_external_ip");
 
-  /** What is private where no operation says what is. */
+  /** The parameters that count as private unless an operation lists its own. */
   private static final Set<String> PRIVATE = Set.of("passwd", "password", "user");
 
   private static final String OLDEST_WITH_EXTRAS = "3.16.0";
