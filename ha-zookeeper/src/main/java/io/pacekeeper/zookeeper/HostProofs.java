@@ -1,5 +1,6 @@
 package io.pacekeeper.zookeeper;
 
+import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.core.document.AccessDocument.Role;
@@ -118,7 +119,7 @@ public final class HostProofs {
         (node, asked) -> {
           withdraw(node, asked.request());
           results.accept(
-              new Result(node, false, "did not answer within " + timeout.toMillis() + " ms"));
+              new Result(node, false, "did not answer within " + Durations.format(timeout)));
         });
   }
 

@@ -1,5 +1,6 @@
 package io.pacekeeper.cli.cluster;
 
+import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.Names;
 import io.pacekeeper.cli.fence.ManualConfirmation;
@@ -236,8 +237,8 @@ final class ClusterNode extends CommandGroup {
     private void confirm(ClusterClient client, PrintWriter out) throws InterruptedException {
       ManualConfirmation confirmation = new ManualConfirmation(client, node);
       out.println(
-          "%s: unclean; checking for %s ms whether it renews its lease"
-              .formatted(node, confirmation.watchFor().toMillis()));
+          "%s: unclean; checking for %s whether it renews its lease"
+              .formatted(node, Durations.format(confirmation.watchFor())));
       String incarnation = confirmation.confirm(CommandAuthor.name());
       out.println(node + ": confirmed dead by hand, incarnation " + incarnation);
     }

@@ -1,5 +1,6 @@
 package io.pacekeeper.cli.cluster;
 
+import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -80,8 +81,8 @@ final class LeaseExpiryWait {
       }
       if (now - until >= 0) {
         throw new HaException(
-            "not all nodes stopped within %s ms; nothing was deleted; try again"
-                .formatted(limit.toMillis()));
+            "not all nodes stopped within %s; nothing was deleted; try again"
+                .formatted(Durations.format(limit)));
       }
       if (wake - now > 0 && changes.tryAcquire(wake - now, TimeUnit.NANOSECONDS)) {
         changes.drainPermits();

@@ -1,5 +1,6 @@
 package io.pacekeeper.cli.cluster;
 
+import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -200,8 +201,8 @@ final class ParticipationProgress {
 
   private void late(NodeSnapshot node, boolean started, Duration limit) {
     String line =
-        "has not %s within %s ms: it %s; the request stays in force"
-            .formatted(started ? "started" : "stopped", limit.toMillis(), node.describe());
+        "has not %s within %s: it %s; the request stays in force"
+            .formatted(started ? "started" : "stopped", Durations.format(limit), node.describe());
     out.println(node.name() + ": " + line);
     failed.add(node.name() + " " + line);
   }

@@ -2,6 +2,7 @@ package io.pacekeeper.cli.demo;
 
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.Membership;
+import io.pacekeeper.api.Durations;
 import io.pacekeeper.cli.demo.ActivityLog.Stay;
 import io.pacekeeper.core.document.ChangeNote;
 import java.io.PrintWriter;
@@ -88,8 +89,8 @@ public final class Demo {
     }
     say(
         "  lease      "
-            + options.lease().toMillis()
-            + " ms, short for the demo; the default is 20 s",
+            + Durations.format(options.lease())
+            + ", short for the demo; the default is 20s",
         "  companions a process beside each JVM reports its death at once; without it,",
         "             services would stay down until the lease ends",
         "Watch it from another terminal:  " + command("status --watch"));

@@ -1,5 +1,6 @@
 package io.pacekeeper.cli.demo;
 
+import io.pacekeeper.api.Durations;
 import java.io.PrintWriter;
 import java.time.Duration;
 
@@ -38,7 +39,8 @@ final class ProgressWait {
       livenessCheck.check();
       long now = System.nanoTime();
       if (now - begun > LIMIT.toNanos()) {
-        throw new DemoFailure("timed out after " + LIMIT.toSeconds() + " s waiting for " + what);
+        throw new DemoFailure(
+            "timed out after " + Durations.format(LIMIT) + " waiting for " + what);
       }
       if (now - speakAt > 0) {
         out.println("... waiting for " + what + ": " + (now - begun) / 1_000_000_000 + " s");

@@ -1,5 +1,6 @@
 package io.pacekeeper.cli.fence;
 
+import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.cli.agents.DeviceCommand;
@@ -229,7 +230,7 @@ public final class FenceCommand extends CommandGroup {
       PrintWriter out = spec.commandLine().getOut();
       try (ClusterClient client = parent.pk.connect()) {
         ManualConfirmation confirmation = new ManualConfirmation(client, node);
-        long millis = confirmation.watchFor().toMillis();
+        String period = Durations.format(confirmation.watchFor());
         if (!force
             && client.view().cib().resources().values().stream()
                 .anyMatch(one -> one.agent() != null)) {
@@ -244,7 +245,7 @@ public final class FenceCommand extends CommandGroup {
                   + " is still alive, its resources would run twice; check that its JVM is gone or"
                   + " its host is off, and use --force");
         }
-        out.println("checking for " + millis + " ms whether " + node + " renews its lease");
+        out.println("checking for " + period + " whether " + node + " renews its lease");
         String incarnation = confirmation.confirm(CommandAuthor.name());
         out.println(node + " is now confirmed dead, incarnation " + incarnation);
       }

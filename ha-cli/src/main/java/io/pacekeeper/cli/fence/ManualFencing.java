@@ -2,6 +2,7 @@ package io.pacekeeper.cli.fence;
 
 import static io.pacekeeper.store.ClusterClient.MAX_ATTEMPTS;
 
+import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.cli.shared.DisplayText;
@@ -134,8 +135,8 @@ final class ManualFencing {
       changes.drainPermits();
     }
     throw new HaException(
-        "%s is not confirmed dead after %s ms; the request stays in force: see pk fence history %s, or cancel it with pk fence withdraw %s"
-            .formatted(node, limit.toMillis(), node, node));
+        "%s is not confirmed dead after %s; the request stays in force: see pk fence history %s, or cancel it with pk fence withdraw %s"
+            .formatted(node, Durations.format(limit), node, node));
   }
 
   /**
@@ -191,8 +192,8 @@ final class ManualFencing {
   private String means(FencingSetup setup, Request request, LeaseDocument lease) {
     return request.scope() == Scope.HOST
         ? DisplayText.word(request.action()) + " by " + setup.means(node)
-        : "it has no fencing device, so its lease is ended: the node stops everything, or its companion kills it, within %s ms"
-            .formatted(lease.length().plus(lease.margin()).toMillis());
+        : "it has no fencing device, so its lease is ended: the node stops everything, or its companion kills it, within %s"
+            .formatted(Durations.format(lease.length().plus(lease.margin())));
   }
 
   private void requireMeans(boolean device, @Nullable FencingAction wanted, LeaseDocument lease) {

@@ -84,7 +84,7 @@ class ClusterNodeTest extends ClusterFixture {
     assertThat(forced.err()).isEmpty();
     assertThat(forced.out())
         .contains(
-            "node3: unclean; checking for 10500 ms whether it renews its lease",
+            "node3: unclean; checking for 10500ms whether it renews its lease",
             "node3: confirmed dead by hand, incarnation a-life",
             "node3: deleted");
     assertThat(lease("node3").state()).isEqualTo(LeaseDocument.State.DEAD);

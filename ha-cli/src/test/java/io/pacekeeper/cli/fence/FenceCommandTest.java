@@ -107,7 +107,7 @@ class FenceCommandTest {
     assertThat(confirmed.out())
         .isEqualTo(
             """
-            checking for 5500 ms whether lost renews its lease
+            checking for 5500ms whether lost renews its lease
             lost is now confirmed dead, incarnation i-lost
             """);
     assertThat(lease("lost")).isEqualTo(LeaseDocument.State.DEAD);

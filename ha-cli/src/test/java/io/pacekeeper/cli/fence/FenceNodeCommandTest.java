@@ -135,7 +135,7 @@ class FenceNodeCommandTest {
             line ->
                 assertThat(line)
                     .matches("one will be fenced, incarnation .*: it has no fencing device, .*")
-                    .contains("within 8800 ms"),
+                    .contains("within 8800ms"),
             line -> assertThat(line).matches("one is confirmed dead by lease, incarnation .*"));
     assertThat(calls).isEmpty();
   }
@@ -150,7 +150,7 @@ class FenceNodeCommandTest {
     assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
     assertThat(run.out()).contains(": reboot by ipmi", "reboot by ipmi failed: no such outlet");
     assertThat(run.err())
-        .startsWith("pk: two is not confirmed dead after 4000 ms; the request stays in force")
+        .startsWith("pk: two is not confirmed dead after 4s; the request stays in force")
         .hasLineCount(1);
     assertThat(pk("status").out()).contains("two is to be fenced (reboot), as requested by ");
     assertThat(pk("fence", "node", "two").out()).startsWith("joined the request of ");

@@ -1,5 +1,6 @@
 package io.pacekeeper.zookeeper.local;
 
+import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.runtime.LocalStore;
 import io.pacekeeper.runtime.NodeBuilder;
@@ -111,7 +112,7 @@ public final class LocalZooKeeper implements LocalStore {
             session,
             password)) {
       if (!connected.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new HaException("ZooKeeper does not answer within " + TIMEOUT.toSeconds() + " s");
+        throw new HaException("ZooKeeper does not answer within " + Durations.format(TIMEOUT));
       }
     } catch (IOException e) {
       throw new UncheckedIOException("the session cannot be ended", e);
