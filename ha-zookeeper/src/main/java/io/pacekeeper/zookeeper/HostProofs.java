@@ -215,7 +215,7 @@ public final class HostProofs {
           same,
           same
               ? "by the password of " + proof.user()
-              : "it has another password of " + proof.user());
+              : "it has a different password for " + proof.user());
     }
     String writer =
         open ? "the cluster is open, and its credentials differ from yours" : whyUntrusted(node);

@@ -223,7 +223,7 @@ final class ImportedConstraints {
           new Step(first.resource(), "start"));
       return;
     } else if (!first.action().matches("start|promote") || !then.action().equals("start")) {
-      throw new HaException("only a start can wait, and only for a start or a promotion");
+      throw new HaException("only orders from a start or a promotion to a start are supported");
     }
     ResourceDefinition owner = owner(then.resource());
     if (owner != null && owner(first.resource()) != null) {

@@ -108,7 +108,9 @@ record PacemakerCluster(WorkingSet decided, Set<String> differences, Set<String>
         .forEach(
             set ->
                 unsupported.add(
-                    "rule of " + set.id() + ": it is evaluated once, now and for no node"));
+                    "rule of "
+                        + set.id()
+                        + ": it is evaluated only once, at the import and without node attributes"));
   }
 
   /** Returns all instances of all primitives in a resource, in order. */

@@ -112,7 +112,8 @@ final class ConstraintAdd {
       if (!List.of("start", "promote").contains(action)
           || !Phrase.before(phrase.right(), "start").equals("start")
           || phrase.right().size() > 2) {
-        throw refusal(spec, "the first resource can start or promote, and the second start");
+        throw refusal(
+            spec, "the first action must be start or promote, and the second must be start");
       }
       String first = Phrase.last(phrase.left());
       String then = Phrase.last(phrase.right());
@@ -198,7 +199,7 @@ final class ConstraintAdd {
         throw new HaException(
             of.equals(on)
                 ? of + " is named twice; name two resources"
-                : "%s and %s are both in the group %s, which has an order and one node already"
+                : "%s and %s are both in the group %s, which already orders and colocates them"
                     .formatted(of, on, whole.name()));
       }
       ConstraintEntry.requireNew(view, id, null);

@@ -235,9 +235,9 @@ public final class FenceCommand extends CommandGroup {
             && client.view().cib().resources().values().stream()
                 .anyMatch(one -> one.agent() != null)) {
           throw new HaException(
-              "what agents have started outlives the JVM of "
+              "resources that agents have started outlive the JVM of "
                   + node
-                  + ": check that its host is off or runs none of it, and use --force");
+                  + ": check that its host is off or runs none of them, and use --force");
         } else if (!force) {
           throw new HaException(
               "if "

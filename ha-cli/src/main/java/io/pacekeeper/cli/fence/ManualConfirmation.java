@@ -117,7 +117,7 @@ public final class ManualConfirmation {
     <D extends io.pacekeeper.core.document.Document> D document(Class<D> type) {
       D document = stored.as(type);
       if (document == null) {
-        throw new IllegalStateException("it was readable before");
+        throw new IllegalStateException(stored.key().path() + " is no longer readable");
       }
       return document;
     }
@@ -131,8 +131,8 @@ public final class ManualConfirmation {
       throw new HaException(
           "the lease of "
               + node
-              + " cannot be read, so there is no incarnation to confirm; the cluster waits until it"
-              + " has ended, for max-lease and a tenth");
+              + " cannot be read, so there is no incarnation to confirm; the cluster waits max-lease"
+              + " plus 10% for it to end");
     }
     NodeState state = ClusterView.of(documents, Instant.now()).cib().nodes().get(node);
     boolean unclean = state != null && state.membership() == NodeState.Membership.UNCLEAN;

@@ -185,7 +185,8 @@ final class ManualFencing {
           "%s has already requested %s of %s (%s); wait for that, or cancel it with pk fence withdraw %s"
               .formatted(open.by(), DisplayText.word(open.action()), node, open.reason(), node));
     }
-    out.println("joined the request of " + open.by() + " of " + open.at() + ": " + open.reason());
+    out.println(
+        "joined the request of " + open.by() + ", made at " + open.at() + ": " + open.reason());
     return device ? open.of(scope, open.term()) : open;
   }
 
@@ -228,8 +229,8 @@ final class ManualFencing {
       throw new HaException(
           "the lease of "
               + node
-              + " cannot be read, so there is no incarnation to fence; the cluster waits until it"
-              + " has ended, for max-lease and a tenth");
+              + " cannot be read, so there is no incarnation to fence; the cluster waits max-lease"
+              + " plus 10% for it to end");
     }
     return lease;
   }

@@ -305,7 +305,7 @@ class AccessCommandTest {
       first.close();
       first = builder("open", "node1").credentials("shop", "guess".toCharArray()).join();
       assertThat(pk(known, "host", "auth", "node1").err())
-          .isEqualTo("pk: node1: it has another password of shop\n");
+          .isEqualTo("pk: node1: it has a different password for shop\n");
       first.close();
       first = builder("open", "node1").credentialsFile(Path.of(shop)).join();
       Run done = pk(known, "access", "protect");

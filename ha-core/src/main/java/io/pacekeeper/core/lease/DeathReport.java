@@ -90,7 +90,9 @@ public final class DeathReport<T> {
     Transaction evidence = certificate.write(documents, seenAt);
     if (evidence == null) {
       return new Done<>(
-          "of incarnation " + certificate.incarnation() + " there is nothing left to confirm");
+          "incarnation "
+              + certificate.incarnation()
+              + " needs no confirmation: it has left, or is already confirmed dead");
     }
     endsLease = DeathCertificate.endsLease(evidence);
     return new Send<>(encoder.apply(evidence));

@@ -112,7 +112,7 @@ public final class DocumentFormat {
   public static Kind kindOf(Document document) {
     Kind kind = KINDS.get(document.getClass());
     if (kind == null) {
-      throw new IllegalArgumentException("a " + document.getClass() + " is of no kind");
+      throw new IllegalArgumentException("unknown kind of document: " + document.getClass());
     }
     return kind;
   }

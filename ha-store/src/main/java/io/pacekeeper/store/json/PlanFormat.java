@@ -46,6 +46,6 @@ final class PlanFormat {
         return key;
       }
     }
-    throw new IllegalArgumentException("it rests on '" + path + "', which is no document");
+    throw new IllegalArgumentException("it depends on '" + path + "', which is not a document");
   }
 }

@@ -99,7 +99,7 @@ public final class ConnectionTrial {
       }
       return answer.startsWith("Zookeeper version") || answer.startsWith(COMMAND)
           ? NO_SESSION
-          : "what answers there is not ZooKeeper";
+          : "the server at this address is not ZooKeeper";
     } catch (UnknownHostException e) {
       return "unknown host";
     } catch (IOException e) {

@@ -29,7 +29,7 @@ public record Identity(String scheme, String id) {
       throw new IllegalArgumentException(
           scheme.equals(DIGEST)
               ? "write the identity of a password as digest:user:hash"
-              : "an identity is written such as x509:CN=anna or sasl:anna, but nothing follows '"
+              : "an identity looks like x509:CN=anna or sasl:anna, but nothing follows '"
                   + scheme
                   + ":'");
     }
@@ -44,7 +44,7 @@ public record Identity(String scheme, String id) {
     int colon = text.indexOf(':');
     if (colon < 0) {
       throw new IllegalArgumentException(
-          "an identity is written such as x509:CN=anna or sasl:anna, but it is '" + text + "'");
+          "an identity looks like x509:CN=anna or sasl:anna, but it is '" + text + "'");
     }
     return new Identity(text.substring(0, colon), text.substring(colon + 1));
   }

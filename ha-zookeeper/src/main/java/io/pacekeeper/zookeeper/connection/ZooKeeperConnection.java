@@ -168,7 +168,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
       zooKeeper.exists("/", false, (rc, path, ctx, stat) -> {}, null);
     } catch (IOException e) {
       log.warn(
-          "the ZooKeeper server that does not answer cannot be left: {}",
+          "cannot switch away from the unresponsive ZooKeeper server: {}",
           ConnectionTrial.sentence(e));
     }
   }

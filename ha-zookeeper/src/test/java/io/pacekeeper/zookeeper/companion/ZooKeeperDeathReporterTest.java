@@ -141,7 +141,7 @@ class ZooKeeperDeathReporterTest {
       assertThat(record.confirm("i1", soon()))
           .contains("is confirmed dead, and its lease has ended");
       assertConfirmed(user, State.DEAD, 1);
-      assertThat(record.confirm("i1", soon())).contains("nothing left to confirm");
+      assertThat(record.confirm("i1", soon())).contains("needs no confirmation");
       assertConfirmed(user, State.DEAD, 1);
     }
   }
