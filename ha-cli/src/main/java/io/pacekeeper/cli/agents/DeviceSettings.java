@@ -88,7 +88,7 @@ final class DeviceSettings {
             });
   }
 
-  /** Refuses wrong parameters, and about a device that would switch off the wrong host. */
+  /** Throws if a parameter is wrong, or if the device would switch off the wrong host. */
   static void check(FencingDeviceDefinition device) {
     AgentDefinition agent = Objects.requireNonNull(device.agent());
     AgentAdvice.check(agent);
