@@ -64,14 +64,14 @@ final class Terminal implements AutoCloseable {
             .formatted(pids()));
   }
 
-  private static String java(int megabytes) {
+  static String java(int megabytes) {
     return Path.of(System.getProperty("java.home"), "bin", "java")
         + " -Xmx"
         + megabytes
         + "m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto -XX:-UsePerfData";
   }
 
-  private static String classPath() {
+  static String classPath() {
     return System.getProperty("java.class.path");
   }
 
@@ -79,7 +79,8 @@ final class Terminal implements AutoCloseable {
     return folder.resolve(".pids");
   }
 
-  private void program(String name, String body) throws IOException {
+  /** Makes a command known. Its body is a script of bash. */
+  void program(String name, String body) throws IOException {
     Path program = programs.resolve(name);
     Files.writeString(program, "#!/bin/bash\n" + body + "\n");
     if (!program.toFile().setExecutable(true)) {

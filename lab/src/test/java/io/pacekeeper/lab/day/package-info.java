@@ -1,6 +1,6 @@
 /**
  * An administrator's day on real JVMs: every command of {@code administrators-day.md} is run, and
- * its output is compared with what that page shows.
+ * its output is compared with what that page shows. The tutorial is followed in the same way.
  */
 @NullMarked
 package io.pacekeeper.lab.day;
