@@ -24,6 +24,7 @@ import io.pacekeeper.cli.simulate.SimulateCommand;
 import io.pacekeeper.cli.status.HistoryCommand;
 import io.pacekeeper.cli.status.StatusCommand;
 import io.pacekeeper.cli.status.WebCommand;
+import io.pacekeeper.cli.verify.VerifyCommand;
 import io.pacekeeper.runtime.companion.LaunchMechanism;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
@@ -50,6 +51,7 @@ import picocli.CommandLine.ScopeType;
       ZooKeeperCommand.class,
       StatusCommand.class,
       HistoryCommand.class,
+      VerifyCommand.class,
       WebCommand.class,
       ClusterCommand.class,
       NodeCommand.class,
@@ -73,7 +75,7 @@ import picocli.CommandLine.ScopeType;
     footer = {
       "",
       "Exit status: 0 success, 1 failure, 2 invalid command line;",
-      "pk status also returns 3 (degraded) and 4 (failed).",
+      "pk status and pk verify also return 3 and 4: see their help.",
       "Set options of the ZooKeeper client, such as TLS, in PACEKEEPER_JAVA_OPTS: -Dname=value"
     })
 public final class Pk extends RootCommand {

@@ -1,0 +1,270 @@
+package io.pacekeeper.cli.verify;
+
+import static io.pacekeeper.api.Durations.format;
+import static io.pacekeeper.cli.verify.Finding.manual;
+import static io.pacekeeper.cli.verify.Finding.ok;
+import static io.pacekeeper.cli.verify.Finding.problem;
+import static io.pacekeeper.cli.verify.Finding.unchecked;
+
+import io.pacekeeper.api.OperationDefinition;
+import io.pacekeeper.api.Requires;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.controller.LeaseOptions;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.fencing.FencingSetup;
+import io.pacekeeper.core.status.ClusterView;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The checks that need only the cluster's documents, and so hold for any store. */
+final class ClusterChecks {
+  /** The items of the checklist that no document shows. */
+  private static final List<Finding> NOT_STORED =
+      List.of(
+          manual(
+              "supervisor",
+              "pk cannot see what starts the JVMs",
+              "have each JVM restarted, and wait longer than close() may take after SIGTERM: 125s"
+                  + " by default. In a container, make pk-guard process 1"),
+          manual(
+              "jvm",
+              "pk cannot see the pauses and files of a JVM",
+              "keep pauses for garbage collection well below half the lease, and replace jars by"
+                  + " renaming"),
+          manual(
+              "code",
+              "pk cannot see the code of services",
+              "let each stop wait for its threads, compare the fencing token where a late write"
+                  + " does harm, and test a failover"),
+          manual(
+              "clocks",
+              "pk cannot see how fast the clocks of the hosts run",
+              "keep their speeds within 10% of each other"),
+          manual(
+              "operation",
+              "pk cannot see alerts, backups, drills, and who uses which credentials",
+              "give people roles, monitor the cluster, back up pk config show, and try the loss of a JVM, a host and"
+                  + " a server of the store"));
+
+  private final ClusterView view;
+  private final List<Member> members;
+  private final @Nullable FencingSetup fencing;
+
+  ClusterChecks(ClusterView view) {
+    this.view = view;
+    this.members = Member.of(view);
+    this.fencing =
+        view.stored().stream()
+            .filter(stored -> stored.key().equals(DocumentKey.CONFIG))
+            .findAny()
+            .map(stored -> stored.as(ConfigDocument.class))
+            .map(FencingSetup::of)
+            .orElse(null);
+  }
+
+  List<Member> members() {
+    return members;
+  }
+
+  /** Returns whether the cluster is known to have a fencing device. */
+  boolean hasDevices() {
+    return fencing != null && !fencing.devices().isEmpty();
+  }
+
+  /**
+   * Runs all checks.
+   *
+   * @param open whether everybody who can reach the store may change the cluster
+   */
+  List<Finding> findings(boolean open) {
+    List<Finding> findings = new ArrayList<>();
+    findings.add(credentials(open));
+    findings.addAll(absentNodes());
+    members.forEach(member -> findings.add(companion(member).about(member.name())));
+    if (fencing == null) {
+      // The view then has no resources, which must not pass for resources without a fault.
+      for (String check : List.of("stop-timeouts", "monitors", "fencing-devices", "suspension")) {
+        findings.add(
+            unchecked(
+                check,
+                "the configuration is missing or cannot be read",
+                "start a node, or see the warnings of pk status"));
+      }
+    } else {
+      for (ResourceDefinition resource : view.cib().resources().values()) {
+        // An agent's resource does not end with the JVM, so the lease does not limit its stop.
+        if (resource.agent() == null) {
+          findings.add(stopTimeout(resource).about(resource.id()));
+        }
+        findings.add(monitor(resource).about(resource.id()));
+      }
+      findings.addAll(devices(fencing));
+      findings.add(suspension(fencing));
+    }
+    findings.addAll(NOT_STORED);
+    return findings;
+  }
+
+  private static Finding credentials(boolean open) {
+    return open
+        ? problem(
+            "credentials",
+            "everybody who can reach the store may change the cluster",
+            "restart each JVM with credentials, then run pk access protect")
+        : ok("credentials", "only known identities may change the cluster");
+  }
+
+  private List<Finding> absentNodes() {
+    Set<String> absent = new TreeSet<>(view.cib().nodes().keySet());
+    members.forEach(member -> absent.remove(member.name()));
+    if (absent.isEmpty()) {
+      return members.isEmpty()
+          ? List.of(unchecked("nodes", "the cluster has no nodes", "start them"))
+          : List.of();
+    }
+    return List.of(
+        unchecked(
+                "nodes",
+                "not online, or its documents cannot be read; the other checks leave out its"
+                    + " lease, companion and host",
+                "start the node, or remove it with pk cluster node delete")
+            .about(absent));
+  }
+
+  private static Finding companion(Member member) {
+    String unguarded = member.document().unguarded();
+    if (member.document().pid() == 1) {
+      return problem(
+          "companions",
+          "the JVM is process 1 of its container, so a companion dies with it",
+          "make pk-guard process 1");
+    } else if (unguarded == null) {
+      return unchecked(
+          "companions", "the node does not say whether it has one", "upgrade the node");
+    }
+    return unguarded.isEmpty()
+        ? ok("companions", "guarded")
+        : problem(
+            "companions",
+            "a crash is noticed only when the lease ends, because " + unguarded,
+            "run the node on Linux and without Companion.OFF; its log says why a companion fails");
+  }
+
+  private Finding stopTimeout(ResourceDefinition resource) {
+    Duration lease = Member.shortestLease(membersWith(resource)).orElse(null);
+    if (lease == null) {
+      return unchecked(
+          "stop-timeouts",
+          "no online node has its code, so the lease is unknown",
+          "start a node that has it");
+    }
+    Duration budget = LeaseOptions.ofLength(lease).stopBudget();
+    Duration timeout = resource.stop().timeout();
+    String limit =
+        "when a lease of %s runs out, all stops of the node together get %s"
+            .formatted(format(lease), format(budget));
+    if (timeout.compareTo(budget) <= 0) {
+      return ok("stop-timeouts", "the timeout fits: " + limit);
+    } else if (timeout.equals(OperationDefinition.DEFAULT_TIMEOUT)) {
+      return unchecked(
+          "stop-timeouts",
+          "the default timeout does not tell how long the stop takes; " + limit,
+          "measure the stop, and declare a timeout of %s or less, or a longer lease"
+              .formatted(format(budget)));
+    }
+    return problem(
+        "stop-timeouts",
+        "the stop may take %s, but %s; then the JVM is halted".formatted(format(timeout), limit),
+        "make the stop and its timeout shorter, or the lease %s or longer"
+            .formatted(format(timeout.multipliedBy(4))));
+  }
+
+  private List<Member> membersWith(ResourceDefinition resource) {
+    return members.stream()
+        .filter(member -> member.document().agents().contains(resource.id()))
+        .toList();
+  }
+
+  private static Finding monitor(ResourceDefinition resource) {
+    if (resource.monitors().stream().noneMatch(monitor -> monitor.isFor(false))) {
+      return problem(
+          "monitors",
+          "no monitor notices if it hangs or breaks",
+          "add @Monitor, monitor(...) in its builder, or op monitor for an agent");
+    } else if (resource.isPromotable()
+        && resource.monitors().stream().noneMatch(monitor -> monitor.isFor(true))) {
+      return problem(
+          "monitors",
+          "no monitor checks the promoted instance",
+          "add a monitor with the role PROMOTED");
+    }
+    return ok("monitors", "monitored");
+  }
+
+  private List<Finding> devices(FencingSetup setup) {
+    List<String> outliving =
+        view.cib().resources().values().stream()
+            .filter(resource -> resource.agent() != null && resource.requires() == Requires.FENCING)
+            .map(ResourceDefinition::id)
+            .toList();
+    boolean leaseIsEnough = setup.options().isLeaseEnough();
+    List<Finding> findings = new ArrayList<>();
+    for (NodeState node : view.cib().nodes().values()) {
+      // Only an online node says which agents its host has.
+      boolean mayRunAgents =
+          node.membership() == NodeState.Membership.ONLINE
+              ? outliving.stream().anyMatch(id -> node.agents().contains(id))
+              : !outliving.isEmpty();
+      findings.add(device(setup, node.name(), mayRunAgents, leaseIsEnough).about(node.name()));
+    }
+    for (String device : setup.devices().keySet()) {
+      members.forEach(member -> findings.add(registration(device, member).about(member.name())));
+    }
+    return findings;
+  }
+
+  private static Finding device(
+      FencingSetup setup, String node, boolean mayRunAgents, boolean leaseIsEnough) {
+    if (setup.canFence(node)) {
+      return ok("fencing-devices", "a device is declared for its host");
+    } else if (leaseIsEnough && !mayRunAgents) {
+      return ok("fencing-devices", "needs none, because its services end with the lease");
+    }
+    return problem(
+        "fencing-devices",
+        "no device can switch its host off; if the host is lost, %s wait for pk fence confirm"
+            .formatted(leaseIsEnough ? "the resources of its agents" : "its resources"),
+        "add a device for it with pk fence device create, or fencingDevice(...) on every node");
+  }
+
+  private static Finding registration(String device, Member member) {
+    String failure = member.document().devices().get(device);
+    if (failure == null) {
+      return problem(
+          "fencing-devices",
+          "lacks the device " + device + ", and so cannot use it as the DC",
+          "register the device, or install its agent, on every node");
+    }
+    return failure.isEmpty()
+        ? ok("fencing-devices", "has the device " + device)
+        : problem(
+            "fencing-devices",
+            "cannot use the device %s: %s".formatted(device, failure),
+            "repair the device or its settings");
+  }
+
+  private static Finding suspension(FencingSetup setup) {
+    return setup.options().isLeaseEnough()
+        ? manual(
+            "suspension",
+            "pk cannot see whether a host or virtual machine can be suspended",
+            "if one can, run pk property set fencing=companion")
+        : ok("suspension", "the end of a lease does not count as a death");
+  }
+}

@@ -1,0 +1,297 @@
+package io.pacekeeper.cli.verify;
+
+import static io.pacekeeper.api.Durations.format;
+import static io.pacekeeper.cli.verify.Finding.manual;
+import static io.pacekeeper.cli.verify.Finding.ok;
+import static io.pacekeeper.cli.verify.Finding.problem;
+import static io.pacekeeper.cli.verify.Finding.unchecked;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
+import io.pacekeeper.store.StoreSettings;
+import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.zookeeper.connection.EnsembleAnswers;
+import io.pacekeeper.zookeeper.connection.EnsembleAnswers.Answer;
+import io.pacekeeper.zookeeper.connection.EnsembleAnswers.Server;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The checks of a ZooKeeper ensemble. Every client may read {@code /zookeeper/config}, which lists
+ * the servers, and send the four-letter word {@code srvr}. A server shows its settings ({@code
+ * conf}) and its sessions ({@code cons}) only if its administrator allows these words.
+ */
+final class ZooKeeperChecks {
+  /** A line of {@code /zookeeper/config} for a server that votes: its id and its host. */
+  private static final Pattern VOTER =
+      Pattern.compile("(?m)^server\\.(\\d{1,18})=(\\[[^]\\s]+]|[^:\\s]+):\\S+:participant");
+
+  private static final Pattern LOOPBACK = Pattern.compile("127\\.[\\d.]+|\\[[0:]+1]");
+
+  /** A connection in the answer to {@code cons}: its session, and the timeout that was granted. */
+  private static final Pattern SESSION =
+      Pattern.compile(",sid=0x(\\p{XDigit}{1,16}),.*?,to=(\\d{1,10})[,)]");
+
+  /** A silent leader must be given up this long before half the lease: see "Choose L". */
+  private static final Duration ELECTION_RESERVE = Duration.ofSeconds(5);
+
+  private static final List<Finding> NOT_SHOWN =
+      List.of(
+          manual(
+              "zookeeper-disks",
+              "ZooKeeper shows neither autopurge nor forceSync to clients",
+              "in each zoo.cfg, set autopurge.purgeInterval, and do not set forceSync=no"),
+          manual(
+              "connect-string",
+              "nodes do not store their connect string",
+              "name every server in it"));
+
+  private final EnsembleAnswers answers;
+  private final List<Member> members;
+
+  /** The hosts of the servers that vote, by their ids. */
+  private final SortedMap<Long, String> voters = new TreeMap<>();
+
+  ZooKeeperChecks(EnsembleAnswers answers, List<Member> members) {
+    this.answers = answers;
+    this.members = members;
+    for (MatchResult voter : VOTER.matcher(answers.membership().text()).results().toList()) {
+      String host = LOOPBACK.matcher(voter.group(2)).matches() ? "localhost" : voter.group(2);
+      voters.put(Long.valueOf(voter.group(1)), host);
+    }
+  }
+
+  /** Asks the servers in the settings and checks their answers. Finds nothing of another store. */
+  static List<Finding> ask(StoreSettings settings, List<Member> members, boolean hasDevices) {
+    if (!settings.provider().scheme().equals("zookeeper")) {
+      return List.of();
+    }
+    Duration timeout =
+        Objects.requireNonNullElse(
+            settings.timeout(), ZooKeeperClusterClient.Builder.DEFAULT_TIMEOUT);
+    List<String> words = hasDevices ? List.of("srvr", "conf", "cons") : List.of("srvr", "conf");
+    return new ZooKeeperChecks(EnsembleAnswers.ask(settings, words, timeout), members)
+        .findings(hasDevices);
+  }
+
+  /**
+   * Runs all checks.
+   *
+   * @param hasDevices whether the cluster has a fencing device; only devices wait for a session
+   */
+  List<Finding> findings(boolean hasDevices) {
+    List<Finding> findings = new ArrayList<>();
+    findings.add(size());
+    findings.addAll(serversNotAsked());
+    for (Server server : answers.servers()) {
+      findings.add(syncLimit(server).about(server.address()));
+      findings.add(connections(server).about(server.address()));
+      findings.add(tls(server).about(server.address()));
+    }
+    if (hasDevices) {
+      findings.addAll(sessions());
+    }
+    findings.addAll(NOT_SHOWN);
+    return findings;
+  }
+
+  private Finding size() {
+    String remedy = "run three or five servers, each on a host of its own";
+    String failure = answers.membership().failure();
+    // A single server that has the data of an ensemble still lists its former peers.
+    if (answers.servers().stream().anyMatch(ZooKeeperChecks::isAlone)
+        || (failure == null && answers.membership().text().isBlank())) {
+      return problem("servers", "ZooKeeper is a single server, and all stops with it", remedy);
+    } else if (voters.isEmpty()) {
+      return unchecked(
+          "servers",
+          "/zookeeper/config cannot be read: "
+              + Objects.requireNonNullElse(failure, "it names no server"),
+          "repair the connection or the access list, or count the servers in zoo.cfg");
+    } else if (voters.size() < 3 || voters.size() % 2 == 0) {
+      return problem(
+          "servers",
+          "the number of servers that vote is %s, and only %s of them may fail"
+              .formatted(voters.size(), (voters.size() - 1) / 2),
+          remedy);
+    } else if (Set.copyOf(voters.values()).size() < voters.size()) {
+      return problem(
+          "servers", "servers share a host: " + String.join(", ", voters.values()), remedy);
+    }
+    return ok(
+        "servers",
+        "%s servers vote: %s".formatted(voters.size(), String.join(", ", voters.values())));
+  }
+
+  /** Names the servers whose settings were not seen, although all that were asked have answered. */
+  private List<Finding> serversNotAsked() {
+    SortedMap<Long, String> others = new TreeMap<>(voters);
+    int silent = 0;
+    for (Server server : answers.servers()) {
+      Long id = setting(server, "serverId");
+      if (id == null) {
+        silent++;
+      } else {
+        others.remove(id);
+      }
+    }
+    return others.size() <= silent || answers.servers().stream().anyMatch(ZooKeeperChecks::isAlone)
+        ? List.of()
+        : List.of(
+            unchecked(
+                "servers",
+                "pk has asked only %s of the %s servers for their settings"
+                    .formatted(voters.size() - others.size() + silent, voters.size()),
+                "name every server in --zookeeper"));
+  }
+
+  private Finding syncLimit(Server server) {
+    Long tick = setting(server, "tickTime");
+    Long limit = setting(server, "syncLimit");
+    Duration lease = Member.shortestLease(members).orElse(null);
+    if (isAlone(server)) {
+      return unchecked("sync-limit", "a single server has no syncLimit", "run an ensemble");
+    } else if (tick == null || limit == null) {
+      return unanswered("sync-limit", server, "conf");
+    } else if (lease == null) {
+      return unchecked("sync-limit", "no node is online, so the lease is unknown", "start one");
+    }
+    Duration silence = Duration.ofMillis(tick).multipliedBy(limit);
+    Duration allowed = lease.dividedBy(2).minus(ELECTION_RESERVE);
+    String is = "syncLimit * tickTime is " + format(silence);
+    if (silence.compareTo(allowed) <= 0) {
+      return ok("sync-limit", "%s, which fits a lease of %s".formatted(is, format(lease)));
+    }
+    long ticks = allowed.toMillis() / Math.max(1, tick);
+    return problem(
+        "sync-limit",
+        "%s: with a lease of %s, a frozen leader can stop all services"
+            .formatted(is, format(lease)),
+        "%sgive the nodes a lease of %s or longer"
+            .formatted(
+                ticks < 2 ? "" : "set syncLimit=" + ticks + ", or ",
+                format(silence.plus(ELECTION_RESERVE).multipliedBy(2))));
+  }
+
+  private Finding connections(Server server) {
+    Long limit = setting(server, "maxClientCnxns");
+    if (limit == null) {
+      return unanswered("connections", server, "conf");
+    } else if (limit == 0) {
+      return ok("connections", "maxClientCnxns sets no limit");
+    }
+    Map<String, Long> nodesByHost =
+        members.stream().collect(groupingBy(member -> member.document().host(), counting()));
+    long needed = 2 * nodesByHost.values().stream().max(Long::compare).orElse(0L);
+    String text =
+        "maxClientCnxns is %s, and the nodes and companions of one host name need %s"
+            .formatted(limit, needed);
+    if (members.isEmpty()) {
+      return unchecked(
+          "connections", "no node is online, so their hosts are unknown", "start them");
+    }
+    return limit > needed
+        ? ok("connections", text)
+        : problem("connections", text, "raise it, with some to spare for pk");
+  }
+
+  private Finding tls(Server server) {
+    Long plainPort = setting(server, "clientPort");
+    if (answers.tls() ? plainPort == null : server.answer("conf").failure() != null) {
+      return unanswered("tls", server, "conf");
+    }
+    // ZooKeeper shows -1 for a port that it does not have.
+    return answers.tls() && plainPort != null && plainPort < 0
+        ? ok("tls", "accepts only TLS")
+        : manual(
+            "tls",
+            "accepts connections without TLS, and pk cannot see a firewall",
+            "admit only the cluster's hosts, or set secureClientPort and no clientPort");
+  }
+
+  private List<Finding> sessions() {
+    Map<Long, Duration> granted = new HashMap<>();
+    Finding unknown =
+        unchecked(
+            "session-timeout",
+            "none of the servers that pk has asked lists the node's session",
+            "name every server in --zookeeper, and try again");
+    for (Server server : answers.servers()) {
+      String connections = server.answer("cons").text();
+      if (server.answer("cons").failure() != null || refuses(server, "cons")) {
+        Finding why = unanswered("session-timeout", server, "cons");
+        String where = "the node may be connected to " + server.address() + ": ";
+        unknown = unchecked(why.check(), where + why.text(), Objects.requireNonNull(why.remedy()));
+      }
+      for (MatchResult session : SESSION.matcher(connections).results().toList()) {
+        granted.put(
+            Long.parseUnsignedLong(session.group(1), 16),
+            Duration.ofMillis(Long.parseLong(session.group(2))));
+      }
+    }
+    List<Finding> findings = new ArrayList<>();
+    for (Member member : members) {
+      Duration session = granted.get(member.session());
+      findings.add((session == null ? unknown : session(session, member)).about(member.name()));
+    }
+    return findings;
+  }
+
+  private static Finding session(Duration granted, Member member) {
+    String text =
+        "ZooKeeper has granted a session of %s, and the lease is %s"
+            .formatted(format(granted), format(member.lease()));
+    return granted.compareTo(member.lease()) < 0
+        ? ok("session-timeout", text)
+        : manual(
+            "session-timeout",
+            text + ", so no fencing device is faster than the lease",
+            "if one should be, give the node a shorter sessionTimeout; the servers grant no less"
+                + " than their minSessionTimeout");
+  }
+
+  /** Says why the answer to a word lacks what a check needs. */
+  private static Finding unanswered(String check, Server server, String word) {
+    if (refuses(server, word)) {
+      // Whoever knows the id of a session can end it: see docs/security.md.
+      String caution = word.equals("cons") ? "; undo that afterwards, as it shows session ids" : "";
+      return unchecked(
+          check,
+          "the server does not allow the command " + word,
+          "add %s to 4lw.commands.whitelist in zoo.cfg and restart the server%s"
+              .formatted(word, caution));
+    }
+    Answer answer = server.answer(word);
+    return unchecked(
+        check,
+        "the command %s has failed: %s"
+            .formatted(word, Objects.requireNonNullElse(answer.failure(), "unknown answer")),
+        "repair the server or the connection to it");
+  }
+
+  private static boolean refuses(Server server, String word) {
+    return server.answer(word).text().contains("not in the whitelist");
+  }
+
+  private static boolean isAlone(Server server) {
+    return server.answer("srvr").text().contains("Mode: standalone");
+  }
+
+  /** Returns a number from the answer to {@code conf}, or null if it is not there. */
+  private static @Nullable Long setting(Server server, String name) {
+    Matcher line =
+        Pattern.compile("(?m)^" + name + "=(-?\\d{1,9})$").matcher(server.answer("conf").text());
+    return line.find() ? Long.valueOf(line.group(1)) : null;
+  }
+}

@@ -1,0 +1,85 @@
+package io.pacekeeper.cli.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.pacekeeper.api.Companion;
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.fencing.FencingDeviceDefinition;
+import io.pacekeeper.api.fencing.FencingResult;
+import io.pacekeeper.cli.Run;
+import io.pacekeeper.zookeeper.ZooKeeperNode;
+import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code pk verify} on a real server with ZooKeeper's default list of four-letter words. */
+@Tag("thorough")
+class VerifyCommandTest {
+  private final Map<String, String> environment = new HashMap<>();
+
+  @Test
+  void anObserverGetsTheFindingsOfAnOpenAndOfAProtectedCluster(@TempDir Path folder)
+      throws Exception {
+    try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder)) {
+      zooKeeper.start();
+      environment.put("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString());
+      try (HaNode open = node(zooKeeper, "open").join();
+          HaNode shop = node(zooKeeper, "shop").credentials("shop", "a".toCharArray()).join()) {
+        Run text = pk("verify", "--cluster", "open");
+        assertThat(text.status()).as(text.err()).isEqualTo(Report.PROBLEMS);
+        assertThat(text.out()).contains("  * credentials: everybody who can reach");
+
+        environment.put("PACEKEEPER_CLUSTER", "shop");
+        assertThat(pk("verify").status()).as("without credentials").isEqualTo(1);
+        environment.put("PACEKEEPER_CREDENTIALS", "shop:a");
+        environment.put("PACEKEEPER_NEW_PASSWORD", "a-password-for-ann");
+        assertThat(pk("access", "grant", "observer", "ann").err()).isEmpty();
+        environment.put("PACEKEEPER_CREDENTIALS", "ann:a-password-for-ann");
+
+        List<String> results = new ArrayList<>();
+        String manual = Files.readString(Path.of("../docs/pk.md"));
+        Run json = pk("verify", "--json");
+        for (JsonNode finding : new ObjectMapper().readTree(json.out()).get("findings")) {
+          results.add(finding.get("check").asText() + " " + finding.get("result").asText());
+          assertThat(manual).contains("`" + finding.get("check").asText() + "`");
+        }
+        assertThat(results)
+            .contains(
+                "servers problem",
+                "companions problem",
+                "monitors problem",
+                "connections unchecked",
+                "session-timeout unchecked",
+                "tls manual",
+                "credentials ok",
+                "fencing-devices ok");
+        assertThat(json.out())
+            .contains("does not allow the command conf", "does not allow the command cons");
+      }
+    }
+  }
+
+  private static ZooKeeperNode.Builder node(EmbeddedZooKeeper zooKeeper, String cluster) {
+    return ZooKeeperNode.builder(zooKeeper.connectString())
+        .cluster(cluster)
+        .node("node1")
+        .companion(Companion.OFF)
+        .fencingDevice(
+            FencingDeviceDefinition.builder("ipmi").build(), target -> FencingResult.succeeded())
+        .resource(Resource.whileOpen("ledger", activation -> () -> {}).build());
+  }
+
+  private Run pk(String... arguments) {
+    return Run.pk(environment, arguments);
+  }
+}

@@ -1,0 +1,215 @@
+package io.pacekeeper.cli.verify;
+
+import static io.pacekeeper.cli.verify.Finding.Result.MANUAL;
+import static io.pacekeeper.cli.verify.Finding.Result.OK;
+import static io.pacekeeper.cli.verify.Finding.Result.PROBLEM;
+import static io.pacekeeper.cli.verify.Finding.Result.UNCHECKED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.cli.verify.Finding.Result;
+import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.zookeeper.connection.EnsembleAnswers;
+import io.pacekeeper.zookeeper.connection.EnsembleAnswers.Answer;
+import io.pacekeeper.zookeeper.connection.EnsembleAnswers.Server;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The answers have the form that ZooKeeper 3.9.5 gives them. */
+class ZooKeeperChecksTest {
+  private static final String CONF =
+      """
+      clientPort=2181
+      secureClientPort=-1
+      tickTime=2000
+      maxClientCnxns=60
+      minSessionTimeout=4000
+      maxSessionTimeout=40000
+      serverId=%s
+      initLimit=10
+      syncLimit=2
+      membership:\s
+      """;
+
+  private static final String CONNECTION =
+      " /10.0.0.7:4242[1](queued=0,recved=9,sent=9,sid=0x%s,lop=PING,est=1,to=%s,lcxid=0x8,llat=0)\n";
+
+  private final List<Server> servers = new ArrayList<>(List.of(server(1), server(2), server(3)));
+  private final List<Member> members = new ArrayList<>(List.of(member("node1", "host1", 20, 1)));
+  private Answer membership = membership("zk1 zk2 zk3");
+  private boolean tls;
+
+  @ParameterizedTest
+  @CsvSource({
+    "zk1 zk2 zk3, OK",
+    "zk1 zk2 zk3 zk4 zk5, OK",
+    "[2001:db8:0:0:0:0:0:1] [2001:db8:0:0:0:0:0:2] [2001:db8:0:0:0:0:0:3], OK",
+    "zk1 zk2 zk3 observer, OK",
+    "zk1, PROBLEM",
+    "zk1 zk2 observer, PROBLEM",
+    "zk1 zk2 zk3 zk4, PROBLEM",
+    "zk1 zk1 zk3, PROBLEM",
+    "127.0.0.1 127.0.0.2 127.0.0.3, PROBLEM"
+  })
+  void anOddNumberOfThreeOrMoreServersVotesOnDifferentHosts(String hosts, Result result) {
+    membership = membership(hosts);
+    assertThat(results("servers")).startsWith(result);
+  }
+
+  @Test
+  void aSingleServerIsAProblemEvenWithTheDataOfAnEnsemble() {
+    servers.subList(1, 3).clear();
+    answer(0, "srvr", "Zookeeper version: 3.9.5\nMode: standalone\n");
+    assertThat(results("servers")).containsExactly(PROBLEM);
+    assertThat(results("sync-limit")).containsExactly(UNCHECKED);
+  }
+
+  @Test
+  void anUnreadableMembershipIsNotTakenForASingleServer() {
+    membership = new Answer("", "ZooKeeper answers NOAUTH");
+    assertThat(results("servers")).containsExactly(UNCHECKED);
+    assertThat(findings("servers").get(0).text()).endsWith("NOAUTH");
+  }
+
+  @Test
+  void serversThatWereNotAskedAreNotChecked() {
+    assertThat(results("servers")).containsExactly(OK);
+
+    servers.set(2, new Server("another-name-of-zk1:2181", servers.get(0).answers()));
+
+    assertThat(results("servers")).containsExactly(OK, UNCHECKED);
+    assertThat(findings("servers").get(1).text()).contains("only 2 of the 3 servers");
+  }
+
+  /** The rows of "Choose L" in docs/guarantees.md, and one tick more. */
+  @ParameterizedTest
+  @CsvSource({
+    "10, 1, PROBLEM",
+    "20, 5, OK",
+    "20, 6, PROBLEM",
+    "30, 10, OK",
+    "30, 11, PROBLEM",
+    "60, 25, OK",
+    "60, 26, PROBLEM"
+  })
+  void aSilentLeaderIsGivenUpInTimeForTheShortestLease(int lease, int seconds, Result result) {
+    members.clear();
+    members.addAll(List.of(member("node1", "host1", 90, 1), member("node2", "host2", lease, 2)));
+    set(0, "tickTime", 1000);
+    set(0, "syncLimit", seconds);
+    assertThat(results("sync-limit")).startsWith(result);
+  }
+
+  @Test
+  void theSampleConfigurationOfOneServerGetsBothRemedies() {
+    set(1, "syncLimit", 5);
+
+    assertThat(results("sync-limit")).containsExactly(OK, PROBLEM, OK);
+    assertThat(findings("sync-limit").get(1).subjects()).containsExactly("zk2:2181");
+    assertThat(findings("sync-limit").get(1).remedy())
+        .isEqualTo("set syncLimit=2, or give the nodes a lease of 30s or longer");
+  }
+
+  @Test
+  void settingsThatCannotBeReadAreNotCheckedAndTheReasonIsNamed() {
+    answer(0, "conf", "conf is not executed because it is not in the whitelist.\n");
+    servers.get(1).answers().put("conf", new Answer("", "connection refused"));
+    answer(2, "conf", "HTTP/1.1 400 Bad Request\n");
+
+    assertThat(results("sync-limit")).containsExactly(UNCHECKED, UNCHECKED, UNCHECKED);
+    assertThat(results("connections")).containsExactly(UNCHECKED, UNCHECKED, UNCHECKED);
+    assertThat(findings("sync-limit").get(0).remedy()).contains("conf to 4lw.commands.whitelist");
+    assertThat(findings("sync-limit").get(1).text()).endsWith("connection refused");
+    assertThat(results("tls")).startsWith(MANUAL, UNCHECKED);
+    assertThat(results("servers")).as("all were asked").containsExactly(OK);
+  }
+
+  @Test
+  void withoutNodesThereIsNothingToCompareWith() {
+    members.clear();
+    assertThat(results("sync-limit")).containsOnly(UNCHECKED);
+    assertThat(results("connections")).containsOnly(UNCHECKED);
+  }
+
+  @Test
+  void theFullestHostNeedsTwoConnectionsForEachNodeAndOneMore() {
+    members.addAll(List.of(member("node2", "host1", 20, 2), member("node3", "host2", 20, 3)));
+    set(0, "maxClientCnxns", 4);
+    set(1, "maxClientCnxns", 5);
+    set(2, "maxClientCnxns", 0);
+    assertThat(results("connections")).containsExactly(PROBLEM, OK, OK);
+  }
+
+  @Test
+  void onlyAServerWithoutAPlainPortNeedsNoFirewall() {
+    set(0, "clientPort", -1);
+    answer(2, "conf", "conf is not executed because it is not in the whitelist.\n");
+    assertThat(results("tls")).containsOnly(MANUAL);
+    tls = true;
+    assertThat(results("tls")).containsExactly(OK, MANUAL, UNCHECKED);
+  }
+
+  @Test
+  void theSessionThatWasGrantedToEachNodeIsComparedWithItsLease() {
+    // The id of a session begins with that of its server, which can make it negative.
+    members.add(member("node2", "host2", 20, 0xff00000000000002L));
+    members.add(member("node3", "host3", 20, 3));
+    answer(0, "cons", CONNECTION.formatted("99", 4000) + CONNECTION.formatted("1", 6000));
+    answer(1, "cons", CONNECTION.formatted("ff00000000000002", 20000));
+    assertThat(results("session-timeout")).containsExactly(OK, MANUAL, UNCHECKED);
+    assertThat(findings("session-timeout").get(0).text()).contains("a session of 6s");
+
+    answer(2, "cons", "cons is not executed because it is not in the whitelist.\n");
+    assertThat(findings("session-timeout").get(2).remedy()).contains("cons to 4lw");
+  }
+
+  private static Answer membership(String hosts) {
+    StringBuilder text = new StringBuilder();
+    int id = 0;
+    for (String host : hosts.split(" ", -1)) {
+      String type = host.equals("observer") ? "observer" : "participant";
+      text.append("server.%s=%s:2888:3888:%s;0.0.0.0:2181\n".formatted(++id, host, type));
+    }
+    return new Answer(text + "version=0", null);
+  }
+
+  private static Server server(int id) {
+    Map<String, Answer> answers = new HashMap<>();
+    answers.put("srvr", new Answer("Zookeeper version: 3.9.5\nMode: follower\n", null));
+    answers.put("conf", new Answer(CONF.formatted(id), null));
+    answers.put("cons", new Answer("\n", null));
+    return new Server("zk" + id + ":2181", answers);
+  }
+
+  private static Member member(String name, String host, int leaseSeconds, long session) {
+    MemberDocument document =
+        new MemberDocument("run", host, 2, "1", Instant.EPOCH, new TreeSet<>(), new TreeMap<>());
+    return new Member(name, document, Duration.ofSeconds(leaseSeconds), session);
+  }
+
+  private void answer(int server, String word, String text) {
+    servers.get(server).answers().put(word, new Answer(text, null));
+  }
+
+  private void set(int server, String setting, int value) {
+    String conf = servers.get(server).answer("conf").text();
+    answer(server, "conf", conf.replaceFirst(setting + "=.*", setting + "=" + value));
+  }
+
+  private List<Result> results(String check) {
+    return findings(check).stream().map(Finding::result).toList();
+  }
+
+  private List<Finding> findings(String check) {
+    return new ZooKeeperChecks(new EnsembleAnswers(tls, membership, servers), members)
+        .findings(true).stream().filter(finding -> finding.check().equals(check)).toList();
+  }
+}
