@@ -1,6 +1,8 @@
 package io.pacekeeper.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -11,6 +13,7 @@ import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -18,6 +21,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.store.json.StatusJson;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -228,6 +232,19 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage("com.fasterxml..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void onlyTheToolsUseAnObjectMapper() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(CLI, WEB)
+        .and()
+        .doNotBelongToAnyOf(StatusJson.class)
+        .should()
+        .dependOnClassesThat(assignableTo(ObjectMapper.class).or(type(StatusJson.class)))
+        .because("its classes would be a tenth of a companion's memory")
         .check(CLASSES);
   }
 

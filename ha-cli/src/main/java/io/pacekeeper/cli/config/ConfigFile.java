@@ -12,7 +12,6 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.Rule;
 import io.pacekeeper.api.Score;
-import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.cib.DeclaredProperties;
@@ -20,6 +19,7 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.runtime.file.FileProblem;
 import io.pacekeeper.runtime.file.TextFile;
+import io.pacekeeper.store.json.StatusJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -254,7 +254,7 @@ record ConfigFile(
         one.put("until", constraint.until().toString());
       }
     }
-    return DisplayText.json(json);
+    return StatusJson.pretty(json);
   }
 
   /** Returns the value of each setting as one line, keyed by a description of the setting. */

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.cli.config.ConstraintEntry.Kind;
-import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.json.StatusJson;
 import java.io.PrintWriter;
 import java.util.HashSet;
 import java.util.List;
@@ -59,7 +59,7 @@ final class ConstraintList implements Callable<Integer> {
         ObjectNode root = JsonNodeFactory.instance.objectNode().put("schema", SCHEMA);
         ArrayNode array = root.putArray("constraints");
         all.forEach(one -> array.add(one.toJson()));
-        out.println(DisplayText.json(root));
+        out.println(StatusJson.pretty(root));
       } else {
         for (Kind kind : Kind.values()) {
           List<ConstraintEntry> some = all.stream().filter(one -> one.kind() == kind).toList();

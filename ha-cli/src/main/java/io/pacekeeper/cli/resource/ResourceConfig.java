@@ -8,7 +8,6 @@ import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.cli.resource.DeclaredSettings.Operation;
 import io.pacekeeper.cli.resource.DeclaredSettings.Setting;
-import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.admin.ResourceTarget;
@@ -17,6 +16,7 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.json.StatusJson;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +64,7 @@ final class ResourceConfig implements Callable<Integer> {
       List<FencingConfig> devices = resources == null ? FencingConfig.of(config) : List.of();
       PrintWriter out = spec.commandLine().getOut();
       if (json) {
-        out.println(DisplayText.json(json(config, targets, devices)));
+        out.println(StatusJson.pretty(json(config, targets, devices)));
       } else {
         targets.forEach(target -> show(config, target, out));
         devices.forEach(device -> device.show(out));

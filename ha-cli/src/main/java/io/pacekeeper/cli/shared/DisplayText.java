@@ -1,8 +1,5 @@
 package io.pacekeeper.cli.shared;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pacekeeper.core.admin.Requester;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -12,8 +9,6 @@ import java.util.stream.Collectors;
 
 /** Formats values consistently for all commands. */
 public final class DisplayText {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
-
   private DisplayText() {}
 
   /** Returns a moment in the time zone of this host. */
@@ -31,19 +26,5 @@ public final class DisplayText {
     return settings.entrySet().stream()
         .map(each -> each.getKey() + "=" + each.getValue())
         .collect(Collectors.joining(" "));
-  }
-
-  /** Returns a JSON tree, pretty-printed. */
-  public static String json(JsonNode json) {
-    try {
-      return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(json);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a JSON tree can always be written", e);
-    }
-  }
-
-  /** Returns a JSON tree on one line. */
-  public static String jsonLine(JsonNode json) {
-    return json.toString();
   }
 }

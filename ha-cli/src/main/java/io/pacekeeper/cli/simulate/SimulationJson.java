@@ -3,7 +3,6 @@ package io.pacekeeper.cli.simulate;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.core.policy.graph.GraphAction;
 import io.pacekeeper.core.policy.simulate.Simulation;
 import io.pacekeeper.core.policy.working.Action;
@@ -11,6 +10,7 @@ import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.policy.working.WorkingSet;
+import io.pacekeeper.store.json.StatusJson;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +46,7 @@ final class SimulationJson {
   }
 
   static String text(ObjectNode json) {
-    return DisplayText.json(json);
+    return StatusJson.pretty(json);
   }
 
   /** Columns make sense only below each other. */

@@ -1,8 +1,5 @@
 package io.pacekeeper.cli.status;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.CommandInput;
@@ -75,7 +72,7 @@ public final class HistoryCommand implements Callable<Integer> {
           history.events().stream().filter(event -> isWanted(event, view, from)).toList();
       PrintWriter out = spec.commandLine().getOut();
       if (json) {
-        out.println(json(client.cluster(), events));
+        out.println(JsonOutput.history(client.cluster(), events));
       } else {
         print(events, out);
       }
@@ -161,23 +158,5 @@ public final class HistoryCommand implements Callable<Integer> {
 
   private static String padded(String word, int width) {
     return word + " ".repeat(width - word.length());
-  }
-
-  private static String json(String cluster, List<Event> events) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("schema", StatusJson.SCHEMA).put("cluster", cluster);
-    ArrayNode array = json.putArray("events");
-    for (Event event : events) {
-      array
-          .addObject()
-          .put("at", event.at().toString())
-          .put("kind", event.kind())
-          .put("by", event.by())
-          .put("node", event.node())
-          .put("resource", event.resource())
-          .put("token", event.token())
-          .put("text", event.text());
-    }
-    return StatusJson.write(json, true);
   }
 }

@@ -102,7 +102,7 @@ public final class StatusCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     StringBuilder text = new StringBuilder();
     if (json) {
-      text.append(StatusJson.of(cluster, status, !watch)).append(System.lineSeparator());
+      text.append(JsonOutput.status(cluster, status, !watch)).append(System.lineSeparator());
     } else {
       if (watch && Boolean.getBoolean(TERMINAL)) {
         text.append(CLEAR);
@@ -137,7 +137,7 @@ public final class StatusCommand implements Callable<Integer> {
         String here = localHost == null ? "localhost" : localHost;
         PrintWriter out = spec.commandLine().getOut();
         if (json || parent.json) {
-          out.println(StatusJson.ofMembership(client.cluster(), status, here));
+          out.println(JsonOutput.membership(client.cluster(), status, here));
         } else {
           out.println("Cluster name: " + client.cluster());
           out.print(status.toMembershipText(here, ZoneId.systemDefault()));

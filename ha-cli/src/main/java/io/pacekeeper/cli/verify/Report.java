@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.verify.Finding.Result;
+import io.pacekeeper.store.json.StatusJson;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -71,7 +72,7 @@ final class Report {
       finding.subjects().forEach(one.putArray("subjects")::add);
       one.put("text", finding.text()).put("remedy", finding.remedy());
     }
-    return DisplayText.json(root);
+    return StatusJson.pretty(root);
   }
 
   private List<Finding> with(Result result) {

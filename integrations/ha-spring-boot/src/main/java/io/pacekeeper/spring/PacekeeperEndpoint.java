@@ -64,6 +64,7 @@ final class PacekeeperEndpoint {
       result.put("health", status.health());
       result.put("problems", status.problems());
       result.put("ailments", status.problems()); // The former name.
+      // Spring writes the record. That form is released, so it stays, although pk has another.
       result.put("status", status);
     } catch (HaException | IllegalStateException e) {
       result.put("problem", whyUnknown(e));

@@ -1,5 +1,6 @@
 package io.pacekeeper.web;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import jakarta.servlet.http.HttpServletResponse;
@@ -12,7 +13,9 @@ import java.util.regex.Pattern;
 
 /** The files of the page, which are all in this jar. */
 final class PageFiles {
-  static final ObjectMapper JSON = new ObjectMapper();
+  /** Leaves out what is null or empty, as the released answers of the page's routes do. */
+  static final ObjectMapper JSON =
+      new ObjectMapper().setDefaultPropertyInclusion(JsonInclude.Include.NON_EMPTY);
 
   private static final Pattern NAME = Pattern.compile("[a-z]+\\.(html|css|js|json|svg)");
   private static final Map<String, String> TYPES =

@@ -242,7 +242,9 @@ final class PageServlet extends HttpServlet {
 
   private static void send(HttpServletResponse response, Object value) throws IOException {
     response.setContentType("application/json;charset=UTF-8");
-    response.getOutputStream().write(ClusterParts.json(value).getBytes(StandardCharsets.UTF_8));
+    response
+        .getOutputStream()
+        .write(PageFiles.JSON.writeValueAsString(value).getBytes(StandardCharsets.UTF_8));
   }
 
   private static void refuse(

@@ -1,6 +1,6 @@
 // The explanation of a resource, the details of a node, and the preview of a change.
-import { INFINITY, ask, button, byId, el, failureText, fill, having, nodeStates, text } from './dom.js';
-import { state } from './state.js';
+import { INFINITY, ask, button, byId, el, failureText, fill, having, inStandby, nodeStates, text } from './dom.js';
+import { rests, state } from './state.js';
 
 const details = byId('details');
 const dialog = byId('action');
@@ -49,11 +49,11 @@ const reasons = one => [
 export function showResource(resource) {
   show(resource, async () => {
     const why = await ask(`explain?${new URLSearchParams({ resource })}`);
-    const row = state.parts.get(`/${resource}`) ?? {};
-    const verbs = [row.failures && 'cleanup', row.pins && 'clear', row.rests === 'disabled' ? 'enable' : 'disable'];
+    const row = state.parts.get(`/${resource}`) ?? { failures: [], pins: [] };
+    const verbs = [row.failures.length && 'cleanup', row.pins.length && 'clear', rests(row) === 'disabled' ? 'enable' : 'disable'];
     const nodeCase = one => el('li', el('div', el('h3', one.node), reasons(one), one.promotion && reasons(one.promotion)),
       one.score > -INFINITY && el('div.buttons', [!row.kind && one.node !== why.assignedTo && 'move', 'ban'].map(verb => verb && offer(verb, { verb, resource, node: one.node }))));
-    return [el('div', el('p.lead', why.summary), remedy(why.remedy), row.failures?.map(one => el('p.bad', failureText(one)))),
+    return [el('div', el('p.lead', why.summary), remedy(why.remedy), row.failures.map(one => el('p.bad', failureText(one)))),
       el('div.buttons', verbs.map(verb => verb && offer(verb, { verb, resource }))), el('ul.cases', why.nodes?.map(nodeCase))];
   });
 }
@@ -62,7 +62,7 @@ export function showNode(name) {
   show(name, async () => {
     const node = state.parts.get('nodes').find(one => one.name === name);
     if (!node) return text('unknownName', name);
-    const verb = node.standby ? 'unstandby' : 'standby';
+    const verb = inStandby(node) ? 'unstandby' : 'standby';
     return [el('p', nodeStates(node)), el('div.buttons', offer(`${verb}.button`, { verb, node: name }))];
   });
 }

@@ -45,17 +45,22 @@ export function fill(parent, ...children) {
 const clock = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium', hourCycle: 'h23' });
 const calendar = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short', hourCycle: 'h23' });
 const midnight = at => new Date(at).setHours(0, 0, 0, 0);
-export const time = at => (midnight(at) === midnight(Date.now()) ? clock : calendar).format(at);
+
+/** Formats milliseconds or an ISO time. One that a Date cannot read, such as a year after 9999, stays as it is. */
+export function time(at) {
+  const date = new Date(at);
+  return isNaN(date) ? at : (midnight(date) === midnight(Date.now()) ? clock : calendar).format(date);
+}
 
 export const ending = ({ until }) => until ? text('until', time(until)) : text('noEnd');
-export const claims = (all = []) => all.map(claim =>
+export const claims = all => all.map(claim =>
   el('small', `${text('claim', claim.owner)}, ${ending(claim)}`, claim.reason && `: ${claim.reason}`));
 
 // Every state has a sign and a word, so that colour is never the only difference.
 const SIGNS = {
-  HEALTHY: ['good', '✓'], STARTED: ['good', '●'], PROMOTED: ['good', '★'], UNPROMOTED: ['good', '○'], ONLINE: ['good', '●'],
-  DEGRADED: ['warn', '▲'], STARTING: ['warn', '↑'], STOPPING: ['warn', '↓'], UNKNOWN: ['warn', '?'], PENDING: ['warn', '…'],
-  FAILED: ['bad', '✕'], BLOCKED: ['bad', '■'], DOWN: ['bad', '✕'], UNCLEAN: ['bad', '?'], OFFLINE: ['bad', '✕'],
+  healthy: ['good', '✓'], started: ['good', '●'], promoted: ['good', '★'], unpromoted: ['good', '○'], online: ['good', '●'],
+  degraded: ['warn', '▲'], starting: ['warn', '↑'], stopping: ['warn', '↓'], unknown: ['warn', '?'], pending: ['warn', '…'],
+  failed: ['bad', '✕'], blocked: ['bad', '■'], down: ['bad', '✕'], unclean: ['bad', '?'], offline: ['bad', '✕'],
   standby: ['warn', '‖'], maintenance: ['warn', '◆'], leaving: ['warn', '→'], failures: ['warn', '▲'], cannotRun: ['bad', '✕'],
   disabled: ['quiet', '‖'], unmanaged: ['quiet', '◆'], idle: ['quiet', '–'], pinned: ['quiet', '→'], banned: ['quiet', '⊘'],
 };
@@ -66,11 +71,12 @@ export function badge(state, ...values) {
   return having(el(`span.badge.${tone}`, having(el('i', sign), { ariaHidden: 'true' }), el('span', words)), { title: words });
 }
 
-const ALIVE = ['STARTED', 'PROMOTED', 'UNPROMOTED', 'STARTING', 'STOPPING'];
-export const isDown = row => row.lacking && !row.active?.some(place => ALIVE.includes(place.state));
-export const failureText = one => text('failure', text(one.operation), one.resource, one.node, time(one.at), one.reason ?? '');
+const isAlive = place => place.confirmed && ['started', 'starting', 'stopping'].includes(place.phase);
+export const isDown = row => row.instances.some(count => count.active < count.wanted) && !row.active.some(isAlive);
+export const inStandby = node => node.standby || Boolean(node.standbyBy);
+export const failureText = one => text('failure', text(one.operation), one.resource, one.node, time(one.at), one.reason);
 export const nodeStates = node => [
   badge(node.membership), node.leaving && badge('leaving'),
-  node.standby && badge('standby'), claims(node.standbyClaims),
+  inStandby(node) && badge('standby'), claims(node.standbyClaims),
   node.maintenance && badge('maintenance'), claims(node.maintenanceClaims),
 ];

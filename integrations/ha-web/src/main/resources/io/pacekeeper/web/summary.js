@@ -10,34 +10,34 @@ const some = (all, line) =>
   [all.slice(0, MOST_PROBLEMS).map(line), all.length > MOST_PROBLEMS && el('li.quiet', text('andMore', all.length - MOST_PROBLEMS))];
 
 function resourceProblem(row) {
-  const gap = row.spans?.findLast(span => !span.node && !span.until);
-  const failure = row.failures?.reduce((one, other) => one.at > other.at ? one : other);
+  const gap = row.spans.findLast(span => !span.node && !span.until);
+  const failure = [...row.failures].sort((a, b) => Date.parse(a.at) - Date.parse(b.at)).at(-1);
   return el('li', isDown(row) && el('strong', `${since(text('isDown', row.id), gap?.from)}. `), failure && `${failureText(failure)}. `,
     having(button('button.link', text('whyAndHelp'), () => showResource(row.id)), { value: row.id }));
 }
 
 function nodeProblem(node) {
-  const last = state.parts.get('past').events?.findLast(event => event.node === node.name && ['node', 'fencing'].includes(event.kind));
+  const last = state.parts.get('past').events.findLast(event => event.node === node.name && ['node', 'fencing'].includes(event.kind));
   return el('li', el('strong', `${since(text('nodeIs', node.name, text(node.membership)), last?.at)}. `), text(`${node.membership}.help`));
 }
 
 export function drawSummary() {
   const head = state.parts.get('head');
   const nodes = state.parts.get('nodes');
-  const away = nodes.filter(node => node.membership !== 'ONLINE');
+  const away = nodes.filter(node => node.membership !== 'online');
   document.title = `${text(state.problem ? 'cutOff' : head.health)} · ${head.cluster}`;
   byId('summary').dataset.health = head.health;
   fill(byId('name'), head.cluster);
-  fill(byId('health'), badge(head.health), `: ${head.problems?.join('; ') ?? text('allRun')}.`);
+  fill(byId('health'), badge(head.health), `: ${head.problems.join('; ') || text('allRun')}.`);
 
-  const { change, dc } = head;
+  const { lastChange: change, dc } = head;
   const fact = (name, value) => el('div', el('dt', text(name)), el('dd', value));
   fill(byId('facts'), fact('dc', dc?.member ? dc.node : text('noDc')),
-    fact('quorum', state.problem ? text('unknown') : text('hasQuorum', nodes.length - away.length, nodes.length)),
+    fact('quorum', state.problem ? text('unknownQuorum') : text('hasQuorum', nodes.length - away.length, nodes.length)),
     change && fact('lastChange', text('change', change.what ?? text('configuration'), change.by, time(change.at))));
 
-  const troubled = resources().filter(row => isDown(row) || row.failures).sort((a, b) => isDown(b) - isDown(a) || (a.id < b.id ? -1 : 1));
-  const list = el('ul', head.maintenance && el('li', el('strong', text('clusterMaintenance')), claims(head.maintenanceClaims)),
-    some(troubled, resourceProblem), some(away, nodeProblem), some(head.warnings ?? [], warning => el('li', warning)));
+  const troubled = resources().filter(row => isDown(row) || row.failures.length).sort((a, b) => isDown(b) - isDown(a) || (a.id < b.id ? -1 : 1));
+  const list = el('ul', head.maintenanceMode && el('li', el('strong', text('clusterMaintenance')), claims(head.maintenanceClaims)),
+    some(troubled, resourceProblem), some(away, nodeProblem), some(head.warnings, warning => el('li', warning)));
   fill(byId('problems'), list.firstChild && [el('h2', text('problems')), list]);
 }

@@ -7,13 +7,14 @@ const COLOURS = 6;
 const MOST_LANES = 8;
 
 export function drawTimeline(rows) {
-  const { beginning, events = [], restarts = {} } = state.parts.get('past');
+  const { events, restarts } = state.parts.get('past');
+  const beginning = Date.parse(state.parts.get('past').beginning);
   const names = state.parts.get('nodes').map(node => node.name);
-  const percent = at => Math.min(100, Math.max(0, 100 * (at - beginning) / Math.max(1, state.now - beginning)));
+  const percent = at => Math.min(100, Math.max(0, 100 * (new Date(at) - beginning) / Math.max(1, state.now - beginning)));
 
-  function mark(name, label, description, from, until = state.now) {
+  function mark(name, label, description, from, until) {
     const element = having(el(name, label), { role: 'img', title: description, ariaLabel: description });
-    Object.assign(element.style, { left: `${percent(from)}%`, width: `${percent(until) - percent(from)}%` });
+    Object.assign(element.style, { left: `${percent(from)}%`, width: `${percent(until ?? state.now) - percent(from)}%` });
     return element;
   }
 
@@ -25,7 +26,7 @@ export function drawTimeline(rows) {
   }
 
   /** A clone has a lane for each node. */
-  function lanes({ kind, spans = [] }) {
+  function lanes({ kind, spans }) {
     const nodes = [...new Set(spans.map(one => one.node).filter(Boolean))].sort();
     if (!kind || !nodes.length) return el('div.lane', spans.map(span));
     return [nodes.slice(0, MOST_LANES).map(node => el('div.lane', spans.filter(one => !one.node || one.node === node).map(span))),
@@ -35,7 +36,7 @@ export function drawTimeline(rows) {
   const track = (name, ...content) => el('div.track', el('div', name), el('div', content));
   const fenced = event => mark('span.fenced', '◆', `${time(event.at)} ${event.text}`, event.at, event.at);
   const restarted = ([minute, count]) =>
-    mark('span.count', `${count}`, text('restartsAt', count, time(Date.parse(minute))), Date.parse(minute), Date.parse(minute) + MINUTE_MS);
+    mark('span.count', `${count}`, text('restartsAt', count, time(minute)), minute, Date.parse(minute) + MINUTE_MS);
   fill(byId('timeline'),
     track('', el('div.axis', [beginning, (beginning + state.now) / 2, state.now].map(at => el('small', time(at))))),
     rows.map(row => track(row.id, lanes(row))),

@@ -97,6 +97,13 @@ class PageAccessTest {
   }
 
   @Test
+  void anExplanationHasScoresAsNumbersAndNoEmptyFields() throws IOException {
+    assertThat(new Visitor(server).as("bob").get("/explain?resource=mailer").body())
+        .contains("\"score\":-1000000")
+        .doesNotContain(":null", ":[]");
+  }
+
+  @Test
   void thePageIsReadOnlyByDefault() throws IOException {
     assertThat(
             new Visitor(shop.serve(shop.page(), 0))

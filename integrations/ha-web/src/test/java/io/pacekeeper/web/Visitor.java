@@ -60,7 +60,7 @@ final class Visitor {
   }
 
   Answer post(String path, Map<String, String> body) throws IOException {
-    return ask("POST " + path, ClusterParts.json(body));
+    return ask("POST " + path, PageFiles.JSON.writeValueAsString(body));
   }
 
   /** Asks for a preview, and confirms it. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.core.status.ClusterHistory;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -12,13 +13,13 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** The schema is a promise to programs: whoever changes a line here changes the number, too. */
-class StatusJsonTest {
+class JsonOutputTest {
   private static final Instant AT = Instant.parse("2026-01-02T03:04:05Z");
   private static final ClusterStatus.Claim CLAIM = new ClusterStatus.Claim("ann", "disk", AT, null);
 
   @Test
   void everyFieldHasItsNameAndItsForm() {
-    assertThat(StatusJson.of("shop", status(), false).replace(",\"", ",\n\""))
+    assertThat(JsonOutput.status("shop", status(), false).replace(",\"", ",\n\""))
         .isEqualTo(
             """
             {"schema":2,
@@ -119,12 +120,25 @@ class StatusJsonTest {
 
   @Test
   void theMembershipHasTheSameSchema() {
-    assertThat(StatusJson.ofMembership("shop", status(), "host1").replaceAll("\\s*\n\\s*", ""))
+    assertThat(JsonOutput.membership("shop", status(), "host1").replaceAll("\\s*\n\\s*", ""))
         .isEqualTo(
             "{\"schema\" : 2,\"cluster\" : \"shop\",\"nodes\" : [ {\"id\" : 3,\"votes\" : 0,"
                 + "\"name\" : \"node1\",\"local\" : true,\"membership\" : \"online\","
                 + "\"session\" : \"0x1\",\"host\" : \"host1\",\"pid\" : 42,"
                 + "\"since\" : \"2026-01-02T03:04:05Z\",\"waitsFor\" : null} ]}");
+  }
+
+  @Test
+  void anEventOfTheHistoryHasEveryField() {
+    var event = new ClusterHistory.Event(AT, "node", "node1", "node2", null, 0, "node2 joined");
+
+    assertThat(JsonOutput.history("shop", List.of(event)))
+        .isEqualToIgnoringWhitespace(
+            """
+            {"schema":2, "cluster":"shop", "events":[
+              {"at":"2026-01-02T03:04:05Z", "kind":"node", "by":"node1", "node":"node2",
+               "resource":null, "token":0, "text":"node2 joined"}]}
+            """);
   }
 
   @Test
@@ -145,7 +159,7 @@ class StatusJsonTest {
             List.of(),
             List.of());
 
-    assertThat(StatusJson.of("shop", empty, false))
+    assertThat(JsonOutput.status("shop", empty, false))
         .contains("\"dc\":null", "\"lastChange\":null", "\"nodes\":[]");
   }
 

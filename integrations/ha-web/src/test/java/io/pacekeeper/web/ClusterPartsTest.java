@@ -1,0 +1,70 @@
+package io.pacekeeper.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Maps;
+import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.core.status.ClusterView;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** A viewer is sent the parts that differ, so a change must not touch more than it has to. */
+class ClusterPartsTest {
+  private static final Instant AT = Instant.parse("2026-01-02T03:04:05Z");
+  private static final ClusterView VIEW = ClusterView.of(List.of(), AT);
+
+  @Test
+  void noPartChangesWithTheTimeOfTheStatus() {
+    ClusterStatus status = failed("the disk is full");
+
+    assertThat(parts(status.at(AT.plusSeconds(1)))).isEqualTo(parts(status));
+  }
+
+  @Test
+  void whatIsSaidOfAResourceIsOnlyInItsOwnPart() {
+    Map<String, String> parts = parts(failed("the disk is full"));
+
+    assertThat(Maps.filterValues(parts, json -> json.contains("\"ledger\"")))
+        .containsOnlyKeys("/ledger");
+    assertThat(parts.get("/ledger"))
+        .contains("\"targetRole\":\"started\"", "\"wanted\":1", "the disk is full");
+  }
+
+  private static Map<String, String> parts(ClusterStatus status) {
+    return ClusterParts.of("shop", VIEW, status);
+  }
+
+  private static ClusterStatus failed(String reason) {
+    var ledger =
+        new ClusterStatus.ResourceStatus(
+            "ledger",
+            "shop",
+            TargetRole.STARTED,
+            true,
+            List.of(),
+            new TreeMap<>(),
+            List.of(),
+            List.of());
+    var failure =
+        new ClusterStatus.FailedOperation("ledger", "node1", Operation.START, reason, AT, 1);
+    return new ClusterStatus(
+        "memory",
+        null,
+        AT,
+        null,
+        1,
+        false,
+        List.of(),
+        false,
+        List.of(),
+        List.of(ledger),
+        List.of(failure),
+        List.of(),
+        List.of());
+  }
+}
