@@ -47,6 +47,13 @@ public enum Claimable {
             .toList();
   }
 
+  /** Returns whether a resource has left claims behind, which hold again if it comes back. */
+  boolean isClaimedButGone(ClusterView view, String name) {
+    return (this == DISABLED || this == RESOURCE_MAINTENANCE)
+        && ResourceTarget.orNull(view, name) == null
+        && Claim.anyHolds(read(new Edits(view), name), view.now());
+  }
+
   /** Returns the words for the history. */
   String deed(String subject, boolean claims) {
     return (claims ? claiming : releasing)

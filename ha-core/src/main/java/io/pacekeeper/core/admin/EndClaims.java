@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,10 +36,14 @@ public record EndClaims(
 
   @Override
   public Plan plan(ClusterView view, Requester caller) {
-    List<String> subjects = state.subjects(view, names);
+    List<String> gone = names.stream().filter(name -> state.isClaimedButGone(view, name)).toList();
+    List<String> subjects =
+        state.subjects(view, names.stream().filter(name -> !gone.contains(name)).toList());
     Edits edits = new Edits(view);
     List<String> messages =
-        subjects.stream().map(subject -> release(view, caller, edits, subject)).toList();
+        Stream.concat(subjects.stream(), gone.stream())
+            .map(subject -> release(view, caller, edits, subject))
+            .toList();
     String otherCause = otherCause(edits, subjects);
     if (otherCause != null && edits.isEmpty()) {
       throw Refusals.notPossible(otherCause);

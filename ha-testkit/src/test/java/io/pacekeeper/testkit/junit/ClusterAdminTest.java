@@ -255,6 +255,22 @@ class ClusterAdminTest {
   }
 
   @Test
+  void aServiceCanBeEnabledWhileNoNodeDeclaresIt() {
+    HaNode node = cluster.node("node1");
+    node.add(service("export").build());
+    cluster.awaitActive("export");
+    admin.disable("export").applyAndWait(MINUTE);
+    node.remove("export");
+    cluster.advance(MINUTE);
+
+    admin.enable("export").applyAndWait(MINUTE);
+
+    assertRefused(admin.enable("export")::apply, Reason.UNKNOWN_NAME, "unknown resource export");
+    node.add(service("export").build());
+    assertThat(cluster.awaitActive("export")).isEqualTo("node1");
+  }
+
+  @Test
   void oneNodeEndsWhatAnotherNodeOfItsApplicationHasAskedFor() {
     cluster.node("node1").admin().disable("mailer").applyAndWait(MINUTE);
 
