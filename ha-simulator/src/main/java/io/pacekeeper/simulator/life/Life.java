@@ -5,14 +5,11 @@ import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.admin.Claimable;
+import io.pacekeeper.core.admin.SetProperties;
+import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.NodeOptions;
-import io.pacekeeper.core.document.ChangeNote;
-import io.pacekeeper.core.document.Claim;
-import io.pacekeeper.core.document.ConfigDocument;
-import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.document.NodeDocument;
-import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterHistory;
 import io.pacekeeper.core.status.ClusterView;
@@ -23,6 +20,7 @@ import io.pacekeeper.testkit.invariant.DecisionsCanBeRepeated;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.invariant.NobodyIsFencedWithoutCause;
 import io.pacekeeper.testkit.simulation.SeededRandom;
+import io.pacekeeper.testkit.simulation.SimulatedAdministrator;
 import io.pacekeeper.testkit.simulation.SimulatedCluster;
 import io.pacekeeper.testkit.simulation.SimulatedProcess;
 import io.pacekeeper.testkit.simulation.SimulationOptions;
@@ -32,7 +30,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -224,12 +221,7 @@ final class Life {
 
   void standby(String node, boolean wanted) {
     note((wanted ? "standby " : "unstandby ") + node);
-    Stored stored = cluster.stored(DocumentKey.node(node));
-    NodeDocument before =
-        stored == null ? NodeDocument.EMPTY : Objects.requireNonNull(stored.as(NodeDocument.class));
-    List<Claim> claims = wanted ? List.of(new Claim("anna", "", cluster.wall(), null)) : List.of();
-    ChangeNote note = new ChangeNote("anna", "pk", cluster.wall(), null, null);
-    cluster.store().write(DocumentKey.node(node), before.withStandby(claims, note));
+    administer(SimulatedAdministrator.claim(Claimable.STANDBY, node, wanted));
     if (wanted) {
       model.standby.add(node);
     } else {
@@ -240,30 +232,25 @@ final class Life {
 
   void disable(String id, boolean wanted) {
     note((wanted ? "disable " : "enable ") + id);
-    SortedMap<String, SortedMap<String, String>> overrides = new TreeMap<>(config().overrides());
+    administer(SimulatedAdministrator.claim(Claimable.DISABLED, id, wanted));
     if (wanted) {
-      overrides.put(id, new TreeMap<>(Map.of("target-role", "Stopped")));
       model.disabled.add(id);
     } else {
-      overrides.remove(id);
       model.disabled.remove(id);
     }
-    cluster.store().write(DocumentKey.CONFIG, config().withOverrides(overrides));
   }
 
   void maintenance(boolean wanted) {
     note(wanted ? "maintenance begins" : "maintenance ends");
-    cluster
-        .store()
-        .write(
-            DocumentKey.CONFIG,
-            config().withOptions(config().options().withMaintenanceMode(wanted)));
+    administer(new SetProperties(new TreeMap<>(Map.of("maintenance-mode", wanted ? "true" : ""))));
     model.maintenance = wanted;
   }
 
-  private ConfigDocument config() {
-    Stored stored = Objects.requireNonNull(cluster.stored(DocumentKey.CONFIG));
-    return Objects.requireNonNull(stored.as(ConfigDocument.class));
+  /** These administrators ask only for what is possible. */
+  private void administer(Verb verb) {
+    if (cluster.administrator().attempt(verb) == null) {
+      throw new AssertionError("Runs: " + Iterables.getLast(cluster.history().tail()).strip());
+    }
   }
 
   /**

@@ -3,13 +3,12 @@ package io.pacekeeper.simulator.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.LossPolicy;
+import io.pacekeeper.core.admin.AskNodes;
+import io.pacekeeper.core.admin.SetTicket;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.document.NodeDocument;
-import io.pacekeeper.core.document.NodeRequest;
-import io.pacekeeper.core.document.RequestsDocument;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.testkit.invariant.NobodyIsFencedWithoutCause;
 import io.pacekeeper.testkit.simulation.SeededRandom;
@@ -20,7 +19,6 @@ import io.pacekeeper.testkit.simulation.SimulationOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -60,10 +58,10 @@ class CalmHistoriesTest {
       cluster.startAll();
       for (int step = 0; step < 25; step++) {
         cluster.runFor(Duration.ofNanos(random.logBetween(5_000_000, 8_000_000_000L)));
-        act(cluster, random.pick(cluster.nodes()), "r" + step);
+        act(cluster, random.pick(cluster.nodes()));
       }
       cluster.hosts().behave();
-      cluster.nodes().forEach(node -> standby(cluster, node, false));
+      cluster.nodes().forEach(node -> cluster.administrator().standby(node.name(), false));
       ticket(cluster, TicketStatus.GRANTED);
       cluster.runUntil(Duration.ofSeconds(90), () -> cluster.unrest(Duration.ZERO) == null);
       if (cluster.unrest(Duration.ZERO) != null) {
@@ -81,43 +79,28 @@ class CalmHistoriesTest {
   private static void releaseLocks(SimulatedCluster cluster) {
     ClusterView view = ClusterView.of(cluster.store().log().documents().values(), cluster.wall());
     for (NodeState node : view.cib().nodes().values()) {
-      List<NodeRequest> cleanups =
-          node.resources().keySet().stream()
-              .filter(id -> node.resource(id).lockedSince() != null)
-              .map(
-                  id ->
-                      new NodeRequest(
-                          "unlock-" + id,
-                          NodeRequest.Kind.CLEANUP,
-                          id,
-                          "",
-                          "somebody",
-                          cluster.wall()))
-              .toList();
-      cluster.store().write(DocumentKey.requests(node.name()), new RequestsDocument(cleanups));
+      node.resources().keySet().stream()
+          .filter(id -> node.resource(id).lockedSince() != null)
+          .forEach(id -> cluster.administrator().attempt(AskNodes.cleanup(id, node.name())));
     }
   }
 
-  private static void act(SimulatedCluster cluster, SimulatedNode node, String request) {
+  private static void act(SimulatedCluster cluster, SimulatedNode node) {
     SeededRandom random = cluster.random();
     switch (random.below(7)) {
       case 0, 1 -> node.leave();
-      case 2 -> standby(cluster, node, random.chance(0.3));
+      case 2 -> cluster.administrator().standby(node.name(), random.chance(0.3));
       case 3 ->
           cluster.hosts().machine(node.name()).trouble = random.pick(List.of(Trouble.values()));
-      case 4 -> {
-        NodeRequest cleanup =
-            new NodeRequest(
-                request, NodeRequest.Kind.CLEANUP, null, "", "somebody", cluster.wall());
-        cluster
-            .store()
-            .write(DocumentKey.requests(node.name()), new RequestsDocument(List.of(cleanup)));
-      }
+      case 4 -> cluster.administrator().attempt(AskNodes.cleanup(null, node.name()));
       default -> handOver(cluster);
     }
   }
 
-  /** Takes the next step with the ticket, and revokes it only when its address has stopped. */
+  /**
+   * Takes the next step with the ticket. The verb refuses to revoke it before its address has
+   * stopped.
+   */
   private static void handOver(SimulatedCluster cluster) {
     TicketStatus status = config(cluster).tickets().get(TICKET);
     if (status == TicketStatus.GRANTED) {
@@ -127,31 +110,13 @@ class CalmHistoriesTest {
       assertThat(cluster.hosts().hosts(ADDRESS)).as("hosts that run without the ticket").isEmpty();
     } else if (status == TicketStatus.REVOKED && cluster.random().chance(0.5)) {
       ticket(cluster, TicketStatus.GRANTED);
-    } else if (hasStopped(cluster)) {
+    } else {
       ticket(cluster, TicketStatus.REVOKED);
     }
   }
 
-  private static boolean hasStopped(SimulatedCluster cluster) {
-    return ClusterView.of(cluster.store().log().documents().values(), cluster.wall())
-        .cib()
-        .nodes()
-        .values()
-        .stream()
-        .map(node -> node.resources().get(ADDRESS))
-        .allMatch(
-            state -> state == null || state.isUnprobed() || !state.phase().isPossiblyActive());
-  }
-
-  private static void standby(SimulatedCluster cluster, SimulatedNode node, boolean standby) {
-    cluster
-        .store()
-        .write(
-            DocumentKey.node(node.name()), new NodeDocument(standby, false, new TreeMap<>(), null));
-  }
-
   private static void ticket(SimulatedCluster cluster, TicketStatus status) {
-    cluster.store().write(DocumentKey.CONFIG, config(cluster).withTicket(TICKET, status));
+    cluster.administrator().attempt(new SetTicket(TICKET, status, false));
   }
 
   private static ConfigDocument config(SimulatedCluster cluster) {

@@ -7,8 +7,6 @@ import com.google.common.collect.MultimapBuilder;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.invariant.World;
 import io.pacekeeper.testkit.simulation.SeededRandom;
@@ -22,7 +20,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -98,20 +95,15 @@ class DependentsRestartTest {
 
     for (int i = 0; i < 30; i++) {
       boolean standby = random.chance(0.4);
-      cluster.store().write(DocumentKey.node(random.pick(cluster.nodes()).name()), in(standby));
+      assertThat(cluster.administrator().standby(random.pick(cluster.nodes()).name(), standby))
+          .isTrue();
       cluster.runFor(Duration.ofNanos(random.logBetween(1_000_000, 200_000_000)));
     }
-    cluster
-        .nodes()
-        .forEach(node -> cluster.store().write(DocumentKey.node(node.name()), in(false)));
+    cluster.nodes().forEach(node -> cluster.administrator().standby(node.name(), false));
     comeToRest(cluster);
 
     assertThat(startedAlone).isEmpty();
     assertThat(stoppedEarly).isEmpty();
-  }
-
-  private static NodeDocument in(boolean standby) {
-    return new NodeDocument(standby, false, new TreeMap<>(), null);
   }
 
   private SimulatedCluster restingCluster(long seed) {

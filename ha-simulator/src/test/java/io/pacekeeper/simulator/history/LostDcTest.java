@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.fencing.FencingDefinition;
+import io.pacekeeper.core.admin.AddClaim;
+import io.pacekeeper.core.admin.Claimable;
+import io.pacekeeper.core.admin.EndClaims;
+import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.ClusterOptions;
-import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingOptions;
 import io.pacekeeper.core.document.NoQuorumPolicy;
-import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.TransitionOptions;
 import io.pacekeeper.testkit.simulation.SeededRandom;
@@ -20,9 +22,7 @@ import io.pacekeeper.testkit.simulation.SimulatedProcess;
 import io.pacekeeper.testkit.simulation.SimulatedResources;
 import io.pacekeeper.testkit.simulation.SimulationOptions;
 import java.time.Duration;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,10 +74,7 @@ class LostDcTest {
         case A_NODE_IS_LOST -> cluster.node(node).kill();
         case A_NODE_LEAVES -> cluster.node(node).leave();
         case A_NODE_IS_IN_STANDBY ->
-            cluster
-                .store()
-                .write(
-                    DocumentKey.node(node), new NodeDocument(true, false, new TreeMap<>(), null));
+            assertThat(cluster.administrator().standby(node, true)).isTrue();
         case SERVICES_FAIL -> {
           SimulatedProcess process = cluster.node(node).process();
           process
@@ -91,18 +88,12 @@ class LostDcTest {
   }
 
   private static void disableForAWhile(SimulatedCluster cluster) {
-    ConfigDocument config = cluster.stored(DocumentKey.CONFIG).as(ConfigDocument.class);
-    SortedMap<String, SortedMap<String, String>> stopped = new TreeMap<>();
-    cluster
-        .options()
-        .resourceNames()
-        .forEach(id -> stopped.put(id, new TreeMap<>(Map.of("target-role", "Stopped"))));
-    cluster
-        .store()
-        .write(
-            DocumentKey.CONFIG,
-            new ConfigDocument(config.options(), config.applications(), stopped, null));
-    cluster.queue().after(300_000_000, () -> cluster.store().write(DocumentKey.CONFIG, config));
+    List<String> all = cluster.options().resourceNames();
+    Verb enable = new EndClaims(Claimable.DISABLED, all, null, false);
+    assertThat(
+            cluster.administrator().attempt(new AddClaim(Claimable.DISABLED, all, null, "", null)))
+        .isNotNull();
+    cluster.queue().after(300_000_000, () -> cluster.administrator().attempt(enable));
   }
 
   @ParameterizedTest

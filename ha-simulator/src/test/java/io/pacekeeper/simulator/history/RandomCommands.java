@@ -6,7 +6,15 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TicketConstraint;
-import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.admin.AddClaim;
+import io.pacekeeper.core.admin.BanResource;
+import io.pacekeeper.core.admin.Claimable;
+import io.pacekeeper.core.admin.ClearMoves;
+import io.pacekeeper.core.admin.ClusterLookup;
+import io.pacekeeper.core.admin.EndClaims;
+import io.pacekeeper.core.admin.Plan;
+import io.pacekeeper.core.admin.SetTicket;
+import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
@@ -16,24 +24,25 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.node.NodeConfirmations;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.invariant.Happening.Command;
 import io.pacekeeper.testkit.simulation.SeededRandom;
+import io.pacekeeper.testkit.simulation.SimulatedAdministrator.Step;
 import io.pacekeeper.testkit.simulation.SimulatedCluster;
 import io.pacekeeper.testkit.simulation.SimulatedNode;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -46,8 +55,9 @@ final class RandomCommands {
   static final String TICKET = "site";
 
   private static final long MILLI = 1_000_000;
-  private static final ChangeNote NOTE = new ChangeNote("carol", "pk", Instant.EPOCH);
-  private static final List<Claim> CLAIMS = List.of(new Claim("carol", "", Instant.EPOCH, null));
+  private static final String OWNER = "carol";
+  private static final SortedMap<String, String> UNMANAGED =
+      new TreeMap<>(Map.of("is-managed", "false"));
   private static final Set<Operation> RUNNING = EnumSet.of(Operation.START, Operation.PROMOTE);
   private static final Set<Operation> CHANGES = EnumSet.complementOf(EnumSet.of(Operation.MONITOR));
   private static final Set<Operation> ALL = EnumSet.allOf(Operation.class);
@@ -90,13 +100,13 @@ final class RandomCommands {
     over = true;
   }
 
-  /** Grants the ticket, which a new or repaired configuration does not. */
+  /**
+   * Grants the ticket in a new or repaired configuration, whose feature set is too low for verbs.
+   */
   void grantTicket() {
-    write(
-        DocumentKey.CONFIG,
-        ConfigDocument.EMPTY,
-        (config, on) -> config.withTicket(TICKET, TicketStatus.GRANTED),
-        true);
+    ConfigDocument config =
+        Objects.requireNonNull(cluster.stored(DocumentKey.CONFIG)).as(ConfigDocument.class);
+    cluster.store().write(DocumentKey.CONFIG, config.withTicket(TICKET, TicketStatus.GRANTED));
   }
 
   /** Issues one command. */
@@ -108,34 +118,35 @@ final class RandomCommands {
     String id = resource.id();
     switch (random.below(9)) {
       case 0 ->
-          issue(
+          claim(
               command("standby " + node, Set.of(node), all, RUNNING),
-              DocumentKey.node(node),
-              NodeDocument.EMPTY,
-              (before, on) -> before.withStandby(claims(on), NOTE),
-              settings -> settings.standby().equals(CLAIMS));
+              Claimable.STANDBY,
+              node,
+              ofNode(node, settings -> isClaimed(settings.standby())));
       case 1 ->
-          issue(
+          claim(
               command("maintenance " + node, Set.of(node), all, ALL),
-              DocumentKey.node(node),
-              NodeDocument.EMPTY,
-              (before, on) -> before.withMaintenance(claims(on), NOTE),
-              settings -> settings.maintenance().equals(CLAIMS));
+              Claimable.NODE_MAINTENANCE,
+              node,
+              ofNode(node, settings -> isClaimed(settings.maintenance())));
       case 2 ->
-          direct(
+          claim(
               command("maintenance on", nodes, all, ALL),
-              (before, on) -> before.withMaintenance(claims(on), NOTE),
-              directives -> directives.maintenance().equals(CLAIMS));
+              Claimable.CLUSTER_MAINTENANCE,
+              "cluster",
+              ofDirectives(directives -> isClaimed(directives.maintenance())));
       case 3 ->
-          direct(
+          claim(
               command("maintenance " + id, nodes, Set.of(id), ALL),
-              (before, on) -> before.withResourceMaintenance(id, claims(on), NOTE),
-              directives -> CLAIMS.equals(directives.resourceMaintenance().get(id)));
+              Claimable.RESOURCE_MAINTENANCE,
+              id,
+              ofDirectives(directives -> isClaimed(directives.resourceMaintenance().get(id))));
       case 4 ->
-          direct(
+          claim(
               command("disable " + id, nodes, Set.of(id), RUNNING),
-              (before, on) -> before.withStopped(id, claims(on), NOTE),
-              directives -> CLAIMS.equals(directives.stopped().get(id)));
+              Claimable.DISABLED,
+              id,
+              ofDirectives(directives -> isClaimed(directives.stopped().get(id))));
       case 5 -> ban(resource, node);
       case 6 -> unmanage(id, nodes);
       default -> withdrawTicket(nodes);
@@ -144,18 +155,15 @@ final class RandomCommands {
 
   private void ban(ResourceDefinition resource, String node) {
     Set<String> group = ids(one -> one.equals(resource) || isLaterInGroup(one, resource));
-    ResourceLocation ban =
-        new ResourceLocation(
-            "ban-" + issued, resource.id(), LocationConstraint.onNode(node, -Score.INFINITY), null);
-    direct(
-        command("ban " + resource.id() + " " + node, Set.of(node), group, RUNNING),
-        (before, on) -> {
-          List<ResourceLocation> locations = new ArrayList<>(before.locations());
-          locations.remove(ban);
-          locations.addAll(on ? List.of(ban) : List.of());
-          return before.withLocations(locations, NOTE);
-        },
-        directives -> directives.locations().contains(ban));
+    String id = resource.id();
+    LocationConstraint banned = LocationConstraint.onNode(node, -Score.INFINITY);
+    Predicate<ResourceLocation> isBan =
+        one -> one.resource().equals(id) && one.location().equals(banned) && one.until() == null;
+    issue(
+        command("ban " + id + " " + node, Set.of(node), group, RUNNING),
+        new BanResource(id, node, null),
+        new ClearMoves(id, node),
+        ofDirectives(directives -> directives.locations().stream().anyMatch(isBan)));
   }
 
   private static boolean isLaterInGroup(ResourceDefinition one, ResourceDefinition other) {
@@ -166,24 +174,35 @@ final class RandomCommands {
   }
 
   private void unmanage(String id, Set<String> nodes) {
-    SortedMap<String, String> unmanaged = new TreeMap<>(Map.of("is-managed", "false"));
     issue(
         command("unmanage " + id, nodes, Set.of(id), CHANGES),
-        DocumentKey.CONFIG,
-        ConfigDocument.EMPTY,
-        (before, on) -> {
-          SortedMap<String, SortedMap<String, String>> all = new TreeMap<>(before.overrides());
-          all.compute(id, (key, old) -> on ? unmanaged : null);
-          return before.withOverrides(all);
-        },
-        config -> unmanaged.equals(config.overrides().get(id)));
+        override(id, UNMANAGED),
+        override(id, null),
+        ofConfig(config -> UNMANAGED.equals(config.overrides().get(id))));
+  }
+
+  /** Stands in for {@code pk resource meta}, which has no verb. */
+  private static Verb override(String id, @Nullable SortedMap<String, String> attributes) {
+    return (view, caller) -> {
+      ConfigDocument config = ClusterLookup.config(view);
+      SortedMap<String, SortedMap<String, String>> all = new TreeMap<>(config.overrides());
+      all.compute(id, (key, old) -> attributes);
+      Stored read =
+          view.stored().stream()
+              .filter(one -> one.key().equals(DocumentKey.CONFIG))
+              .findAny()
+              .orElse(null);
+      Transaction.Step write =
+          Transaction.write(DocumentKey.CONFIG, read, config.withOverrides(all));
+      return new Plan(List.of(write), List.of(), node -> true, null, null, null);
+    };
   }
 
   private void withdrawTicket(Set<String> nodes) {
     TicketStatus status =
         random.pick(List.of(TicketStatus.REVOKED, TicketStatus.REVOKED, TicketStatus.STANDBY));
     if (status == TicketStatus.REVOKED) {
-      // Unlike pk, this does not check that the resources have stopped, so nodes may be fenced.
+      // The resources may not have stopped, so nodes may be fenced.
       cluster.happen(new Happening.Fault("an administrator revokes the ticket with --force"));
     }
     Role role = random.pick(List.of(Role.STARTED, Role.STARTED, Role.PROMOTED));
@@ -199,10 +218,9 @@ final class RandomCommands {
             nodes,
             needing,
             role == Role.STARTED ? RUNNING : Set.of(Operation.PROMOTE)),
-        DocumentKey.CONFIG,
-        ConfigDocument.EMPTY,
-        (before, on) -> before.withTicket(TICKET, on ? status : TicketStatus.GRANTED),
-        config -> config.tickets().get(TICKET) != TicketStatus.GRANTED);
+        new SetTicket(TICKET, status, true),
+        new SetTicket(TICKET, TicketStatus.GRANTED, true),
+        ofConfig(config -> config.tickets().get(TICKET) != TicketStatus.GRANTED));
   }
 
   private Set<String> ids(Predicate<ResourceDefinition> which) {
@@ -214,48 +232,60 @@ final class RandomCommands {
     return new Command("command " + ++issued + " (" + text + ")", nodes, resources, operations);
   }
 
-  private static List<Claim> claims(boolean on) {
-    return on ? CLAIMS : List.of();
+  private static boolean isClaimed(@Nullable List<Claim> claims) {
+    return claims != null && claims.stream().anyMatch(claim -> claim.owner().equals(OWNER));
   }
 
-  private void direct(
-      Command command,
-      BiFunction<DirectivesDocument, Boolean, DirectivesDocument> change,
-      Predicate<DirectivesDocument> holds) {
-    issue(command, DocumentKey.DIRECTIVES, DirectivesDocument.EMPTY, change, holds);
+  private static Predicate<Happening.Change> ofNode(String node, Predicate<NodeDocument> holds) {
+    return endsUnless(DocumentKey.node(node), NodeDocument.class, holds);
+  }
+
+  private static Predicate<Happening.Change> ofDirectives(Predicate<DirectivesDocument> holds) {
+    return endsUnless(DocumentKey.DIRECTIVES, DirectivesDocument.class, holds);
+  }
+
+  private static Predicate<Happening.Change> ofConfig(Predicate<ConfigDocument> holds) {
+    return endsUnless(DocumentKey.CONFIG, ConfigDocument.class, holds);
+  }
+
+  /** Returns the test whether a write ends a command that holds by this document. */
+  private static <D extends Document> Predicate<Happening.Change> endsUnless(
+      DocumentKey key, Class<D> type, Predicate<D> holds) {
+    return written -> {
+      D after = written.after() == null ? null : written.after().as(type);
+      return written.key().equals(key) && (after == null || !holds.test(after));
+    };
+  }
+
+  private void claim(
+      Command command, Claimable state, String name, Predicate<Happening.Change> ends) {
+    issue(
+        command,
+        new AddClaim(state, List.of(name), OWNER, "", null),
+        new EndClaims(state, List.of(name), OWNER, false),
+        ends);
   }
 
   /**
-   * Writes a command, waits for the nodes, and takes it back later.
+   * Writes a command, waits for the nodes that its verb names, and takes it back later.
    *
-   * @param change returns the document with the command in force, or without it
-   * @param holds whether the command is in force in a document
+   * @param ends whether a write takes the command back
    */
-  private <D extends Document> void issue(
-      Command command,
-      DocumentKey key,
-      D absent,
-      BiFunction<D, Boolean, D> change,
-      Predicate<D> holds) {
-    if (!cluster.store().hasQuorum() || !isDeclared()) {
+  private void issue(Command command, Verb verb, Verb opposite, Predicate<Happening.Change> ends) {
+    Step step =
+        cluster.store().hasQuorum() && isDeclared() ? cluster.administrator().attempt(verb) : null;
+    if (step == null) {
       return;
     }
     cluster.happen(new Happening.CommandIssued(command));
-    if (!write(key, absent, change, true)) {
-      return;
-    }
-    inForce.put(
-        command,
-        written -> {
-          D after = written.after() == null ? null : read(written.after(), absent);
-          return written.key().equals(key) && (after == null || !holds.test(after));
-        });
-    await(command, new NodeConfirmations(documents(), command.nodes()::contains), MILLI);
+    inForce.put(command, ends);
+    await(command, new NodeConfirmations(documents(), step.plan().confirming()), MILLI);
     long lease = cluster.options().lease().length().toNanos();
-    takeBack(random.logBetween(50 * MILLI, 2 * lease), () -> write(key, absent, change, false));
+    takeBack(
+        random.logBetween(50 * MILLI, 2 * lease), () -> cluster.administrator().attempt(opposite));
   }
 
-  /** {@code pk} refuses commands about resources that the cluster does not know. */
+  /** A command says nothing about resources that the cluster does not know yet. */
   private boolean isDeclared() {
     Stored stored = cluster.stored(DocumentKey.CONFIG);
     ConfigDocument config = stored == null ? null : stored.as(ConfigDocument.class);
@@ -303,22 +333,6 @@ final class RandomCommands {
   private static boolean isDamage(Happening.Change change) {
     return change.key().equals(DocumentKey.CONFIG)
         && (change.after() == null || change.after().problem() != null);
-  }
-
-  private <D extends Document> boolean write(
-      DocumentKey key, D absent, BiFunction<D, Boolean, D> change, boolean on) {
-    Stored stored = cluster.stored(key);
-    D before =
-        stored != null ? read(stored, absent) : key.equals(DocumentKey.CONFIG) ? null : absent;
-    if (before != null) {
-      cluster.store().write(key, change.apply(before, on));
-    }
-    return before != null;
-  }
-
-  @SuppressWarnings("unchecked")
-  private static <D extends Document> @Nullable D read(Stored stored, D sample) {
-    return stored.as((Class<D>) sample.getClass());
   }
 
   private Collection<Stored> documents() {

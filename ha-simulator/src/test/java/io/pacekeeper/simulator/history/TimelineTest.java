@@ -1,25 +1,22 @@
 package io.pacekeeper.simulator.history;
 
+import static io.pacekeeper.testkit.simulation.SimulatedAdministrator.claim;
 import static io.pacekeeper.testkit.simulation.SimulatedResources.resource;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.api.Score;
-import io.pacekeeper.core.document.ChangeNote;
-import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.core.admin.Claimable;
+import io.pacekeeper.core.admin.MoveResource;
+import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
-import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.NoQuorumPolicy;
-import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.ReportDocument;
-import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.runs.RunLog;
 import io.pacekeeper.core.status.ClusterHistory.Event;
 import io.pacekeeper.core.status.ClusterView;
@@ -35,7 +32,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -44,7 +40,6 @@ import org.junit.jupiter.api.Test;
 
 /** The time line of the page and the history, in a cluster with leases of 3 s and companions. */
 class TimelineTest {
-  private static final ChangeNote NOTE = new ChangeNote("ann", "pk", Instant.EPOCH);
   private static final List<ResourceDefinition> SHOP =
       List.of(
           resource("db").promotable(clone -> {}).build().definition(),
@@ -83,11 +78,10 @@ class TimelineTest {
   @Test
   void aGroupHasItsBarsBetweenADisableAndAnOutage() {
     startShop();
-    Claim disabled = new Claim("ann", "", cluster.wall(), null);
-    direct(DirectivesDocument.EMPTY.withStopped("vip", List.of(disabled), NOTE));
+    administer(claim(Claimable.DISABLED, "vip", true));
     cluster.runFor(ofSeconds(3));
     assertThat(isGap("site", cluster.wall())).isTrue();
-    direct(DirectivesDocument.EMPTY);
+    administer(claim(Claimable.DISABLED, "vip", false));
     cluster.runFor(ofSeconds(4));
 
     outage();
@@ -103,10 +97,7 @@ class TimelineTest {
     startShop();
     for (int pause : List.of(3, 15, 60)) {
       String target = nodeOf("site").equals("node2") ? "node3" : "node2";
-      LocationConstraint there = LocationConstraint.onNode(target, Score.INFINITY);
-      direct(
-          DirectivesDocument.EMPTY.withLocations(
-              List.of(new ResourceLocation("move", "vip", there, null)), NOTE));
+      administer(new MoveResource("site", target, true, null));
       cluster.runFor(ofMillis(pause));
       standby(target, true);
       cluster.runFor(ofMillis(pause));
@@ -311,8 +302,7 @@ class TimelineTest {
     assertThat(recording.compare().mistakes()).isEmpty();
 
     configure(usual -> withHistoryLimit(usual, 2));
-    Claim disabled = new Claim("ann", "", cluster.wall(), null);
-    direct(DirectivesDocument.EMPTY.withStopped("s1", List.of(disabled), NOTE));
+    administer(claim(Claimable.DISABLED, "s1", true));
     cluster.runFor(ofSeconds(3));
 
     assertThat(recording.view().document(DocumentKey.HISTORY, HistoryDocument.class).entries())
@@ -391,14 +381,12 @@ class TimelineTest {
     cluster.runFor(ofSeconds(6));
   }
 
-  private void direct(DirectivesDocument directives) {
-    cluster.store().write(DocumentKey.DIRECTIVES, directives);
+  private void administer(Verb verb) {
+    assertThat(cluster.administrator().attempt(verb)).as("%s", verb).isNotNull();
   }
 
   private void standby(String node, boolean standby) {
-    cluster
-        .store()
-        .write(DocumentKey.node(node), new NodeDocument(standby, false, new TreeMap<>(), null));
+    administer(claim(Claimable.STANDBY, node, standby));
   }
 
   private void configure(UnaryOperator<ClusterOptions> change) {

@@ -59,7 +59,7 @@ final class RandomAdministrator {
   /** Puts a node in standby, or takes it out again. */
   void standby(String node, boolean standby) {
     happen("standby of " + node + ": " + standby);
-    store.write(DocumentKey.node(node), new NodeDocument(standby, false, new TreeMap<>(), null));
+    cluster.administrator().standby(node, standby);
   }
 
   /** Changes something of a resource, or takes that back. */

@@ -1,26 +1,30 @@
 package io.pacekeeper.testkit.chaos;
 
-import io.pacekeeper.api.LocationConstraint;
-import io.pacekeeper.api.Score;
+import io.pacekeeper.core.admin.AddClaim;
+import io.pacekeeper.core.admin.AskNodes;
+import io.pacekeeper.core.admin.BanResource;
+import io.pacekeeper.core.admin.Claimable;
+import io.pacekeeper.core.admin.ClearMoves;
+import io.pacekeeper.core.admin.EndClaims;
+import io.pacekeeper.core.admin.MoveResource;
+import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.DirectivesDocument;
-import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.NodeRequest;
 import io.pacekeeper.core.document.RequestsDocument;
-import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.simulation.SeededRandom;
+import io.pacekeeper.testkit.simulation.SimulatedAdministrator.Step;
 import io.pacekeeper.testkit.simulation.SimulatedCluster;
 import io.pacekeeper.testkit.simulation.SimulatedNode;
 import io.pacekeeper.testkit.store.SimulatedStore;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,12 +35,14 @@ final class RandomOperator {
   /** What is left behind ends so much after it was wanted, so that a healed cluster serves. */
   private static final int MAX_SECONDS = 20;
 
+  private static final int MAX_ATTEMPTS = 4;
   private static final long CLEANUP_AGAIN = Duration.ofSeconds(5).toNanos();
 
   private final SimulatedCluster cluster;
   private final SeededRandom random;
   private final SimulatedStore store;
-  private int asked;
+  private @Nullable Step lastRequest;
+  private int cleanups;
 
   RandomOperator(SimulatedCluster cluster) {
     this.cluster = cluster;
@@ -54,14 +60,16 @@ final class RandomOperator {
   }
 
   /**
-   * Takes back what does not end by itself; what ends soon is left for the cluster to clear.
+   * Takes back what does not end by itself; what ends soon is left for the cluster to clear. This
+   * uses no verbs: they refuse damaged documents, and the configuration that was just restored.
    *
    * @param clocksAreRight whether the cluster knows when that is
    */
   void repair(boolean clocksAreRight) {
     Instant soon = clocksAreRight ? cluster.wall().plusSeconds(MAX_SECONDS) : Instant.MIN;
-    DirectivesDocument wanted = read(DocumentKey.DIRECTIVES, DirectivesDocument.class);
-    if (store.log().get(DocumentKey.DIRECTIVES) != null) {
+    Stored stored = store.log().get(DocumentKey.DIRECTIVES);
+    if (stored != null) {
+      DirectivesDocument wanted = stored.as(DirectivesDocument.class);
       store.write(
           DocumentKey.DIRECTIVES, wanted == null ? DirectivesDocument.EMPTY : ending(wanted, soon));
     }
@@ -76,7 +84,7 @@ final class RandomOperator {
     for (SimulatedNode node : cluster.nodes()) {
       Instant now = node.clock().now().wall();
       NodeRequest request =
-          new NodeRequest("r" + ++asked, NodeRequest.Kind.CLEANUP, null, "", "somebody", now);
+          new NodeRequest("r" + ++cleanups, NodeRequest.Kind.CLEANUP, null, "", "somebody", now);
       store.write(DocumentKey.requests(node.name()), new RequestsDocument(List.of(request)));
     }
   }
@@ -106,89 +114,81 @@ final class RandomOperator {
     return until != null && !until.isAfter(soon);
   }
 
-  private @Nullable Instant end() {
-    return random.chance(0.7)
-        ? cluster.wall().plus(Duration.ofMillis(random.between(1, MAX_SECONDS * 1000L)))
-        : null;
-  }
-
   private static ChangeNote note() {
     return new ChangeNote("somebody", "pk", Instant.EPOCH);
+  }
+
+  /** Returns how long something is wanted, or null for ever. */
+  private @Nullable Duration length() {
+    return random.chance(0.7) ? Duration.ofMillis(random.between(1, MAX_SECONDS * 1000L)) : null;
   }
 
   /** Wants something left alone, stopped or empty for a while, or takes that back. */
   private void claim() {
     String owner = random.pick(List.of("ann", "bob"));
-    List<Claim> claims =
+    Claimable state = random.pick(List.of(Claimable.values()));
+    List<String> names =
+        List.of(
+            switch (state) {
+              case DISABLED, RESOURCE_MAINTENANCE -> resource();
+              case STANDBY, NODE_MAINTENANCE -> node();
+              case CLUSTER_MAINTENANCE -> "cluster";
+            });
+    attempt(
         random.chance(0.3)
-            ? List.of()
-            : List.of(new Claim(owner, "somebody wants it", cluster.wall(), end()));
-    DirectivesDocument before = directives();
-    String resource = random.pick(cluster.options().resourceNames());
-    String node = random.pick(cluster.nodes()).name();
-    int what = random.below(5);
-    happen("claim " + what + " of " + resource + " or " + node + ": " + claims);
-    switch (what) {
-      case 0 -> store.write(DocumentKey.DIRECTIVES, before.withMaintenance(claims, note()));
-      case 1 ->
-          store.write(
-              DocumentKey.DIRECTIVES, before.withResourceMaintenance(resource, claims, note()));
-      case 2 -> store.write(DocumentKey.DIRECTIVES, before.withStopped(resource, claims, note()));
-      case 3 -> store.write(DocumentKey.node(node), NodeDocument.EMPTY.withStandby(claims, note()));
-      default ->
-          store.write(DocumentKey.node(node), NodeDocument.EMPTY.withMaintenance(claims, note()));
-    }
+            ? new EndClaims(state, names, owner, random.chance(0.7))
+            : new AddClaim(state, names, owner, "somebody wants it", length()));
   }
 
   /** Moves a resource to a node, keeps it away from one, or takes that back. */
   private void move() {
-    String resource = random.pick(cluster.options().resourceNames());
-    String node = random.pick(cluster.nodes()).name();
-    int score = random.chance(0.6) ? Score.INFINITY : -Score.INFINITY;
-    boolean clear = random.chance(0.2);
-    happen((clear ? "clear " : score > 0 ? "move " : "ban ") + resource + ", " + node);
-    List<ResourceLocation> locations = new ArrayList<>(directives().locations());
-    locations.removeIf(other -> other.resource().equals(resource));
-    if (!clear) {
-      locations.add(
-          new ResourceLocation(
-              "cli-" + resource, resource, LocationConstraint.onNode(node, score), end()));
+    if (random.chance(0.2)) {
+      attempt(new ClearMoves(resource(), null));
+    } else if (random.chance(0.6)) {
+      insist(() -> attempt(new MoveResource(resource(), node(), true, length())));
+    } else {
+      attempt(new BanResource(resource(), node(), length()));
     }
-    store.write(DocumentKey.DIRECTIVES, directives().withLocations(locations, note()));
   }
 
-  /** Asks a node for something, whether or not anybody is there to answer. */
+  /** Asks a node for something. Sometimes the last request is withdrawn first. */
   private void ask() {
-    String node = random.pick(cluster.nodes()).name();
-    NodeRequest.Kind kind = random.pick(List.of(NodeRequest.Kind.values()));
-    String resource = random.pick(cluster.options().resourceNames());
-    boolean all = kind != NodeRequest.Kind.RUN && random.chance(0.3);
-    NodeRequest request =
-        new NodeRequest(
-            "r" + ++asked,
-            kind,
-            all ? null : resource,
-            random.pick(List.of("stop", "stop", "monitor", "start")),
-            "somebody",
-            random.chance(0.8) ? cluster.node(node).clock().now().wall() : cluster.wall());
-    happen("ask " + node + " for " + kind + " of " + request.resource());
-    RequestsDocument before = read(DocumentKey.requests(node), RequestsDocument.class);
-    List<NodeRequest> requests = new ArrayList<>();
-    if (before != null && random.chance(0.7)) {
-      requests.addAll(before.requests());
+    if (lastRequest != null && random.chance(0.3)) {
+      cluster.administrator().undo(lastRequest);
     }
-    requests.add(request);
-    store.write(DocumentKey.requests(node), new RequestsDocument(requests));
+    lastRequest = insist(() -> ask(node()));
   }
 
-  private DirectivesDocument directives() {
-    DirectivesDocument read = read(DocumentKey.DIRECTIVES, DirectivesDocument.class);
-    return read == null ? DirectivesDocument.EMPTY : read;
+  private @Nullable Step ask(String node) {
+    NodeRequest.Kind kind = random.pick(List.of(NodeRequest.Kind.values()));
+    boolean all = kind != NodeRequest.Kind.RUN && random.chance(0.3);
+    String operation = random.pick(List.of("stop", "stop", "monitor", "start"));
+    Verb verb = new AskNodes(kind, all ? null : resource(), node, operation);
+    happen(verb.toString());
+    Instant now = random.chance(0.8) ? cluster.node(node).clock().now().wall() : cluster.wall();
+    return cluster.administrator().attempt(verb, now);
   }
 
-  private <D extends Document> @Nullable D read(DocumentKey key, Class<D> type) {
-    Stored stored = store.log().get(key);
-    return stored == null ? null : stored.as(type);
+  /** Tries other nodes and resources after a refusal, which is common amid faults. */
+  private static @Nullable Step insist(Supplier<@Nullable Step> attempt) {
+    Step step = null;
+    for (int i = 0; i < MAX_ATTEMPTS && step == null; i++) {
+      step = attempt.get();
+    }
+    return step;
+  }
+
+  private @Nullable Step attempt(Verb verb) {
+    happen(verb.toString());
+    return cluster.administrator().attempt(verb);
+  }
+
+  private String resource() {
+    return random.pick(cluster.options().resourceNames());
+  }
+
+  private String node() {
+    return random.pick(cluster.nodes()).name();
   }
 
   private void happen(String what) {

@@ -66,6 +66,7 @@ public final class SimulatedCluster implements World {
   private final FailingScheduler scheduler;
   private int warmupDecisions = DecisionWarmup.TIMES;
   private final SimulatedHosts hosts = new SimulatedHosts(this);
+  private final SimulatedAdministrator administrator = new SimulatedAdministrator(this);
   private final FencedDatabase ledger = new FencedDatabase();
   private final AtMostOneActive alone = new AtMostOneActive();
   private final Set<String> liedAbout = new HashSet<>();
@@ -140,6 +141,10 @@ public final class SimulatedCluster implements World {
 
   public ServiceBehaviour behaviour() {
     return behaviour;
+  }
+
+  public SimulatedAdministrator administrator() {
+    return administrator;
   }
 
   /** Returns what runs on the hosts, outside the JVMs. */

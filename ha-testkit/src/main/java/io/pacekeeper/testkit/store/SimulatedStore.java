@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -73,6 +74,11 @@ public final class SimulatedStore implements AutoCloseable {
   /** Writes a document whatever is there. */
   public void write(DocumentKey key, Document document) {
     done(() -> publish(log.put(key, document, null)));
+  }
+
+  /** Commits an administrator's transaction, which must have been made from what is there now. */
+  public void commit(Transaction transaction) {
+    done(() -> publish(Objects.requireNonNull(log.apply(transaction, 0).entry(), "a conflict")));
   }
 
   /** Makes a document unreadable, as an administrator's accident does. */
