@@ -56,7 +56,7 @@ class PublicTypesTest {
         && NOT_PUBLISHED.stream().noneMatch(type.getPackageName()::startsWith);
   }
 
-  private static boolean isForApplications(JavaClass type) {
+  static boolean isForApplications(JavaClass type) {
     return PACKAGES_FOR_APPLICATIONS.contains(type.getPackageName())
         || TYPES_FOR_APPLICATIONS.contains(type.getName());
   }

@@ -77,10 +77,18 @@ record SourceFile(String module, CompilationUnitTree unit, DocTrees docs) {
     return Path.of(unit.getSourceFile().getName()).getFileName().toString();
   }
 
+  List<String> imports() {
+    return unit.getImports().stream().map(one -> one.getQualifiedIdentifier().toString()).toList();
+  }
+
   /** Returns how many lines the file has. */
   long lines() {
+    return text().lines().count();
+  }
+
+  String text() {
     try {
-      return unit.getSourceFile().getCharContent(false).toString().lines().count();
+      return unit.getSourceFile().getCharContent(false).toString();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -11,7 +11,6 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.testkit.chaos.Chaos;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.invariant.NobodyIsFencedWithoutCause;
-import io.pacekeeper.testkit.invariant.NothingForbiddenBegins;
 import io.pacekeeper.testkit.simulation.RandomFeatures;
 import io.pacekeeper.testkit.simulation.SeededRandom;
 import io.pacekeeper.testkit.simulation.SimulatedCluster;

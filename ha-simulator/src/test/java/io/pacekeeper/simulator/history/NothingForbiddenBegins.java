@@ -1,4 +1,4 @@
-package io.pacekeeper.testkit.invariant;
+package io.pacekeeper.simulator.history;
 
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
@@ -6,6 +6,10 @@ import io.pacekeeper.core.controller.Effect.RunOperation;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.testkit.invariant.Happening;
+import io.pacekeeper.testkit.invariant.Invariant;
+import io.pacekeeper.testkit.invariant.InvariantViolation;
+import io.pacekeeper.testkit.invariant.World;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Once a command has reported success, no operation that it forbids begins, until somebody takes it
  * back. A node may still stop its resources by itself: when it leaves or loses its lease.
  */
-public final class NothingForbiddenBegins implements Invariant {
+final class NothingForbiddenBegins implements Invariant {
   private final Set<Happening.Command> holding = new LinkedHashSet<>();
 
   /** The reasons that orders have given, by resource. */
