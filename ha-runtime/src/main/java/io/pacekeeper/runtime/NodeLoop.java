@@ -32,6 +32,7 @@ public final class NodeLoop {
   /**
    * The objects that execute the effects.
    *
+   * @param decider has the scheduler run, and passes its answer to the mailbox
    * @param runs receives each decision of this node as the DC, and how long it took
    */
   public record Handlers(
@@ -40,6 +41,7 @@ public final class NodeLoop {
       Fencer fencer,
       HaltGuard guard,
       HealthGauges gauges,
+      BiConsumer<Effect.Decide, Consumer<? super Input>> decider,
       Consumer<? super ClusterEvent> events,
       BiConsumer<? super SchedulerRun, Duration> runs,
       Consumer<? super Effect.Located> located,
@@ -171,6 +173,8 @@ public final class NodeLoop {
       handlers.operations().ask(ask.question(), this::post);
     } else if (effect instanceof Effect.Measure) {
       post(handlers.gauges().measure());
+    } else if (effect instanceof Effect.Decide request) {
+      handlers.decider().accept(request, this::post);
     } else if (effect instanceof Effect.Fence fence) {
       handlers.fencer().fence(fence.call(), this::post);
     } else if (effect instanceof Effect.InterruptFencing interrupt) {
@@ -188,7 +192,7 @@ public final class NodeLoop {
     } else if (effect instanceof Effect.Known known) {
       handlers.known().accept(known.knowledge());
     } else if (effect instanceof Effect.Scheduled scheduled) {
-      Duration took = Duration.ofNanos(clock.now().nanos() - begun.nanos());
+      Duration took = scheduled.waited().plusNanos(clock.now().nanos() - begun.nanos());
       handlers.runs().accept(scheduled.run(), took);
     } else if (effect instanceof Effect.Halt halt) {
       handlers.guard().halt(halt.reason());

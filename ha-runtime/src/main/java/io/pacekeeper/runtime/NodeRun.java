@@ -108,13 +108,8 @@ final class NodeRun {
     this.layer = settings.layers().get();
     ControllerOptions options = settings.controllerOptions(resources, layer);
     String cluster = settings.cluster();
-    this.decisions =
-        new DecisionThread(
-            cluster,
-            Scheduler::schedule,
-            maxDecision(settings.options().lease()),
-            () -> post(new Input.DecisionReady()));
-    Controller controller = new Controller(options, decisions);
+    this.decisions = new DecisionThread(cluster, Scheduler::schedule);
+    Controller controller = new Controller(options);
     this.settings = settings;
     this.callbacks = callbacks;
     this.warmup = new WarmupThread(cluster, options, layer);
@@ -162,6 +157,7 @@ final class NodeRun {
                 fencer,
                 guard,
                 new JvmHealthGauges(),
+                decisions::decide,
                 this::heard,
                 this::decided,
                 locator::update,
@@ -430,11 +426,6 @@ final class NodeRun {
     } else {
       ended.completeExceptionally(cause);
     }
-  }
-
-  /** Returns how long a decision may take, so that the lease is renewed before anything stops. */
-  private static Duration maxDecision(LeaseOptions lease) {
-    return lease.riddenOut().multipliedBy(3).dividedBy(4);
   }
 
   /**

@@ -19,6 +19,7 @@ import io.pacekeeper.runtime.health.HealthGauges;
 import io.pacekeeper.runtime.lease.HaltGuard;
 import io.pacekeeper.runtime.operation.OperationRunner;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -46,6 +47,7 @@ class EveryEffectTest {
           new Effect.RevokeActivation("ledger", 1),
           new Effect.AskThreads(1),
           new Effect.Measure(),
+          new Effect.Decide(null, Instant.EPOCH, false),
           new Effect.Fence(CALL),
           new Effect.UseDevices(List.of()),
           new Effect.InterruptFencing(CALL),
@@ -78,6 +80,7 @@ class EveryEffectTest {
             recording(Fencer.class),
             recording(HaltGuard.class),
             recording(HealthGauges.class),
+            (request, mailbox) -> calls.add("decider"),
             event -> calls.add("events"),
             (run, took) -> calls.add("runs"),
             located -> calls.add("located"),

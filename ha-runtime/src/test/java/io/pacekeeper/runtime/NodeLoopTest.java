@@ -12,8 +12,10 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.core.controller.TimingOptions;
+import io.pacekeeper.core.controller.dc.DecisionRequests;
 import io.pacekeeper.core.controller.engine.Controller;
 import io.pacekeeper.core.fencing.FencingCall;
+import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.runtime.fencing.Fencer;
 import io.pacekeeper.runtime.lease.HaltGuard;
 import io.pacekeeper.runtime.operation.OperationRunner;
@@ -41,6 +43,8 @@ class NodeLoopTest {
                   new NoFencer(),
                   new RecordingGuard(),
                   () -> new Input.Measured(1, 2),
+                  (request, mailbox) ->
+                      mailbox.accept(DecisionRequests.answer(request, Scheduler::schedule)),
                   event -> {},
                   (run, took) -> {},
                   found -> {},
@@ -74,6 +78,8 @@ class NodeLoopTest {
                   new NoFencer(),
                   new RecordingGuard(),
                   () -> new Input.Measured(1, 2),
+                  (request, mailbox) ->
+                      mailbox.accept(DecisionRequests.answer(request, Scheduler::schedule)),
                   event -> {},
                   (run, took) -> {},
                   found -> {},

@@ -135,12 +135,14 @@ public final class Simulation {
     if (anything) {
       cluster.scheduler().fail(random.pick(List.of(0.0, 0.05, 0.5)));
     }
+    cluster.scheduler().stall(random.pick(List.of(0.0, 0.02, 0.2)));
     chaos.begin();
     cluster.hosts().misbehave();
     cluster.runFor(Duration.ofMillis(random.between(20_000, 60_000)));
     chaos.end();
     cluster.hosts().behave();
     cluster.scheduler().fail(0);
+    cluster.scheduler().stall(0);
     long healed = cluster.queue().nanos();
     await(cluster, SERVES_WITHIN, Duration.ZERO);
     servedAfterNanos = cluster.queue().nanos() - healed;

@@ -4,19 +4,15 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.fencing.FencingDefinition;
-import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.NodeOptions;
-import io.pacekeeper.core.controller.dc.BackgroundScheduler;
 import io.pacekeeper.core.controller.engine.Controller;
 import io.pacekeeper.core.controller.engine.MemoryCluster;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.scheduler.Scheduler;
-import io.pacekeeper.core.scheduler.Transition;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,13 +20,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Production controllers in memory. Every node has the code of every resource. */
 final class MeasuredCluster {
-  private final MemoryCluster cluster = new MemoryCluster(this::step);
+  private final MemoryCluster cluster = new MemoryCluster(new Stopwatch());
   private final Map<String, Integer> running = new HashMap<>();
   private final List<Controller> controllers = new ArrayList<>();
   private final int resources;
@@ -39,12 +34,6 @@ final class MeasuredCluster {
   final Map<String, Long> work = new HashMap<>();
 
   long maxStep;
-
-  /**
-   * The time that the current step has spent on plans, which have a thread of their own in
-   * production.
-   */
-  private long planning;
 
   long writes;
 
@@ -67,7 +56,7 @@ final class MeasuredCluster {
               definitions,
               FencingDefinition.NONE,
               NodeOptions.DEFAULTS);
-      controllers.add(new Controller(options, new Planning(), 0));
+      controllers.add(new Controller(options, 0));
       cluster.add(node(n), controllers.get(n));
       if (n == 0) {
         pass(Duration.ofMillis(100));
@@ -130,14 +119,7 @@ final class MeasuredCluster {
   }
 
   private List<Effect> step(String node, Supplier<List<Effect>> step) {
-    planning = 0;
-    long begun = System.nanoTime();
-    List<Effect> effects = step.get();
-    long took = System.nanoTime() - begun - planning;
-    maxStep = Math.max(maxStep, took);
-    if (incomplete) {
-      work.merge(node, took, Long::sum);
-    }
+    List<Effect> effects = timed(node, step);
     for (Effect effect : effects) {
       if (effect instanceof Effect.Commit) {
         writes++;
@@ -150,19 +132,28 @@ final class MeasuredCluster {
     return effects;
   }
 
-  private final class Planning
-      implements BiFunction<Cib, Instant, Transition>, BackgroundScheduler {
+  private <T> T timed(String node, Supplier<T> step) {
+    long begun = System.nanoTime();
+    T result = step.get();
+    long took = System.nanoTime() - begun;
+    maxStep = Math.max(maxStep, took);
+    if (incomplete) {
+      work.merge(node, took, Long::sum);
+    }
+    return result;
+  }
+
+  /** Counts a decision as a step of its node, unless it is for a plan: nothing waits for that. */
+  private final class Stopwatch implements MemoryCluster.Observer {
     @Override
-    public Transition apply(Cib cib, Instant now) {
-      return Scheduler.schedule(cib, now);
+    public List<Effect> step(String node, Supplier<List<Effect>> step) {
+      return MeasuredCluster.this.step(node, step);
     }
 
     @Override
-    public Transition poll(Cib cib, Instant now) {
-      long begun = System.nanoTime();
-      Transition decided = apply(cib, now);
-      planning += System.nanoTime() - begun;
-      return decided;
+    public Input.Decided decide(String node, Effect.Decide request) {
+      Supplier<Input.Decided> decision = () -> MemoryCluster.Observer.super.decide(node, request);
+      return request.forPlan() ? decision.get() : timed(node, decision);
     }
   }
 }

@@ -6,12 +6,15 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
+import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.fencing.FencingCall;
 import io.pacekeeper.core.scheduler.SchedulerRun;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -257,8 +260,26 @@ public sealed interface Effect {
   /** Tell the application's meters what this node knows. */
   record Known(NodeKnowledge knowledge) implements Effect {}
 
-  /** Report a run of the scheduler, for tools that record them. */
-  record Scheduled(SchedulerRun run) implements Effect {}
+  /**
+   * Run the scheduler on a thread of its own. Answered once by {@code Decided}. At most one
+   * decision for a plan and one other are under way, and neither may wait for the other.
+   *
+   * @param now the time that the scheduler is given
+   * @param forPlan whether it is for a succession plan, which nothing waits for
+   */
+  record Decide(Cib cib, Instant now, boolean forPlan) implements Effect {}
+
+  /**
+   * Report a run of the scheduler, for tools that record them.
+   *
+   * @param waited how long before this step the decision began
+   */
+  record Scheduled(SchedulerRun run, Duration waited) implements Effect {
+    /** Creates one of a decision that began in this step. */
+    public Scheduled(SchedulerRun run) {
+      this(run, Duration.ZERO);
+    }
+  }
 
   /** Halt the JVM at once. */
   record Halt(String reason) implements Effect {}

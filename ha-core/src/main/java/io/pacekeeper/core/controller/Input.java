@@ -5,6 +5,7 @@ import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.fencing.FencingCall;
+import io.pacekeeper.core.scheduler.Transition;
 import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -181,7 +182,22 @@ public sealed interface Input {
   /** The application wants to locate services that have published nothing, from now on. */
   record LocationsWanted() implements Input {}
 
-  /** A decision that the controller could not wait for is ready now. */
+  /**
+   * The answer to {@link Effect.Decide}.
+   *
+   * @param transition what the scheduler has decided, or null if it has failed
+   * @param failure what it has thrown, or null
+   */
+  record Decided(
+      Effect.Decide request, @Nullable Transition transition, @Nullable Throwable failure)
+      implements Input {}
+
+  /**
+   * Makes the DC look at the cluster again.
+   *
+   * @deprecated nothing sends it: a decision arrives as {@link Decided}
+   */
+  @Deprecated
   record DecisionReady() implements Input {}
 
   /** Time has passed. */

@@ -45,6 +45,10 @@ final class Life {
   private static final Duration QUIET = Duration.ofSeconds(40);
 
   private static final Duration RESTS_WITHIN = Duration.ofMinutes(2);
+
+  /** How likely a decision is to take seconds, unless the cluster is left alone. */
+  private static final double STALLING = 0.03;
+
   private static final Duration LOOK = Duration.ofSeconds(5);
 
   /** A stop that begins later than this after the store has gone is not one that was ordered. */
@@ -287,6 +291,7 @@ final class Life {
   private void rest(Duration atMost, boolean failuresCount) {
     Duration end = now().plus(atMost);
     process(asker()).post(new Input.LocationsWanted());
+    cluster.scheduler().stall(0);
     pass(QUIET);
     for (String wrong = verdict(failuresCount); wrong != null; wrong = verdict(failuresCount)) {
       if (now().compareTo(end) >= 0) {
@@ -295,6 +300,7 @@ final class Life {
       pass(LOOK);
     }
     stoppedWithoutStore.clear();
+    cluster.scheduler().stall(STALLING);
     if (observer != null) {
       observer.accept(moment());
     }

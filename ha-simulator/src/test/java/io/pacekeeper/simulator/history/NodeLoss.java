@@ -16,7 +16,6 @@ import io.pacekeeper.core.controller.engine.MemoryCluster;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.testkit.simulation.RandomDeclarations;
 import io.pacekeeper.testkit.simulation.RandomFeatures;
 import io.pacekeeper.testkit.simulation.SeededRandom;
@@ -91,7 +90,6 @@ final class NodeLoss {
                   setup.resources(),
                   FencingDefinition.NONE,
                   options),
-              Scheduler::schedule,
               0));
       pass(STEP);
     }

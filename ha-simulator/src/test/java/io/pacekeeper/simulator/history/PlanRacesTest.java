@@ -34,11 +34,6 @@ class PlanRacesTest {
     }
   }
 
-  @Test
-  void theyHoldWhenANodeIsForgottenBeforeItHearsThatItsReleaseWasCommitted() {
-    assertThat(usesPlan(26_446)).isTrue();
-  }
-
   private static boolean usesPlan(long seed) {
     AtomicBoolean used = new AtomicBoolean();
     new Simulation(seed)

@@ -5,6 +5,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.dc.DecisionRequests;
 import io.pacekeeper.core.controller.engine.Controller;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.runtime.LocalView;
@@ -123,13 +124,15 @@ final class NodeLife {
             setup.options());
     this.loop =
         new NodeLoop(
-            new Controller(options, Scheduler::schedule, 0),
+            new Controller(options, 0),
             new NodeLoop.Handlers(
                 link.layer(),
                 new WaitingRunner(),
                 new DeviceCaller(setup.fencing().devices(), threads, world),
                 guard,
                 () -> new Input.Measured(0, 0),
+                (request, mailbox) ->
+                    mailbox.accept(DecisionRequests.answer(request, Scheduler::schedule)),
                 this::heard,
                 (run, took) -> application.observers().decided(took),
                 application.located(),

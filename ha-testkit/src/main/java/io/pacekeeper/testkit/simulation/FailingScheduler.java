@@ -1,18 +1,30 @@
 package io.pacekeeper.testkit.simulation;
 
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.dc.DecisionRequests;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.Transition;
+import io.pacekeeper.testkit.time.Timeline;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.Consumer;
 
-/** The scheduler of all nodes, which throws now and then if it is told to. */
+/** The scheduler of all nodes. It takes some time, and stalls or throws if it is told to. */
 public final class FailingScheduler {
   private static final int REMEMBERED = 6;
+  private static final long USUAL_NANOS = Duration.ofMillis(2).toNanos();
+  private static final long SLOW_NANOS = Duration.ofMillis(100).toNanos();
+
+  /** Longer than a DC with the default lease waits for a decision. */
+  private static final long STALL_NANOS = Duration.ofSeconds(12).toNanos();
 
   private final SeededRandom random;
   private double failing;
+  private double stalling;
 
   /** Most decisions of a history repeat one of the last, and they are half of its work. */
   private final Deque<Decided> recent = new ArrayDeque<>();
@@ -33,7 +45,20 @@ public final class FailingScheduler {
     failing = probability;
   }
 
-  Transition schedule(Cib cib, Instant now) {
+  /** Sets how likely a decision is to take seconds; 0 for never. */
+  public void stall(double probability) {
+    stalling = probability;
+  }
+
+  void decide(Effect.Decide request, Timeline timeline, Consumer<? super Input> mailbox) {
+    long usual = random.chance(0.05) ? SLOW_NANOS : USUAL_NANOS;
+    Input answer = DecisionRequests.answer(request, this::schedule);
+    timeline.after(
+        random.between(0, random.chance(stalling) ? STALL_NANOS : usual),
+        () -> mailbox.accept(answer));
+  }
+
+  private Transition schedule(Cib cib, Instant now) {
     if (failing > 0 && random.chance(failing)) {
       if (random.chance(0.5)) {
         throw new StackOverflowError("the scheduler fails at random");

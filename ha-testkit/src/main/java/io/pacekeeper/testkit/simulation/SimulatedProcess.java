@@ -67,7 +67,7 @@ public final class SimulatedProcess {
             cluster::happen);
     this.loop =
         new NodeLoop(
-            new Controller(options, cluster.scheduler()::schedule, cluster.warmupDecisions()),
+            new Controller(options, cluster.warmupDecisions()),
             new NodeLoop.Handlers(
                 layer,
                 operations,
@@ -75,6 +75,7 @@ public final class SimulatedProcess {
                     name, timeline, () -> guard.permits(Operation.START), cluster.devices()),
                 guard,
                 node::measure,
+                (request, mailbox) -> cluster.scheduler().decide(request, timeline, mailbox),
                 event -> cluster.happen(new Happening.Told(name, event)),
                 (run, took) -> scheduled(run),
                 found -> located = found,

@@ -16,7 +16,6 @@ import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.InputStream;
@@ -137,7 +136,6 @@ class LargeClusterTest {
                   resources,
                   FencingDefinition.NONE,
                   NodeOptions.DEFAULTS),
-              Scheduler::schedule,
               0));
     }
     cluster.pass(Duration.ofSeconds(5), () -> true);

@@ -9,6 +9,7 @@ import io.pacekeeper.core.document.ElectedDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.node.Documents;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,7 @@ final class DcWriter {
     this.term = term;
     this.history = history;
     this.changed = changed;
-    Stored trace = Election.ownElectionRecord(self, term);
+    Stored trace = Election.ownElectionRecord(self.documents, term);
     accounted = trace == null ? 0 : trace.modified();
   }
 
@@ -52,7 +53,7 @@ final class DcWriter {
    * write that got no answer. Everything is then read again before the next decision.
    */
   boolean noticeOtherWriter() {
-    Stored trace = Election.ownElectionRecord(self, term);
+    Stored trace = Election.ownElectionRecord(self.documents, term);
     if (underWay || trace == null || trace.modified() == accounted) {
       return false;
     }
@@ -75,20 +76,29 @@ final class DcWriter {
     commit(steps, committed, () -> {});
   }
 
+  /** Sends a decision that was made from these documents. It fails if they are too old. */
+  void commit(Documents read, List<Transaction.Step> steps, Runnable committed) {
+    commit(read, steps, true, committed, () -> {});
+  }
+
   void commit(List<Transaction.Step> steps, Runnable committed, Runnable unanswered) {
     boolean decides = steps.stream().anyMatch(step -> step.key().kind() != DocumentKey.Kind.PLAN);
-    commit(steps, decides, committed, unanswered);
+    commit(self.documents, steps, decides, committed, unanswered);
   }
 
   /** Raises the version of the election record, which every succession plan compares. */
   void voidPlans() {
-    commit(List.of(), true, () -> {}, () -> {});
+    commit(self.documents, List.of(), () -> {});
   }
 
   private void commit(
-      List<Transaction.Step> steps, boolean decides, Runnable committed, Runnable unanswered) {
-    Stored stored = self.documents.get(DocumentKey.TERM);
-    Stored trace = Election.ownElectionRecord(self, term);
+      Documents read,
+      List<Transaction.Step> steps,
+      boolean decides,
+      Runnable committed,
+      Runnable unanswered) {
+    Stored stored = read.get(DocumentKey.TERM);
+    Stored trace = Election.ownElectionRecord(read, term);
     HistoryWriter.Addition addition = history.addition(steps.isEmpty() && !decides);
     if (stored == null || trace == null) {
       return;
@@ -107,6 +117,7 @@ final class DcWriter {
     }
     underWay = true;
     self.out.commit(
+        read,
         fenced,
         answer -> {
           underWay = false;

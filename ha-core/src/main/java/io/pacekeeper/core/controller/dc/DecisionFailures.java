@@ -3,14 +3,12 @@ package io.pacekeeper.core.controller.dc;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.state.NodeContext;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the DC alive when a decision throws. A decision follows from what is declared, configured
- * and reported, so the next DC would fail on the same if this one ended. Instead, what runs keeps
- * running, and the node says what is wrong: once in the log, and in the status until a decision
- * succeeds.
+ * Keeps the DC alive when a decision throws or is late. A decision follows from what is declared,
+ * configured and reported, so the next DC would fail on the same if this one ended. Instead, what
+ * runs keeps running, and the node says what is wrong: once in the log, and in the status until a
+ * decision succeeds.
  */
 final class DecisionFailures {
   private static final String OWN_CODE = "io.pacekeeper.";
@@ -24,40 +22,43 @@ final class DecisionFailures {
     this.history = history;
   }
 
-  /** Makes a decision, and returns whether nothing has thrown out of it. */
-  boolean survives(Runnable decision) {
-    failed = false;
-    Boolean done =
-        attempt(
-            () -> {
-              decision.run();
-              return true;
-            });
+  /** Runs a part of a decision, and returns whether nothing has thrown out of it. */
+  boolean survives(Runnable part) {
+    try {
+      part.run();
+      return true;
+    } catch (RuntimeException | Error e) {
+      failed(e);
+      return false;
+    }
+  }
+
+  /** A decision is over. If nothing in it has failed, so is the problem. */
+  void concluded() {
     if (!failed && self.decisionProblem() != null) {
       self.setDecisionProblem(null);
       history.decision("the DC can decide again");
     }
-    return done != null;
+    failed = false;
   }
 
-  /** Returns the result of a part of the decision, or null if that throws. */
-  <T> @Nullable T attempt(Supplier<T> part) {
-    try {
-      return part.get();
-    } catch (OutOfMemoryError e) {
+  void failed(Throwable cause) {
+    if (cause instanceof OutOfMemoryError e) {
       throw e; // Nothing works any more, on this node only.
-    } catch (RuntimeException | Error e) {
-      failed = true;
-      // One failure can look different each time, so only the first one is told.
-      if (self.decisionProblem() == null) {
-        String problem =
-            "this node is the DC and cannot decide what to start or stop (%s): everything is left as it is; undo the last change of the configuration or of an application, and report this error"
-                .formatted(describe(e));
-        self.setDecisionProblem(problem);
-        self.out.publish(new ClusterEvent.Warned(self.node(), problem, Warning.Kind.DECISION));
-        history.decision("the DC cannot decide: " + describe(e));
-      }
-      return null;
+    }
+    failed(describe(cause));
+  }
+
+  void failed(String why) {
+    failed = true;
+    // One failure can look different each time, so only the first one is told.
+    if (self.decisionProblem() == null) {
+      String problem =
+          "this node is the DC and cannot decide what to start or stop (%s): everything is left as it is; undo the last change of the configuration or of an application, and report this error"
+              .formatted(why);
+      self.setDecisionProblem(problem);
+      self.out.publish(new ClusterEvent.Warned(self.node(), problem, Warning.Kind.DECISION));
+      history.decision("the DC cannot decide: " + why);
     }
   }
 

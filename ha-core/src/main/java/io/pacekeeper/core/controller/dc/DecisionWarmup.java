@@ -1,21 +1,15 @@
 package io.pacekeeper.core.controller.dc;
 
-import io.pacekeeper.core.cib.Cib;
-import io.pacekeeper.core.cib.CibAssembly;
-import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
-import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.TermDocument;
-import io.pacekeeper.core.scheduler.Transition;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides, on a candidate for DC, what it would order if the DC died now, and discards the result.
@@ -30,10 +24,11 @@ public final class DecisionWarmup {
 
   private final NodeContext self;
   private final LeaseObservations observations;
-  private final BiFunction<Cib, Instant, Transition> scheduler;
+  private final DecisionRequests decisions;
   private final int times;
   private int done;
   private long lastNanos;
+  private @Nullable Draft waiting;
 
   /**
    * Creates the warm-up of a node.
@@ -41,31 +36,32 @@ public final class DecisionWarmup {
    * @param times how many decisions it makes
    */
   public DecisionWarmup(
-      NodeContext self,
-      LeaseObservations observations,
-      BiFunction<Cib, Instant, Transition> scheduler,
-      int times) {
+      NodeContext self, LeaseObservations observations, DecisionRequests decisions, int times) {
     this.times = times;
     this.self = self;
     this.observations = observations;
-    this.scheduler = scheduler;
+    this.decisions = decisions;
   }
 
   /** Makes a decision if one is due and this node has read all documents, as a new DC has. */
   public void advance(Moment now) {
     TermDocument term = self.documents.get(DocumentKey.TERM, TermDocument.class);
     ConfigDocument config = self.config();
-    if (term != null && config != null && isDue(now)) {
-      done++;
-      lastNanos = now.nanos();
-      try {
-        decide(term, now);
-      } catch (OutOfMemoryError e) {
-        throw e;
-      } catch (RuntimeException | Error e) {
-        done = times; // The DC fails in the same way, and says so.
+    try {
+      if (term != null && config != null && isDue(now)) {
+        done++;
+        lastNanos = now.nanos();
+        self.requestRead();
+        waiting = draft(config, term, now);
       }
-      self.requestRead();
+      if (waiting != null && !decisions.isUnderWay()) {
+        complete(waiting, now);
+      }
+    } catch (OutOfMemoryError e) {
+      throw e;
+    } catch (RuntimeException | Error e) {
+      done = times; // The DC fails in the same way, and says so.
+      waiting = null;
     }
   }
 
@@ -74,25 +70,35 @@ public final class DecisionWarmup {
     return at != Long.MAX_VALUE && now.nanos() - at >= 0;
   }
 
-  private void decide(TermDocument term, Moment now) {
-    EffectiveResources effective = self.effective();
+  private Draft draft(ConfigDocument config, TermDocument term, Moment now) {
     NodeTracker tracker = new NodeTracker(self, observations);
     SortedMap<String, NodeTracker.Entry> nodes =
-        tracker.entries(effective.definitions().keySet(), now);
+        tracker.entries(self.effective().definitions().keySet(), now);
     nodes.computeIfPresent(term.node(), tracker::revoked);
-    SortedMap<String, NodeFacts> facts = new TreeMap<>();
-    nodes.forEach((node, entry) -> facts.put(node, entry.facts()));
-    Transition transition =
-        scheduler.apply(CibAssembly.assemble(effective, facts, now.wall()), now.wall());
-    DelayedActions.plan(
-            transition, nodes, new OrderNumber(term.term() + 1, 1), effective, OrderNumber.NONE)
-        .orders();
+    OrderNumber first = new OrderNumber(term.term() + 1, 1);
+    return new Draft(self, config, nodes, FencingCoordinator.NOTHING, first, now);
+  }
+
+  private void complete(Draft draft, Moment now) {
+    Input.Decided decided = decisions.get(draft.cib(), draft.input().now(), now);
+    if (decided == null) {
+      return;
+    }
+    waiting = null;
+    if (decided.transition() == null) {
+      done = times;
+    } else {
+      DelayedActions.plan(
+              decided.transition(), draft.nodes, draft.number, draft.effective, OrderNumber.NONE)
+          .orders();
+    }
   }
 
   /** Returns when the next decision is due. */
   public long wakeAtNanos(Moment now) {
     boolean can =
         done < times
+            && !decisions.isUnderWay()
             && self.observes()
             && self.mayAct(now)
             && self.config() != null

@@ -1,12 +1,9 @@
 package io.pacekeeper.core.controller.dc;
 
-import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.status.Warning;
-import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
-import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.IneffectiveSettings;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
@@ -15,7 +12,6 @@ import io.pacekeeper.core.controller.decisionIndex.NodeForgetting;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ChangeNote;
-import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -33,10 +29,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +53,7 @@ public final class DesignatedController {
   private final WedgedNodeDetector wedgedNodes;
   private final MembershipAnnouncer announcer;
   private final HistoryWriter history;
+  private final DecisionRequests decisions;
   private final DecisionFailures failures;
   private final RestlessResources restless;
   private final SilentLeaseWarnings silentLeases;
@@ -74,23 +71,27 @@ public final class DesignatedController {
   /** Whether the last decision found nothing to do. */
   private boolean resting;
 
+  /** The draft that waits for the scheduler. The DC writes nothing else meanwhile. */
+  private @Nullable Draft waiting;
+
+  /** Whether the last draft had nothing to write, but was too old to tidy up from. */
+  private boolean mustTidy;
+
   private boolean changed = true;
   private long dueAtNanos = Long.MAX_VALUE;
 
   private @Nullable String plannerWarning;
 
-  /**
-   * Takes up the duties.
-   *
-   * @param scheduler decides what is to be done
-   */
+  /** Takes up the duties. */
   public DesignatedController(
       NodeContext self,
       LeaseObservations observations,
       StaleReports staleReports,
       TermDocument term,
-      BiFunction<Cib, Instant, Transition> scheduler) {
+      DecisionRequests decisions,
+      DecisionRequests plans) {
     this.self = self;
+    this.decisions = decisions;
     this.observations = observations;
     this.staleReports = staleReports;
     this.tracker = new NodeTracker(self, observations);
@@ -99,14 +100,14 @@ public final class DesignatedController {
     this.fencing = new FencingCoordinator(self, observations, tracker, term);
     this.history = new HistoryWriter(self, term);
     this.failures = new DecisionFailures(self, history);
-    this.restless = new RestlessResources(self, history, scheduler);
+    this.restless = new RestlessResources(self, history);
     this.silentLeases = new SilentLeaseWarnings(self, observations, history);
     this.announcer = new MembershipAnnouncer(self, this::announced);
     this.featureSets = new FeatureSetUpgrade(self);
     this.declarations = new DeclarationUpdate(self);
     this.forgetting = new NodeForgetting(self);
     this.writer = new DcWriter(self, term, history, this::changed);
-    this.succession = new SuccessionPlanner(self, term, scheduler);
+    this.succession = new SuccessionPlanner(self, term, plans);
     this.usedPlans = new UsedPlans(self, history, succession);
   }
 
@@ -132,13 +133,22 @@ public final class DesignatedController {
     changed = true;
   }
 
+  /** A decision has arrived. If it is late, it may still hold for the cluster as it is now. */
+  public void decided() {
+    changed |= waiting == null;
+  }
+
   private void announced(ClusterEvent event) {
     self.out.publish(event);
     history.happened(event);
   }
 
+  private boolean isInformed(Moment now) {
+    return self.isFresh() && self.mayAct(now);
+  }
+
   private boolean mayWrite(Moment now) {
-    return !writer.isUnderWay() && self.isFresh() && self.mayAct(now);
+    return waiting == null && !decisions.isAwaited(now) && !writer.isUnderWay() && isInformed(now);
   }
 
   /** Returns whether there is something to decide now. */
@@ -152,20 +162,34 @@ public final class DesignatedController {
       tracker.forgetOrders();
       number = Math.max(number, succession.reserved());
     }
-    if (isDue(now)) {
-      resting = false;
-      if (!failures.survives(() -> update(now))) {
-        dueAtNanos = WakeTimes.earlier(dueAtNanos, now.nanos() + RETRY);
-      }
-      if (!resting || writer.isUnderWay()) {
-        succession.pause();
-      }
+    Draft draft = waiting;
+    if (draft != null && !isInformed(now)) {
+      waiting = null; // As if its transaction had failed.
+      changed = true;
+    } else if (draft != null && !decisions.isAwaited(now)) {
+      waiting = null;
+      attempt(() -> complete(draft, now), now);
+    } else if (isDue(now)) {
+      attempt(() -> update(now), now);
     }
     if (mayWrite(now)) {
       silentLeases.advance(now);
       List<Transaction.Step> plans = succession.advance(now);
       if (!plans.isEmpty() || history.isDue(now)) {
         writer.commit(plans, () -> {}, succession::pause);
+      }
+    }
+  }
+
+  private void attempt(Runnable part, Moment now) {
+    resting = false;
+    if (!failures.survives(part)) {
+      dueAtNanos = WakeTimes.earlier(dueAtNanos, now.nanos() + RETRY);
+    }
+    if (waiting == null) {
+      failures.concluded();
+      if (!resting || writer.isUnderWay()) {
+        succession.pause();
       }
     }
   }
@@ -211,59 +235,103 @@ public final class DesignatedController {
   }
 
   private void decide(ConfigDocument config, Moment now) {
-    EffectiveResources effective = self.effective();
     SortedMap<String, NodeTracker.Entry> nodes =
-        tracker.entries(effective.definitions().keySet(), now);
+        tracker.entries(self.effective().definitions().keySet(), now);
     wedgedNodes.observe(nodes, config.options().clusterDelay(), now);
     Map.Entry<String, String> wedged = wedgedNodes.wedged(now);
     if (wedged != null) {
       end(wedged.getKey(), wedged.getValue());
       return;
     }
-    List<Transaction.Step> steps = new ArrayList<>();
-    List<ClusterEvent> events = new ArrayList<>();
     announcer.announce(nodes, now);
     history.look(nodes);
     usedPlans.announce();
-    revoke(nodes, steps, events, now);
+    FencingCoordinator.Outcome revoked = revoke(nodes, now);
     // One after the other: a lease that ends adds to the same document as what a device says.
     FencingCoordinator.Outcome fenced =
-        steps.isEmpty() ? fencing.advance(config, nodes, now) : FencingCoordinator.NOTHING;
-    steps.addAll(fenced.steps());
-    events.addAll(fenced.committed());
+        revoked.steps().isEmpty() ? fencing.advance(config, nodes, now) : revoked;
+    planWake(nodes, now);
     number = Math.max(number, tracker.highestNumber(term));
-    OrderNumber next = new OrderNumber(term.term(), number + 1);
-    SortedMap<String, OrdersDocument> orders = orders(config, effective, nodes, next, now);
-    orders.forEach((node, document) -> steps.add(write(node, document)));
+    Draft draft =
+        new Draft(self, config, nodes, fenced, new OrderNumber(term.term(), number + 1), now);
+    boolean tidies = mustTidy && fenced.steps().isEmpty();
+    mustTidy = false;
+    if (tidies && tidy(draft, now)) {
+      return;
+    }
+    if (awaitsOthers(draft.input().nodes().values(), now)) {
+      conclude(draft, now);
+    } else {
+      restless.look(draft);
+      complete(draft, now);
+    }
+  }
+
+  /** Concludes a draft, unless it has to wait for the scheduler. */
+  private void complete(Draft draft, Moment now) {
+    failures.survives(() -> addOrders(draft, now));
+    if (decisions.isAwaited(now)) {
+      waiting = draft;
+    } else {
+      conclude(draft, now);
+    }
+  }
+
+  /**
+   * Writes a draft even if documents have changed since: they may change faster than the scheduler
+   * decides. But tidying up and plans read the documents anew, so they need a draft that is
+   * current.
+   */
+  private void conclude(Draft draft, Moment now) {
+    if (!draft.orders.isEmpty() || !draft.fenced.steps().isEmpty()) {
+      write(draft, draft.fenced.steps(), now);
+    } else if (changed) {
+      mustTidy = true;
+      dueAtNanos = now.nanos();
+    } else if (!tidy(draft, now) && resting) {
+      succession.rests(draft.nodes, draft.number, now);
+    }
+  }
+
+  private void write(Draft draft, List<Transaction.Step> others, Moment now) {
+    SortedMap<String, OrdersDocument> orders = draft.orders;
+    List<Transaction.Step> steps = new ArrayList<>(others);
+    List<ClusterEvent> events = new ArrayList<>(draft.fenced.committed());
+    orders.forEach((node, document) -> steps.add(draft.write(DocumentKey.orders(node), document)));
     if (!orders.isEmpty()) {
-      if (!history.onlyRepeats(next, orders)) {
-        events.add(TransitionNotes.event(next, orders, ""));
+      if (!history.onlyRepeats(draft.number, orders)) {
+        events.add(TransitionNotes.event(draft.number, orders, ""));
       }
-      steps.addAll(StopOnlyClaims.steps(self, nodes, events));
+      steps.addAll(StopOnlyClaims.steps(self.node(), draft, events));
     }
+    number++;
+    events.addAll(history.propose(events, draft.number, orders));
+    writer.commit(
+        draft.documents,
+        steps,
+        () -> {
+          orders.forEach(tracker::wrote);
+          restless.ordered(draft.number, orders, now);
+          draft.fenced.ended().forEach(announcer::ended);
+          events.forEach(announcer::published);
+          events.forEach(self.out::publish);
+        });
+  }
+
+  /** Writes what waits until there is nothing to order. Returns whether there was any. */
+  private boolean tidy(Draft draft, Moment now) {
+    List<Transaction.Step> steps = new ArrayList<>(draft.fenced.withdrawals());
+    steps.addAll(ExpiryCleanup.steps(self.documents, now.wall()));
     if (steps.isEmpty()) {
-      steps.addAll(fenced.withdrawals());
-      steps.addAll(ExpiryCleanup.steps(self.documents, now.wall()));
-    }
-    if (steps.isEmpty()) {
-      steps.addAll(declarations.steps(nodes, now));
+      steps.addAll(declarations.steps(draft.nodes, now));
       dueAtNanos = WakeTimes.earlier(dueAtNanos, declarations.wakeAtNanos());
     }
     if (!steps.isEmpty()) {
-      number++;
-      events.addAll(history.propose(events, next, orders));
-      writer.commit(
-          steps,
-          () -> {
-            orders.forEach(tracker::wrote);
-            restless.ordered(next, orders, now);
-            fenced.ended().forEach(announcer::ended);
-            events.forEach(announcer::published);
-            events.forEach(self.out::publish);
-          });
-    } else if (!forgetNodes(nodes, now)) {
-      rest(nodes, next, now);
+      write(draft, steps, now);
+    } else if (!forgetNodes(draft.nodes, now) && succession.restsOnReplacedDocument()) {
+      writer.voidPlans();
     }
+    return writer.isUnderWay();
   }
 
   /** Returns whether a transaction was sent. */
@@ -285,23 +353,14 @@ public final class DesignatedController {
     return true;
   }
 
-  private void rest(SortedMap<String, NodeTracker.Entry> nodes, OrderNumber next, Moment now) {
-    if (succession.restsOnReplacedDocument()) {
-      writer.voidPlans();
-    } else if (resting) {
-      succession.rests(nodes, next, now);
-    }
-  }
-
   /**
    * Revokes leases that have not been renewed for long enough, and creates a substitute for leases
    * that are missing, so that they can expire.
    */
-  private void revoke(
-      SortedMap<String, NodeTracker.Entry> nodes,
-      List<Transaction.Step> steps,
-      List<ClusterEvent> events,
-      Moment now) {
+  private FencingCoordinator.Outcome revoke(
+      SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
+    List<Transaction.Step> steps = new ArrayList<>();
+    List<ClusterEvent> events = new ArrayList<>();
     nodes.replaceAll(
         (node, entry) -> {
           LeaseObservation seen = observations.get(node);
@@ -322,54 +381,44 @@ public final class DesignatedController {
           events.add(new ClusterEvent.NodeFenced(node, incarnation, "its lease, which ended"));
           return tracker.revoked(node, entry);
         });
+    return new FencingCoordinator.Outcome(steps, List.of(), events, new TreeMap<>());
   }
 
-  /** Returns the orders to write, by node. */
-  private SortedMap<String, OrdersDocument> orders(
-      ConfigDocument config,
-      EffectiveResources effective,
-      SortedMap<String, NodeTracker.Entry> nodes,
-      OrderNumber next,
-      Moment now) {
-    SortedMap<String, NodeFacts> facts = new TreeMap<>();
-    nodes.forEach((node, entry) -> facts.put(node, entry.facts()));
-    if (awaitsOthers(facts.values(), now)) {
-      planWake(nodes, null, now);
-      return new TreeMap<>();
+  /** Adds the orders to a draft, unless its decision is under way or has failed. */
+  private void addOrders(Draft draft, Moment now) {
+    Input.Decided decided = decisions.get(draft.cib(), draft.input().now(), now);
+    if (decided == null) {
+      if (!decisions.isAwaited(now)) {
+        failures.failed(decisions.whyLate());
+      }
+      return;
     }
-    SortedMap<String, OrdersDocument> orders =
-        failures.attempt(() -> decided(config, effective, nodes, facts, next, now));
-    if (orders == null) {
-      planWake(nodes, null, now);
-      return new TreeMap<>();
-    }
-    return orders;
-  }
-
-  private SortedMap<String, OrdersDocument> decided(
-      ConfigDocument config,
-      EffectiveResources effective,
-      SortedMap<String, NodeTracker.Entry> nodes,
-      SortedMap<String, NodeFacts> facts,
-      OrderNumber next,
-      Moment now) {
-    RestlessResources.Decided decided = restless.decide(config, effective, facts, now);
     Transition transition = decided.transition();
+    if (transition == null) {
+      failures.failed(Objects.requireNonNull(decided.failure()));
+      return;
+    }
+    if (draft.keep(restless.in(transition, draft, now))) {
+      addOrders(draft, now);
+      return;
+    }
+    restless.leave(draft.input().restless());
+    OrderNumber next = draft.number;
     OrderPlanner planner =
-        DelayedActions.plan(transition, nodes, next, effective, staleReports.freshFrom(next, now));
-    SortedMap<String, OrdersDocument> orders = planner.orders();
+        DelayedActions.plan(
+            transition, draft.nodes, next, draft.effective, staleReports.freshFrom(next, now));
     String warning = planner.warning();
     if (warning != null && !warning.equals(plannerWarning)) {
       self.out.publish(new ClusterEvent.Warned(self.node(), warning, Warning.Kind.DECISION));
     }
     plannerWarning = warning;
-    addSyncs(orders, nodes, next);
-    planWake(nodes, transition.recheckAt(), now);
+    draft.orders.putAll(planner.orders());
+    draft.addSyncs();
+    wakeAt(transition.recheckAt(), now);
     resting = transition.actions().isEmpty();
-    String order = orders.isEmpty() ? null : next.toString();
-    self.out.add(
-        new Effect.Scheduled(new SchedulerRun(self.node(), decided.input(), transition, order)));
-    return orders;
+    String order = draft.orders.isEmpty() ? null : next.toString();
+    SchedulerRun run = new SchedulerRun(self.node(), draft.input(), transition, order);
+    self.out.add(new Effect.Scheduled(run, Duration.ofNanos(now.nanos() - draft.beganNanos)));
   }
 
   /**
@@ -408,48 +457,7 @@ public final class DesignatedController {
     return true;
   }
 
-  /**
-   * Adds an empty order for each node whose state is unknown, which it answers with a report, and
-   * writes orders again that were deleted or damaged.
-   */
-  private void addSyncs(
-      SortedMap<String, OrdersDocument> orders,
-      SortedMap<String, NodeTracker.Entry> nodes,
-      OrderNumber next) {
-    nodes.forEach(
-        (node, entry) -> {
-          String incarnation = entry.incarnation();
-          Stored stored = self.documents.get(DocumentKey.orders(node));
-          OrdersDocument known = entry.orders();
-          boolean member = self.documents.get(DocumentKey.member(node)) != null;
-          if (incarnation == null || orders.containsKey(node) || !member) {
-            return;
-          }
-          boolean asked =
-              known != null
-                  && known.sync()
-                  && known.number().term() == term.term()
-                  && stored != null
-                  && known.equals(stored.document());
-          if (entry.unknown() && !asked) {
-            orders.put(
-                node,
-                new OrdersDocument(incarnation, next, List.of(), ImmutableSortedSet.of(), true));
-          } else if (!entry.unknown()
-              && known != null
-              && (stored == null || stored.problem() != null)) {
-            orders.put(node, OrderPlanner.again(entry, incarnation, known, next));
-          }
-        });
-  }
-
-  private Transaction.Step write(String node, OrdersDocument document) {
-    DocumentKey key = DocumentKey.orders(node);
-    return Transaction.write(key, self.documents.get(key), document);
-  }
-
-  private void planWake(
-      SortedMap<String, NodeTracker.Entry> nodes, @Nullable Instant recheckAt, Moment now) {
+  private void planWake(SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
     nodes.forEach(
         (node, entry) -> {
           var seen = observations.get(node);
@@ -461,7 +469,10 @@ public final class DesignatedController {
     dueAtNanos = WakeTimes.earlier(dueAtNanos, wedgedNodes.wakeAtNanos());
     dueAtNanos = WakeTimes.earlier(dueAtNanos, fencing.wakeAtNanos());
     dueAtNanos = WakeTimes.earlier(dueAtNanos, announcer.wakeAtNanos());
-    Instant next = Claim.earlier(recheckAt, NodeTracker.nextEnd(self, nodes, now.wall()));
+    wakeAt(NodeTracker.nextEnd(self, nodes, now.wall()), now);
+  }
+
+  private void wakeAt(@Nullable Instant next, Moment now) {
     if (next != null) {
       dueAtNanos = WakeTimes.earlier(dueAtNanos, now.nanosAt(next));
     }
@@ -473,7 +484,7 @@ public final class DesignatedController {
 
   public long wakeAtNanos(Moment now) {
     if (!mayWrite(now)) {
-      return Long.MAX_VALUE;
+      return decisions.isAwaited(now) ? decisions.lateAtNanos() : Long.MAX_VALUE;
     }
     long soon = WakeTimes.earlier(history.wakeAtNanos(now), silentLeases.wakeAtNanos());
     return WakeTimes.earlier(dueAtNanos, WakeTimes.earlier(soon, succession.wakeAtNanos()));

@@ -17,6 +17,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.LeaseObservation;
+import io.pacekeeper.core.node.Documents;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,7 +78,7 @@ public final class Election {
     return term != null
             && self.takesPart()
             && term.incarnation().equals(self.incarnation())
-            && ownElectionRecord(self, term) != null
+            && ownElectionRecord(self.documents, term) != null
         ? term
         : null;
   }
@@ -86,8 +87,8 @@ public final class Election {
    * Returns the document in which this node recorded its election in a term, or null if it names
    * another term.
    */
-  static @Nullable Stored ownElectionRecord(NodeContext self, TermDocument term) {
-    Stored stored = self.documents.get(DocumentKey.elected(self.node()));
+  static @Nullable Stored ownElectionRecord(Documents documents, TermDocument term) {
+    Stored stored = documents.get(DocumentKey.elected(term.node()));
     ElectedDocument trace = stored == null ? null : stored.as(ElectedDocument.class);
     return trace != null
             && trace.term() == term.term()

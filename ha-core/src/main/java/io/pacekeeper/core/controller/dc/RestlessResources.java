@@ -4,8 +4,6 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.status.Warning;
-import io.pacekeeper.core.cib.Cib;
-import io.pacekeeper.core.cib.CibAssembly;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.NodeState.Membership;
@@ -26,7 +24,6 @@ import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Transition;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -35,14 +32,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the scheduler, and leaves a resource where it is that was stopped or demoted in the same
- * place again and again although nothing failed and nobody changed anything. The scheduler alone
- * comes to rest. But what it decides from can follow from what it decided, such as the promotion
- * scores that a service sets whenever it is promoted.
+ * Leaves a resource where it is that was stopped or demoted in the same place again and again
+ * although nothing failed and nobody changed anything. The scheduler alone comes to rest. But what
+ * it decides from can follow from what it decided, such as the promotion scores that a service sets
+ * whenever it is promoted.
  *
  * <p>Only instances that run well are kept. Stopped ones start, and failed ones are recovered.
  */
@@ -52,7 +48,6 @@ final class RestlessResources {
 
   private final NodeContext self;
   private final HistoryWriter history;
-  private final BiFunction<Cib, Instant, Transition> scheduler;
   private final Map<Ending, Deque<Long>> endings = new HashMap<>();
   private final SortedSet<String> left = new TreeSet<>();
   private final Incidents incidents = new Incidents();
@@ -94,46 +89,26 @@ final class RestlessResources {
     }
   }
 
-  /** What the scheduler decided, and from what. */
-  record Decided(SchedulerInput input, Transition transition) {}
-
-  RestlessResources(
-      NodeContext self, HistoryWriter history, BiFunction<Cib, Instant, Transition> scheduler) {
+  RestlessResources(NodeContext self, HistoryWriter history) {
     this.self = self;
     this.history = history;
-    this.scheduler = scheduler;
   }
 
-  /** Decides about the cluster. */
-  Decided decide(
-      ConfigDocument config,
-      EffectiveResources effective,
-      SortedMap<String, NodeFacts> facts,
-      Moment now) {
-    look(config, effective, facts);
-    DirectivesDocument directives = self.directives();
-    SchedulerInput input = new SchedulerInput(config, directives, facts, now.wall());
-    Transition transition =
-        scheduler.apply(CibAssembly.assemble(effective, facts, now.wall()), now.wall());
-    int limit = effective.options().transition().moveLimit();
-    SortedSet<String> staying = new TreeSet<>();
-    while (limit > 0 && staying.addAll(restless(transition, facts, limit, now))) {
-      input = new SchedulerInput(config, directives, facts, now.wall(), staying);
-      transition = scheduler.apply(input.cib(), now.wall());
-    }
+  /** A decision has kept these resources where they are. */
+  void leave(Set<String> staying) {
     if (left.addAll(staying)) {
       tell();
     }
-    return new Decided(input, transition);
   }
 
   /** Forgets the stops of the resources that have a new reason to move. */
-  private void look(
-      ConfigDocument config, EffectiveResources effective, SortedMap<String, NodeFacts> facts) {
+  void look(Draft draft) {
+    SchedulerInput input = draft.input();
     Map<String, NodeCircumstances> nodes = new HashMap<>();
-    facts.forEach((node, each) -> nodes.put(node, NodeCircumstances.of(each)));
-    Circumstances now = new Circumstances(config, self.directives(), effective, nodes);
-    Set<String> affected = incidents.look(effective, facts);
+    input.nodes().forEach((node, each) -> nodes.put(node, NodeCircumstances.of(each)));
+    Circumstances now =
+        new Circumstances(input.config(), input.directives(), draft.effective, nodes);
+    Set<String> affected = incidents.look(draft.effective, input.nodes());
     if (!now.equals(circumstances)) {
       circumstances = now;
       endings.clear();
@@ -148,8 +123,12 @@ final class RestlessResources {
   }
 
   /** Returns the resources that would be stopped or demoted once more than they may be. */
-  private SortedSet<String> restless(
-      Transition transition, SortedMap<String, NodeFacts> facts, int limit, Moment now) {
+  Set<String> in(Transition transition, Draft draft, Moment now) {
+    int limit = draft.effective.options().transition().moveLimit();
+    if (limit <= 0) {
+      return Set.of();
+    }
+    SortedMap<String, NodeFacts> facts = draft.input().nodes();
     SortedSet<String> restless = new TreeSet<>();
     for (Transition.Action action : transition.actions()) {
       if (action instanceof ResourceAction it && isHealthy(it, facts.get(it.node()))) {

@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.dc;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.CibAssembly;
 import io.pacekeeper.core.cib.SchedulerInput;
+import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.document.Claim;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,11 +36,9 @@ final class SuccessionPlanner {
   /** The wait doubles up to this while documents keep changing and nothing has to be ordered. */
   private static final long MAX_QUIET = Duration.ofMinutes(1).toNanos();
 
-  private static final long POLL = Duration.ofMillis(50).toNanos();
-
   private final NodeContext self;
   private final TermDocument term;
-  private final BackgroundScheduler scheduler;
+  private final DecisionRequests requests;
   private final Deque<String> waiting = new ArrayDeque<>();
 
   /** The decision behind each plan that was written for the cluster as it is. */
@@ -56,7 +54,7 @@ final class SuccessionPlanner {
   private @Nullable SchedulerInput input;
 
   /** What the scheduler has decided from that input, or null if it is still at work. */
-  private @Nullable Transition loss;
+  private Input.@Nullable Decided loss;
 
   /** When the first plan ends. */
   private @Nullable Instant until;
@@ -68,11 +66,10 @@ final class SuccessionPlanner {
   private long plannedNanos;
   private long dueAtNanos = Long.MAX_VALUE;
 
-  SuccessionPlanner(
-      NodeContext self, TermDocument term, BiFunction<Cib, Instant, Transition> scheduler) {
+  SuccessionPlanner(NodeContext self, TermDocument term, DecisionRequests requests) {
     this.self = self;
     this.term = term;
-    this.scheduler = scheduler instanceof BackgroundScheduler able ? able : scheduler::apply;
+    this.requests = requests;
   }
 
   /** The cluster has something to do. */
@@ -148,10 +145,9 @@ final class SuccessionPlanner {
   /** Returns what is to be written now; mostly nothing. */
   List<Transaction.Step> advance(Moment now) {
     RestingCluster resting = cluster;
-    if (resting == null || dueAtNanos == Long.MAX_VALUE || now.nanos() - dueAtNanos < 0) {
+    if (resting == null || wakeAtNanos() == Long.MAX_VALUE || now.nanos() - dueAtNanos < 0) {
       return List.of();
     }
-    dueAtNanos = now.nanos() + POLL;
     if (!tidy) {
       tidy = true;
       List<Transaction.Step> missing = waiting.isEmpty() ? List.of() : resting.missingDocuments();
@@ -189,22 +185,21 @@ final class SuccessionPlanner {
       return finish(node, null);
     }
     input = asked;
-    Transition decided =
-        loss != null
-            ? loss
-            : scheduler.poll(
-                CibAssembly.assemble(resting.effective(), asked.nodes(), asked.now()), asked.now());
-    if (decided == null) {
-      return List.of();
+    if (loss == null) {
+      Cib cib = CibAssembly.assemble(resting.effective(), asked.nodes(), asked.now());
+      loss = requests.get(cib, asked.now(), now);
     }
-    loss = decided;
+    Transition decided = loss == null ? null : loss.transition();
+    if (decided == null) {
+      return loss == null ? List.of() : finish(node, null);
+    }
     boolean forLeave = false;
     if (resting.stopsInAnyOrder(node)) {
-      Transition leave = scheduler.poll(resting.leaving(node, asked.now()), asked.now());
+      Input.Decided leave = requests.get(resting.leaving(node, asked.now()), asked.now(), now);
       if (leave == null) {
         return List.of();
       }
-      forLeave = beginsOnlyOn(node, leave);
+      forLeave = leave.transition() != null && beginsOnlyOn(node, leave.transition());
     }
     until = Claim.earlier(until, decided.recheckAt());
     plannedNanos = now.nanos();
@@ -235,6 +230,6 @@ final class SuccessionPlanner {
   }
 
   long wakeAtNanos() {
-    return dueAtNanos;
+    return requests.isUnderWay() ? Long.MAX_VALUE : dueAtNanos;
   }
 }

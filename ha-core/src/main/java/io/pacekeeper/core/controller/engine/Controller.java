@@ -1,11 +1,11 @@
 package io.pacekeeper.core.controller.engine;
 
 import io.pacekeeper.api.ClusterEvent;
-import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.dc.DecisionRequests;
 import io.pacekeeper.core.controller.dc.DecisionWarmup;
 import io.pacekeeper.core.controller.dc.DesignatedController;
 import io.pacekeeper.core.controller.dc.Election;
@@ -36,12 +36,9 @@ import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.lease.HeldLease;
-import io.pacekeeper.core.scheduler.Scheduler;
-import io.pacekeeper.core.scheduler.Transition;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.function.BiFunction;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +56,6 @@ public final class Controller {
   /** How long to wait after a request that was refused and will be refused again. */
   private static final long RETRY_REFUSED = Duration.ofSeconds(1).toNanos();
 
-  private final BiFunction<Cib, Instant, Transition> scheduler;
   private final Outbox out;
   private final DocumentCache documents = new DocumentCache();
   private final NodeContext self;
@@ -76,6 +72,8 @@ public final class Controller {
   private final LeaseObservations observations;
   private final StaleReports staleReports;
   private final Election election;
+  private final DecisionRequests decisions;
+  private final DecisionRequests plans;
   private final DecisionWarmup decisionWarmup;
   private final DecisionDelay delay = new DecisionDelay();
   private final HealthMonitor healthMonitor;
@@ -93,27 +91,14 @@ public final class Controller {
 
   /** Creates the controller of a node, which joins as soon as its cluster layer is connected. */
   public Controller(ControllerOptions options) {
-    this(options, Scheduler::schedule);
-  }
-
-  /**
-   * Creates the same with another scheduler. Simulations use one that fails at times.
-   *
-   * @param scheduler decides what is to be done, if this node is the DC
-   */
-  public Controller(ControllerOptions options, BiFunction<Cib, Instant, Transition> scheduler) {
-    this(options, scheduler, DecisionWarmup.TIMES);
+    this(options, DecisionWarmup.TIMES);
   }
 
   /**
    * Creates the same with another number of decisions that are made to warm up the JVM. Tests with
    * many short clusters make none.
    */
-  public Controller(
-      ControllerOptions options,
-      BiFunction<Cib, Instant, Transition> scheduler,
-      int warmupDecisions) {
-    this.scheduler = scheduler;
+  public Controller(ControllerOptions options, int warmupDecisions) {
     out = new Outbox(options.node(), documents);
     self = new NodeContext(options, out, documents);
     services =
@@ -134,7 +119,9 @@ public final class Controller {
     observations = new LeaseObservations(self);
     staleReports = new StaleReports(self);
     election = new Election(self, observations);
-    decisionWarmup = new DecisionWarmup(self, observations, scheduler, warmupDecisions);
+    decisions = new DecisionRequests(out, options.lease(), false);
+    plans = new DecisionRequests(out, options.lease(), true);
+    decisionWarmup = new DecisionWarmup(self, observations, decisions, warmupDecisions);
     healthMonitor = new HealthMonitor(self);
     agentDevices = new AgentDevices(self);
   }
@@ -206,6 +193,7 @@ public final class Controller {
     }
   }
 
+  @SuppressWarnings("deprecation") // A released input stays valid.
   private void takeLocal(Input input, Moment now) {
     if (input instanceof Input.OperationReturned returned) {
       services.returned(returned, now, conditions(now));
@@ -245,6 +233,10 @@ public final class Controller {
     } else if (input instanceof Input.Fenced fenced) {
       if (duties != null) {
         duties.fenced(fenced, now);
+      }
+    } else if (input instanceof Input.Decided decided) {
+      if (!plans.answered(decided) && decisions.answered(decided) && duties != null) {
+        duties.decided();
       }
     } else if (input instanceof Input.DecisionReady) {
       if (duties != null) {
@@ -368,6 +360,7 @@ public final class Controller {
       reporter.reset();
     }
     settleInterest();
+    String notice = self.notice();
     requests.take(now, conditions(now));
     if (self.takesPart()) {
       takeOrders();
@@ -397,7 +390,9 @@ public final class Controller {
     resync(now);
     read(now);
     keeper.arm();
-    wakeAtNanos = nextWake(now);
+    // The DC comes last, so the report and the drain see its problems only in another step.
+    boolean again = duties != null && !Objects.equals(notice, self.notice());
+    wakeAtNanos = again ? now.nanos() : nextWake(now);
   }
 
   private void takeOrders() {
@@ -431,7 +426,7 @@ public final class Controller {
       duties = null;
     }
     if (term != null && duties == null) {
-      duties = new DesignatedController(self, observations, staleReports, term, scheduler);
+      duties = new DesignatedController(self, observations, staleReports, term, decisions, plans);
       self.reread();
     }
   }

@@ -10,7 +10,6 @@ import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.core.controller.TimingOptions;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.core.scheduler.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -118,7 +117,7 @@ public final class FailoverWarmup {
   }
 
   private void enter(String name, Duration stays) {
-    cluster.add(name, new Controller(optionsOf(name), Scheduler::schedule, 0));
+    cluster.add(name, new Controller(optionsOf(name), 0));
     cluster.pass(stays, goesOn);
   }
 

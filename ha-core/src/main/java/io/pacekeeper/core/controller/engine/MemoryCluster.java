@@ -5,6 +5,7 @@ import com.google.common.collect.Interners;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.dc.DecisionRequests;
 import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
@@ -15,6 +16,7 @@ import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.DeathCertificate;
 import io.pacekeeper.core.lease.DeathReport;
 import io.pacekeeper.core.lease.PreparedDeath;
+import io.pacekeeper.core.scheduler.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,6 +68,11 @@ public final class MemoryCluster {
   public interface Observer {
     /** Must run the step, and return its effects. */
     List<Effect> step(String node, Supplier<List<Effect>> step);
+
+    /** Carries out a request for a decision. */
+    default Input.Decided decide(String node, Effect.Decide request) {
+      return DecisionRequests.answer(request, Scheduler::schedule);
+    }
   }
 
   private final Observer observer;
@@ -200,6 +207,8 @@ public final class MemoryCluster {
       actor.inbox.add(new Input.OperationReturned(run.id(), null));
     } else if (effect instanceof Effect.AskThreads ask) {
       actor.inbox.add(new Input.ThreadsAnswered(ask.question()));
+    } else if (effect instanceof Effect.Decide request) {
+      actor.inbox.add(observer.decide(actor.name, request));
     } else if (effect instanceof Effect.Refresh refresh) {
       refresh.keys().forEach(key -> actor.inbox.add(news(key)));
     } else if (!IGNORED.contains(effect.getClass())) {

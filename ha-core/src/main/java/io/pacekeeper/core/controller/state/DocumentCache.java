@@ -121,6 +121,13 @@ public final class DocumentCache implements Documents {
     return result;
   }
 
+  /** Returns the documents as they are now, whatever is read later. */
+  public Documents copy() {
+    DocumentCache copy = new DocumentCache();
+    copy.entries.putAll(entries);
+    return copy;
+  }
+
   /** Returns every document. */
   public List<Stored> all() {
     List<Stored> result = new ArrayList<>(entries.size());

@@ -65,10 +65,15 @@ public final class Outbox {
    * it cannot change the documents of a later node with the same name.
    */
   public void commit(List<Transaction.Step> steps, Consumer<Answer> handler) {
+    commit(documents, steps, handler);
+  }
+
+  /** Sends a transaction that was made from these documents, which may be outdated by now. */
+  public void commit(Documents read, List<Transaction.Step> steps, Consumer<Answer> handler) {
     long request = ++lastRequest;
     waiting.put(request, handler);
     Transaction transaction =
-        new Transaction(steps).restingOn(documents.get(ownLease)).restingOnLeases(documents::get);
+        new Transaction(steps).restingOn(read.get(ownLease)).restingOnLeases(read::get);
     effects.add(new Effect.Commit(request, transaction));
   }
 

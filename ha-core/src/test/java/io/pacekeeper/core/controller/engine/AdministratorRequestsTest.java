@@ -7,7 +7,6 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.controller.engine.TinyCluster.Fate;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.controller.engine.TinyStore.Write;
 import io.pacekeeper.core.controller.resources.AdministratorRequests;

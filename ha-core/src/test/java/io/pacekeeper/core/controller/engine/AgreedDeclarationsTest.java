@@ -192,9 +192,7 @@ class AgreedDeclarationsTest {
     shop.start(new Release("shop", 2, LEDGER), "n2");
     shop.cluster.node("n2").fate =
         write ->
-            TinyStore.keys(write).contains(DocumentKey.declared("n2"))
-                ? TinyCluster.Fate.REFUSED
-                : TinyCluster.Fate.DONE;
+            TinyStore.keys(write).contains(DocumentKey.declared("n2")) ? Fate.REFUSED : Fate.DONE;
     shop.cluster.delete(DocumentKey.declared("n2"));
     Stored config = shop.cluster.store.get(DocumentKey.CONFIG);
 

@@ -9,7 +9,6 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.controller.engine.TinyCluster.Fate;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.controller.engine.TinyStore.Write;
 import io.pacekeeper.core.document.ConfigDocument;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.core.controller.engine.TinyCluster.Fate;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.controller.engine.TinyStore.Write;
 import io.pacekeeper.core.document.ClusterOptions;

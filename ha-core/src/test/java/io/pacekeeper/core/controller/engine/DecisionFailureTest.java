@@ -8,7 +8,6 @@ import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HistoryDocument;
@@ -147,6 +146,7 @@ class DecisionFailureTest {
   @Test
   void theNextDcDoesNotEndEitherAndStillConfirmsTheDead() {
     breakDeciding(new StackOverflowError());
+    standby("n1", false); // What the candidates decided to warm up does not hold any more.
     cluster.node("n1").kill();
     cluster.node("n1").expireSession();
     pass(20_000);
@@ -161,19 +161,8 @@ class DecisionFailureTest {
     pass(20_000);
     assertThat(cluster.activeTimes()).isEmpty();
     cluster.scheduler = Scheduler::schedule;
-    standby("n1", false);
+    standby("n1", true);
     pass(1000);
-    assertThat(cluster.home("a").name).isEqualTo("n3");
-  }
-
-  @Test
-  void aDecisionThatWasLateIsCarriedOutAsSoonAsItIsReady() {
-    breakDeciding(new IllegalStateException("too slow"));
-    standby("n2", true);
-    pass(3000);
-    cluster.scheduler = Scheduler::schedule;
-    cluster.node("n1").tell(new Input.DecisionReady());
-    pass(100);
     assertThat(cluster.home("a").name).isEqualTo("n3");
   }
 }

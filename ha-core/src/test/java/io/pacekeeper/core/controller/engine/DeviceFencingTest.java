@@ -183,13 +183,13 @@ class DeviceFencingTest {
     dc.fate =
         transaction ->
             transaction.steps().stream().anyMatch(step -> step.key().equals(VICTIM))
-                ? TinyCluster.Fate.LOST
-                : TinyCluster.Fate.DONE;
+                ? Fate.LOST
+                : Fate.DONE;
     lose("n3");
     cluster.pass(Duration.ofSeconds(1));
     assertThat(dc.fences).isEmpty();
     assertThat(cluster.store).doesNotContainKey(VICTIM);
-    dc.fate = transaction -> TinyCluster.Fate.DONE;
+    dc.fate = transaction -> Fate.DONE;
     cluster.pass(Duration.ofSeconds(1));
     assertThat(call("n1").node()).isEqualTo("n3");
     assertThat(ledger().request().term()).isEqualTo(cluster.term().term());

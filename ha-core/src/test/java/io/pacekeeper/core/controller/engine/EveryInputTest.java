@@ -7,12 +7,14 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.api.fencing.FencingResult;
+import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.fencing.FencingCall;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.Test;
  * The controller throws on an input that it has no case for, and that would halt a node. Java 17
  * cannot check that the cases are complete, so this test does.
  */
+@SuppressWarnings("deprecation") // Released inputs have to be handled, too.
 class EveryInputTest {
   private static final List<Input> SAMPLES =
       List.of(
@@ -58,6 +61,7 @@ class EveryInputTest {
           new Input.Measured(1, 2),
           new Input.AttributeSet("zone", "west"),
           new Input.LocationsWanted(),
+          new Input.Decided(new Effect.Decide(null, Instant.EPOCH, false), null, new Error()),
           new Input.DecisionReady(),
           new Input.Tick());
 

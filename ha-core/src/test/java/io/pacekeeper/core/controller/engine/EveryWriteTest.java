@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.controller.engine.TinyCluster.Fate;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;

@@ -184,8 +184,8 @@ class FormerLeasesTest {
     cluster.node("n1").fate =
         write ->
             TinyStore.keys(write).contains(DocumentKey.lease("pod0")) && refused.add(write)
-                ? TinyCluster.Fate.REFUSED
-                : TinyCluster.Fate.DONE;
+                ? Fate.REFUSED
+                : Fate.DONE;
     names(Kind.PLAN).forEach(node -> cluster.delete(DocumentKey.plan(node)));
     namesPass(KEPT + 1);
     shop.pass(70);

@@ -7,7 +7,6 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.controller.engine.TinyCluster.Fate;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.controller.engine.TinyStore.Write;
 import io.pacekeeper.core.controller.resources.LocalResourcesBench;
@@ -31,7 +30,7 @@ class LeavingTest {
     Node node = cluster.join("n1", a);
     pass(2000);
     cluster.join("n2", a);
-    pass(1000);
+    pass(950); // It has no succession plan yet.
     assertThat(cluster.home("a")).isEqualTo(node);
     return node;
   }

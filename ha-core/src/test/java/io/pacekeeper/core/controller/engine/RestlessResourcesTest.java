@@ -20,6 +20,7 @@ import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.document.TransitionOptions;
 import io.pacekeeper.core.scheduler.Scheduler;
+import io.pacekeeper.core.scheduler.Transition;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,9 +78,13 @@ class RestlessResourcesTest {
               .forEach(node -> a.prefers(node.name(), 100));
           SortedMap<String, ResourceDefinition> resources = new TreeMap<>(cib.resources());
           resources.put("a", a.build().definition());
-          return Scheduler.schedule(cib.withResources(resources), now);
+          Transition decided = Scheduler.schedule(cib.withResources(resources), now);
+          return new Transition(decided.actions(), decided.assignment(), now.plusSeconds(60));
         };
-    standby("n1", true);
+    // Without a change, the DC would keep its last decision.
+    cluster.write(
+        DocumentKey.node("n1"),
+        new NodeDocument(true, false, ImmutableSortedMap.of("rack", "1"), null));
   }
 
   private static boolean isFree(NodeState node) {

@@ -9,12 +9,14 @@ import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.core.controller.TimingOptions;
+import io.pacekeeper.core.controller.dc.DecisionRequests;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.scheduler.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -78,6 +80,8 @@ final class SoloNode {
     for (Effect effect : step(input)) {
       if (threadsAnswer && effect instanceof Effect.AskThreads ask) {
         effects.addAll(step(new Input.ThreadsAnswered(ask.question())));
+      } else if (effect instanceof Effect.Decide request) {
+        effects.addAll(tell(DecisionRequests.answer(request, Scheduler::schedule)));
       } else {
         effects.add(effect);
       }
@@ -120,7 +124,9 @@ final class SoloNode {
     return answer(tell(new Input.Connected(SESSION)));
   }
 
-  /** Answers what of these effects reads, and what of the answers to that; returns all the rest. */
+  /**
+   * Answers the reads and decisions among these effects and those that follow; returns the rest.
+   */
   List<Effect> answer(List<Effect> effects) {
     List<Effect> rest = new ArrayList<>();
     for (Effect effect : effects) {
@@ -128,6 +134,8 @@ final class SoloNode {
         List<Stored> documents =
             store.values().stream().filter(s -> read.interest().includes(s.key())).toList();
         rest.addAll(answer(tell(new Input.ReadDone(read.request(), documents))));
+      } else if (effect instanceof Effect.Decide request) {
+        rest.addAll(answer(tell(DecisionRequests.answer(request, Scheduler::schedule))));
       } else {
         rest.add(effect);
       }

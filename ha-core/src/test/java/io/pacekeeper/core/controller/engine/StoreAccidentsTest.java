@@ -130,8 +130,8 @@ class StoreAccidentsTest {
           cluster.commit(n2, join, null);
           taken.add(lease("n2"));
           cluster.write(DocumentKey.lease("n2"), lease("n2").with(LeaseDocument.State.REVOKED));
-          n2.fate = other -> TinyCluster.Fate.DONE;
-          return TinyCluster.Fate.LOST;
+          n2.fate = other -> Fate.DONE;
+          return Fate.LOST;
         };
     n2.connect();
     cluster.pass(Duration.ofSeconds(1));
@@ -173,13 +173,13 @@ class StoreAccidentsTest {
         write -> {
           if (write.steps().stream()
               .noneMatch(step -> step.key().equals(DocumentKey.orders("n3")))) {
-            return TinyCluster.Fate.DONE;
+            return Fate.DONE;
           }
           late.add(write);
           standby("n3", false);
           standby("n2", ordersFollow);
-          dc.fate = other -> TinyCluster.Fate.DONE;
-          return TinyCluster.Fate.LOST;
+          dc.fate = other -> Fate.DONE;
+          return Fate.LOST;
         };
     n2.holdsOperations = true;
     standby("n3", true);

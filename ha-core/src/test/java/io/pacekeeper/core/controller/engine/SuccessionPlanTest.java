@@ -192,6 +192,7 @@ class SuccessionPlanTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"config", "directives", "nodes/n2", "members/n2", "orders/n2", "reports/n2"})
+  @SuppressWarnings("deprecation") // The simplest input that makes the DC look again.
   void theDcVoidsItsPlansAtOnceWhenADocumentComesBackWithTheSameVersion(String path) {
     start();
     Stored old = stored(path);

@@ -115,7 +115,7 @@ class SuccessorEventsTest {
         transaction -> {
           boolean elects =
               transaction.steps().stream().anyMatch(s -> s.key().equals(DocumentKey.TERM));
-          return elects ? TinyCluster.Fate.DONE_AND_KILLED : TinyCluster.Fate.DONE;
+          return elects ? Fate.DONE_AND_KILLED : Fate.DONE;
         };
     killWithCompanion("n1");
     cluster.settle();

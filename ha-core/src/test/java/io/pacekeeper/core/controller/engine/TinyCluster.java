@@ -14,6 +14,7 @@ import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.core.controller.TimingOptions;
+import io.pacekeeper.core.controller.dc.DecisionRequests;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -36,6 +37,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,22 +49,6 @@ import org.jspecify.annotations.Nullable;
  * write compares.
  */
 final class TinyCluster {
-  /** What becomes of a write. */
-  enum Fate {
-    /** It is done, and answered. */
-    DONE,
-    /** It is lost; nobody knows. */
-    LOST,
-    /** It is done; nobody knows. */
-    DONE_UNHEARD,
-    /** Nobody knows; it is done before the next request of its session, and hints lag behind. */
-    DONE_LATE,
-    /** It is not done, and will not be however often it is tried. */
-    REFUSED,
-    /** It is done, and then the node's process dies. */
-    DONE_AND_KILLED
-  }
-
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
   /** What may be active many times, whatever a controller takes it for. */
@@ -96,6 +82,7 @@ final class TinyCluster {
     final SortedMap<String, Long> active = new TreeMap<>();
     final List<ClusterEvent> events = new ArrayList<>();
     final List<Effect.RunOperation> held = new ArrayList<>();
+    final ArrayDeque<Effect.Decide> undecided = new ArrayDeque<>();
     final List<FencingCall> fences = new ArrayList<>();
     Effect.@Nullable Interest interest;
     Effect.@Nullable Guard guard;
@@ -124,12 +111,13 @@ final class TinyCluster {
     int measured;
 
     Function<Effect.RunOperation, @Nullable String> service = run -> null;
+    Predicate<Effect.Decide> holdsDecisions = request -> false;
     Function<Transaction, Fate> fate = transaction -> Fate.DONE;
     private final ArrayDeque<Transaction> late = new ArrayDeque<>();
 
     Node(ControllerOptions options) {
       name = options.node();
-      controller = new Controller(options, (cib, time) -> scheduler.apply(cib, time));
+      controller = new Controller(options);
     }
 
     void tell(Input input) {
@@ -242,6 +230,11 @@ final class TinyCluster {
         if (threadsAnswer) {
           tell(new Input.ThreadsAnswered(ask.question()));
         }
+      } else if (effect instanceof Effect.Decide request) {
+        undecided.add(request);
+        if (!holdsDecisions.test(request)) {
+          decide();
+        }
       } else if (effect instanceof Effect.Measure) {
         measured++;
         tell(new Input.Measured(heap, -1));
@@ -263,6 +256,11 @@ final class TinyCluster {
       } else if (effect instanceof Effect.Finished end) {
         finished = end.reason();
       }
+    }
+
+    /** Answers the newest request for a decision. */
+    void decide() {
+      tell(DecisionRequests.answer(undecided.removeLast(), scheduler));
     }
 
     /** What was late happens now. */
