@@ -2,8 +2,9 @@ package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.status.Warning;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ElectedDocument;
 import io.pacekeeper.core.document.Stored;
@@ -19,7 +20,10 @@ import org.jspecify.annotations.Nullable;
  * succession plan was used meanwhile.
  */
 final class DcWriter {
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final Documents documents;
+  private final Outbox out;
+  private final ReadState reads;
   private final TermDocument term;
   private final HistoryWriter history;
   private final Runnable changed;
@@ -35,12 +39,22 @@ final class DcWriter {
    *
    * @param changed called if the DC has to decide again after an answer
    */
-  DcWriter(NodeContext self, TermDocument term, HistoryWriter history, Runnable changed) {
+  DcWriter(
+      NodeIdentity self,
+      Documents documents,
+      Outbox out,
+      ReadState reads,
+      TermDocument term,
+      HistoryWriter history,
+      Runnable changed) {
     this.self = self;
+    this.documents = documents;
+    this.out = out;
+    this.reads = reads;
     this.term = term;
     this.history = history;
     this.changed = changed;
-    Stored trace = Election.ownElectionRecord(self.documents, term);
+    Stored trace = Election.ownElectionRecord(documents, term);
     accounted = trace == null ? 0 : trace.modified();
   }
 
@@ -53,12 +67,12 @@ final class DcWriter {
    * write that got no answer. Everything is then read again before the next decision.
    */
   boolean noticeOtherWriter() {
-    Stored trace = Election.ownElectionRecord(self.documents, term);
+    Stored trace = Election.ownElectionRecord(documents, term);
     if (underWay || trace == null || trace.modified() == accounted) {
       return false;
     }
     accounted = trace.modified();
-    self.reread();
+    reads.reread();
     return true;
   }
 
@@ -83,12 +97,12 @@ final class DcWriter {
 
   void commit(List<Transaction.Step> steps, Runnable committed, Runnable unanswered) {
     boolean decides = steps.stream().anyMatch(step -> step.key().kind() != DocumentKey.Kind.PLAN);
-    commit(self.documents, steps, decides, committed, unanswered);
+    commit(documents, steps, decides, committed, unanswered);
   }
 
   /** Raises the version of the election record, which every succession plan compares. */
   void voidPlans() {
-    commit(self.documents, List.of(), () -> {});
+    commit(documents, List.of(), () -> {});
   }
 
   private void commit(
@@ -116,7 +130,7 @@ final class DcWriter {
       fenced.add(written);
     }
     underWay = true;
-    self.out.commit(
+    out.commit(
         read,
         fenced,
         answer -> {
@@ -146,14 +160,14 @@ final class DcWriter {
               return; // Perhaps for its sake: the next goes without it, and at once.
             }
           }
-          self.reread();
+          reads.reread();
         });
   }
 
   private void problem(String problem) {
     if (!problem.equals(lastProblem)) {
       lastProblem = problem;
-      self.out.publish(new ClusterEvent.Warned(self.node(), problem, Warning.Kind.STORE));
+      out.publish(new ClusterEvent.Warned(self.node(), problem, Warning.Kind.STORE));
     }
   }
 }

@@ -2,7 +2,9 @@ package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.status.Warning;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.Notices;
+import io.pacekeeper.core.controller.state.Outbox;
 
 /**
  * Keeps the DC alive when a decision throws or is late. A decision follows from what is declared,
@@ -13,12 +15,16 @@ import io.pacekeeper.core.controller.state.NodeContext;
 final class DecisionFailures {
   private static final String OWN_CODE = "io.pacekeeper.";
 
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final Outbox out;
+  private final Notices notices;
   private final HistoryWriter history;
   private boolean failed;
 
-  DecisionFailures(NodeContext self, HistoryWriter history) {
+  DecisionFailures(NodeIdentity self, Outbox out, Notices notices, HistoryWriter history) {
     this.self = self;
+    this.out = out;
+    this.notices = notices;
     this.history = history;
   }
 
@@ -35,8 +41,8 @@ final class DecisionFailures {
 
   /** A decision is over. If nothing in it has failed, so is the problem. */
   void concluded() {
-    if (!failed && self.decisionProblem() != null) {
-      self.setDecisionProblem(null);
+    if (!failed && notices.decisionProblem() != null) {
+      notices.setDecisionProblem(null);
       history.decision("the DC can decide again");
     }
     failed = false;
@@ -52,12 +58,12 @@ final class DecisionFailures {
   void failed(String why) {
     failed = true;
     // One failure can look different each time, so only the first one is told.
-    if (self.decisionProblem() == null) {
+    if (notices.decisionProblem() == null) {
       String problem =
           "this node is the DC and cannot decide what to start or stop (%s): everything is left as it is; undo the last change of the configuration or of an application, and report this error"
               .formatted(why);
-      self.setDecisionProblem(problem);
-      self.out.publish(new ClusterEvent.Warned(self.node(), problem, Warning.Kind.DECISION));
+      notices.setDecisionProblem(problem);
+      out.publish(new ClusterEvent.Warned(self.node(), problem, Warning.Kind.DECISION));
       history.decision("the DC cannot decide: " + why);
     }
   }

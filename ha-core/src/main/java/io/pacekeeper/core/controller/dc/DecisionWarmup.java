@@ -2,7 +2,10 @@ package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
+import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.OrderNumber;
@@ -22,7 +25,10 @@ public final class DecisionWarmup {
 
   private static final long PAUSE_NANOS = Duration.ofMillis(250).toNanos();
 
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final ReadState reads;
+  private final NodeLifecycle lifecycle;
   private final LeaseObservations observations;
   private final DecisionRequests decisions;
   private final int times;
@@ -36,22 +42,31 @@ public final class DecisionWarmup {
    * @param times how many decisions it makes
    */
   public DecisionWarmup(
-      NodeContext self, LeaseObservations observations, DecisionRequests decisions, int times) {
+      NodeIdentity self,
+      ClusterDocuments documents,
+      ReadState reads,
+      NodeLifecycle lifecycle,
+      LeaseObservations observations,
+      DecisionRequests decisions,
+      int times) {
     this.times = times;
     this.self = self;
+    this.documents = documents;
+    this.reads = reads;
+    this.lifecycle = lifecycle;
     this.observations = observations;
     this.decisions = decisions;
   }
 
   /** Makes a decision if one is due and this node has read all documents, as a new DC has. */
   public void advance(Moment now) {
-    TermDocument term = self.documents.get(DocumentKey.TERM, TermDocument.class);
-    ConfigDocument config = self.config();
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
+    ConfigDocument config = documents.config();
     try {
       if (term != null && config != null && isDue(now)) {
         done++;
         lastNanos = now.nanos();
-        self.requestRead();
+        reads.requestRead();
         waiting = draft(config, term, now);
       }
       if (waiting != null && !decisions.isUnderWay()) {
@@ -71,12 +86,12 @@ public final class DecisionWarmup {
   }
 
   private Draft draft(ConfigDocument config, TermDocument term, Moment now) {
-    NodeTracker tracker = new NodeTracker(self, observations);
+    NodeTracker tracker = new NodeTracker(self, documents, observations);
     SortedMap<String, NodeTracker.Entry> nodes =
-        tracker.entries(self.effective().definitions().keySet(), now);
+        tracker.entries(documents.effective().definitions().keySet(), now);
     nodes.computeIfPresent(term.node(), tracker::revoked);
     OrderNumber first = new OrderNumber(term.term() + 1, 1);
-    return new Draft(self, config, nodes, FencingCoordinator.NOTHING, first, now);
+    return new Draft(documents, config, nodes, FencingCoordinator.NOTHING, first, now);
   }
 
   private void complete(Draft draft, Moment now) {
@@ -99,10 +114,10 @@ public final class DecisionWarmup {
     boolean can =
         done < times
             && !decisions.isUnderWay()
-            && self.observes()
-            && self.mayAct(now)
-            && self.config() != null
-            && self.documents.get(DocumentKey.TERM, TermDocument.class) != null;
-    return can ? (done == 0 ? self.joinedNanos() : lastNanos) + PAUSE_NANOS : Long.MAX_VALUE;
+            && reads.observes()
+            && lifecycle.mayAct(now)
+            && documents.config() != null
+            && documents.get(DocumentKey.TERM, TermDocument.class) != null;
+    return can ? (done == 0 ? lifecycle.joinedNanos() : lastNanos) + PAUSE_NANOS : Long.MAX_VALUE;
   }
 }

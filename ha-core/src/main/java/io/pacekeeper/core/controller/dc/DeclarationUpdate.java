@@ -8,7 +8,7 @@ import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.decisionIndex.AbandonedReleases;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -17,6 +17,7 @@ import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.node.Documents;
 import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Duration;
@@ -42,7 +43,8 @@ final class DeclarationUpdate {
    */
   private static final long GRACE = Duration.ofSeconds(30).toNanos();
 
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final Documents documents;
   private final AbandonedReleases abandoned = new AbandonedReleases();
 
   /** The transactions that wrote the documents from which the agreement was made. */
@@ -56,20 +58,21 @@ final class DeclarationUpdate {
 
   private long wakeAtNanos = Long.MAX_VALUE;
 
-  DeclarationUpdate(NodeContext self) {
+  DeclarationUpdate(NodeIdentity self, Documents documents) {
     this.self = self;
+    this.documents = documents;
   }
 
   /** Returns the steps that change the configuration; none if it is as it should be. */
   @SuppressWarnings("JdkObsolete") // The configuration takes a SortedMap.
   List<Transaction.Step> steps(SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
     wakeAtNanos = Long.MAX_VALUE;
-    Stored stored = self.documents.get(DocumentKey.CONFIG);
+    Stored stored = documents.get(DocumentKey.CONFIG);
     ConfigDocument config = stored == null ? null : stored.as(ConfigDocument.class);
     if (stored == null || config == null || config.featureSet() < FeatureSet.UNATTENDED) {
       return List.of();
     }
-    SortedMap<String, Application> lowered = abandoned.advance(self.documents, config, now);
+    SortedMap<String, Application> lowered = abandoned.advance(documents, config, now);
     wakeAtNanos = abandoned.wakeAtNanos();
     if (!lowered.isEmpty()) {
       String what =
@@ -128,9 +131,8 @@ final class DeclarationUpdate {
   private @Nullable List<Stored> declarations(SortedMap<String, NodeTracker.Entry> nodes) {
     List<Stored> declared = new ArrayList<>();
     for (Map.Entry<String, NodeTracker.Entry> node : nodes.entrySet()) {
-      if (!node.getValue().reading().ended()
-          || self.documents.has(DocumentKey.report(node.getKey()))) {
-        Stored stored = self.documents.get(DocumentKey.declared(node.getKey()));
+      if (!node.getValue().reading().ended() || documents.has(DocumentKey.report(node.getKey()))) {
+        Stored stored = documents.get(DocumentKey.declared(node.getKey()));
         if (stored == null || stored.document() == null) {
           return null;
         }

@@ -9,7 +9,13 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.decisionIndex.NodeForgetting;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
+import io.pacekeeper.core.controller.state.NodeProfile;
+import io.pacekeeper.core.controller.state.Notices;
+import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -20,7 +26,6 @@ import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.core.lease.LeaseObservation;
 import io.pacekeeper.core.scheduler.SchedulerRun;
 import io.pacekeeper.core.scheduler.Transition;
 import java.time.Duration;
@@ -31,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +48,12 @@ public final class DesignatedController {
   /** How long it takes to decide again if not even the next wake-up could be planned. */
   private static final long RETRY = Duration.ofSeconds(1).toNanos();
 
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final Outbox out;
+  private final ReadState reads;
+  private final NodeLifecycle lifecycle;
+  private final Notices notices;
   private final LeaseObservations observations;
   private final StaleReports staleReports;
   private final NodeTracker tracker;
@@ -52,6 +61,7 @@ public final class DesignatedController {
   private final FencingCoordinator fencing;
   private final WedgedNodeDetector wedgedNodes;
   private final MembershipAnnouncer announcer;
+  private final Revocations revocations;
   private final HistoryWriter history;
   private final DecisionRequests decisions;
   private final DecisionFailures failures;
@@ -84,31 +94,44 @@ public final class DesignatedController {
 
   /** Takes up the duties. */
   public DesignatedController(
-      NodeContext self,
+      NodeIdentity self,
+      ClusterDocuments documents,
+      Outbox out,
+      ReadState reads,
+      NodeLifecycle lifecycle,
+      NodeProfile profile,
+      Notices notices,
       LeaseObservations observations,
       StaleReports staleReports,
       TermDocument term,
       DecisionRequests decisions,
       DecisionRequests plans) {
     this.self = self;
+    this.documents = documents;
+    this.out = out;
+    this.reads = reads;
+    this.lifecycle = lifecycle;
+    this.notices = notices;
     this.decisions = decisions;
     this.observations = observations;
     this.staleReports = staleReports;
-    this.tracker = new NodeTracker(self, observations);
-    this.wedgedNodes = new WedgedNodeDetector(self);
+    this.tracker = new NodeTracker(self, documents, observations);
+    this.wedgedNodes = new WedgedNodeDetector(self, documents);
     this.term = term;
-    this.fencing = new FencingCoordinator(self, observations, tracker, term);
-    this.history = new HistoryWriter(self, term);
-    this.failures = new DecisionFailures(self, history);
-    this.restless = new RestlessResources(self, history);
-    this.silentLeases = new SilentLeaseWarnings(self, observations, history);
-    this.announcer = new MembershipAnnouncer(self, this::announced);
-    this.featureSets = new FeatureSetUpgrade(self);
-    this.declarations = new DeclarationUpdate(self);
-    this.forgetting = new NodeForgetting(self);
-    this.writer = new DcWriter(self, term, history, this::changed);
-    this.succession = new SuccessionPlanner(self, term, plans);
-    this.usedPlans = new UsedPlans(self, history, succession);
+    this.fencing =
+        new FencingCoordinator(self, documents, out, profile, observations, tracker, term);
+    this.history = new HistoryWriter(self, documents, out, term);
+    this.failures = new DecisionFailures(self, out, notices, history);
+    this.restless = new RestlessResources(self, out, notices, history);
+    this.silentLeases = new SilentLeaseWarnings(self, documents, out, observations, history);
+    this.announcer = new MembershipAnnouncer(self, documents, this::announced);
+    this.revocations = new Revocations(self, documents, observations, tracker, announcer);
+    this.featureSets = new FeatureSetUpgrade(self, documents);
+    this.declarations = new DeclarationUpdate(self, documents);
+    this.forgetting = new NodeForgetting(documents);
+    this.writer = new DcWriter(self, documents, out, reads, term, history, this::changed);
+    this.succession = new SuccessionPlanner(self, documents, term, plans);
+    this.usedPlans = new UsedPlans(documents, out, history, succession);
   }
 
   /** A fencing device has answered. */
@@ -119,8 +142,8 @@ public final class DesignatedController {
 
   /** The term is over: calls of fencing devices are given up. */
   public void end() {
-    self.setDecisionProblem(null);
-    self.setRestless(new TreeSet<>(), null);
+    notices.setDecisionProblem(null);
+    notices.setRestless(new TreeSet<>(), null);
     fencing.end();
   }
 
@@ -139,12 +162,12 @@ public final class DesignatedController {
   }
 
   private void announced(ClusterEvent event) {
-    self.out.publish(event);
+    out.publish(event);
     history.happened(event);
   }
 
   private boolean isInformed(Moment now) {
-    return self.isFresh() && self.mayAct(now);
+    return reads.isFresh() && lifecycle.mayAct(now);
   }
 
   private boolean mayWrite(Moment now) {
@@ -199,7 +222,7 @@ public final class DesignatedController {
     dueAtNanos = Long.MAX_VALUE;
     announcer.begin();
     repairConfig(now);
-    ConfigDocument config = self.config();
+    ConfigDocument config = documents.config();
     if (config != null && !writer.isUnderWay()) {
       decide(config, now);
     }
@@ -207,20 +230,20 @@ public final class DesignatedController {
 
   /** Restores a configuration that was deleted, and warns of problems in it. */
   private void repairConfig(Moment now) {
-    ConfigDocument config = self.config();
-    if (config != null && self.documents.get(DocumentKey.CONFIG) == null) {
+    ConfigDocument config = documents.config();
+    if (config != null && documents.get(DocumentKey.CONFIG) == null) {
       ChangeNote note =
           new ChangeNote(self.node(), "restored by the DC: the document had vanished", now.wall());
       ConfigDocument restored = config.with(note);
       writer.commit(List.of(new Transaction.Create(DocumentKey.CONFIG, restored)), () -> {});
     }
-    List<String> warnings = new ArrayList<>(self.effective().warnings());
+    List<String> warnings = new ArrayList<>(documents.effective().warnings());
     if (config != null) {
       warnings.addAll(fencing.warnings(config));
       warnings.addAll(featureSets.warnings(config));
       if (!config.equals(checked)) {
         checked = config;
-        ineffective = IneffectiveSettings.of(config, self.effective().definitions().values());
+        ineffective = IneffectiveSettings.of(config, documents.effective().definitions().values());
       }
       warnings.addAll(ineffective);
       Transaction.Step raised = writer.isUnderWay() ? null : featureSets.raise(now);
@@ -236,7 +259,7 @@ public final class DesignatedController {
 
   private void decide(ConfigDocument config, Moment now) {
     SortedMap<String, NodeTracker.Entry> nodes =
-        tracker.entries(self.effective().definitions().keySet(), now);
+        tracker.entries(documents.effective().definitions().keySet(), now);
     wedgedNodes.observe(nodes, config.options().clusterDelay(), now);
     Map.Entry<String, String> wedged = wedgedNodes.wedged(now);
     if (wedged != null) {
@@ -246,14 +269,14 @@ public final class DesignatedController {
     announcer.announce(nodes, now);
     history.look(nodes);
     usedPlans.announce();
-    FencingCoordinator.Outcome revoked = revoke(nodes, now);
+    FencingCoordinator.Outcome revoked = revocations.revoke(nodes, now);
     // One after the other: a lease that ends adds to the same document as what a device says.
     FencingCoordinator.Outcome fenced =
         revoked.steps().isEmpty() ? fencing.advance(config, nodes, now) : revoked;
     planWake(nodes, now);
     number = Math.max(number, tracker.highestNumber(term));
     Draft draft =
-        new Draft(self, config, nodes, fenced, new OrderNumber(term.term(), number + 1), now);
+        new Draft(documents, config, nodes, fenced, new OrderNumber(term.term(), number + 1), now);
     boolean tidies = mustTidy && fenced.steps().isEmpty();
     mustTidy = false;
     if (tidies && tidy(draft, now)) {
@@ -314,14 +337,14 @@ public final class DesignatedController {
           restless.ordered(draft.number, orders, now);
           draft.fenced.ended().forEach(announcer::ended);
           events.forEach(announcer::published);
-          events.forEach(self.out::publish);
+          events.forEach(out::publish);
         });
   }
 
   /** Writes what waits until there is nothing to order. Returns whether there was any. */
   private boolean tidy(Draft draft, Moment now) {
     List<Transaction.Step> steps = new ArrayList<>(draft.fenced.withdrawals());
-    steps.addAll(ExpiryCleanup.steps(self.documents, now.wall()));
+    steps.addAll(ExpiryCleanup.steps(documents, now.wall()));
     if (steps.isEmpty()) {
       steps.addAll(declarations.steps(draft.nodes, now));
       dueAtNanos = WakeTimes.earlier(dueAtNanos, declarations.wakeAtNanos());
@@ -347,41 +370,10 @@ public final class DesignatedController {
         () -> {
           forgotten.steps().stream()
               .filter(Transaction.Delete.class::isInstance)
-              .forEach(step -> self.documents.remove(step.key()));
+              .forEach(step -> reads.deleted(step.key()));
           forgotten.notes().forEach(history::node);
         });
     return true;
-  }
-
-  /**
-   * Revokes leases that have not been renewed for long enough, and creates a substitute for leases
-   * that are missing, so that they can expire.
-   */
-  private FencingCoordinator.Outcome revoke(
-      SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
-    List<Transaction.Step> steps = new ArrayList<>();
-    List<ClusterEvent> events = new ArrayList<>();
-    nodes.replaceAll(
-        (node, entry) -> {
-          LeaseObservation seen = observations.get(node);
-          boolean observed = !entry.reading().ended() && !node.equals(self.node());
-          if (observed && seen != null && seen.isVacant(now.nanos())) {
-            steps.add(new Transaction.Create(DocumentKey.lease(node), seen.substitute()));
-          }
-          if (!entry.lapsed()) {
-            return entry;
-          }
-          LeaseDocument lease = self.documents.get(DocumentKey.lease(node), LeaseDocument.class);
-          if (!self.expiryProvesDeath(lease)) {
-            announcer.lapsed(node, entry);
-            return entry.unclean();
-          }
-          steps.addAll(Election.revocation(self, node, now));
-          String incarnation = entry.incarnation() == null ? "unknown" : entry.incarnation();
-          events.add(new ClusterEvent.NodeFenced(node, incarnation, "its lease, which ended"));
-          return tracker.revoked(node, entry);
-        });
-    return new FencingCoordinator.Outcome(steps, List.of(), events, new TreeMap<>());
   }
 
   /** Adds the orders to a draft, unless its decision is under way or has failed. */
@@ -409,7 +401,7 @@ public final class DesignatedController {
             transition, draft.nodes, next, draft.effective, staleReports.freshFrom(next, now));
     String warning = planner.warning();
     if (warning != null && !warning.equals(plannerWarning)) {
-      self.out.publish(new ClusterEvent.Warned(self.node(), warning, Warning.Kind.DECISION));
+      out.publish(new ClusterEvent.Warned(self.node(), warning, Warning.Kind.DECISION));
     }
     plannerWarning = warning;
     draft.orders.putAll(planner.orders());
@@ -418,7 +410,7 @@ public final class DesignatedController {
     resting = transition.actions().isEmpty();
     String order = draft.orders.isEmpty() ? null : next.toString();
     SchedulerRun run = new SchedulerRun(self.node(), draft.input(), transition, order);
-    self.out.add(new Effect.Scheduled(run, Duration.ofNanos(now.nanos() - draft.beganNanos)));
+    out.add(new Effect.Scheduled(run, Duration.ofNanos(now.nanos() - draft.beganNanos)));
   }
 
   /**
@@ -426,7 +418,7 @@ public final class DesignatedController {
    * If the node renews the lease at the same time, the next decision tries again.
    */
   private void end(String node, String orders) {
-    Stored stored = self.documents.get(DocumentKey.lease(node));
+    Stored stored = documents.get(DocumentKey.lease(node));
     LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
     if (stored == null || lease == null) {
       return;
@@ -445,7 +437,8 @@ public final class DesignatedController {
    * nothing is waited for.
    */
   private boolean awaitsOthers(Collection<NodeFacts> facts, Moment now) {
-    long until = self.joinedNanos() + self.options.settings().timing().startupDelay().toNanos();
+    long until =
+        lifecycle.joinedNanos() + self.options.settings().timing().startupDelay().toNanos();
     boolean idle =
         facts.stream()
             .flatMap(node -> node.resources().values().stream())
@@ -469,7 +462,7 @@ public final class DesignatedController {
     dueAtNanos = WakeTimes.earlier(dueAtNanos, wedgedNodes.wakeAtNanos());
     dueAtNanos = WakeTimes.earlier(dueAtNanos, fencing.wakeAtNanos());
     dueAtNanos = WakeTimes.earlier(dueAtNanos, announcer.wakeAtNanos());
-    wakeAt(NodeTracker.nextEnd(self, nodes, now.wall()), now);
+    wakeAt(NodeTracker.nextEnd(documents, nodes, now.wall()), now);
   }
 
   private void wakeAt(@Nullable Instant next, Moment now) {
@@ -479,7 +472,7 @@ public final class DesignatedController {
   }
 
   private void warn(String warning) {
-    self.out.publish(new ClusterEvent.Warned(self.node(), warning, Warning.Kind.CONFIGURATION));
+    out.publish(new ClusterEvent.Warned(self.node(), warning, Warning.Kind.CONFIGURATION));
   }
 
   public long wakeAtNanos(Moment now) {

@@ -8,7 +8,7 @@ import io.pacekeeper.core.cib.CibAssembly;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.SchedulerInput;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
@@ -50,14 +50,14 @@ final class Draft {
    * @param fenced what is written whatever the scheduler decides
    */
   Draft(
-      NodeContext self,
+      ClusterDocuments documents,
       ConfigDocument config,
       SortedMap<String, NodeTracker.Entry> nodes,
       FencingCoordinator.Outcome fenced,
       OrderNumber number,
       Moment now) {
-    this.documents = self.documents.copy();
-    this.effective = self.effective();
+    this.documents = documents.copy();
+    this.effective = documents.effective();
     this.nodes = nodes;
     this.fenced = fenced;
     this.number = number;
@@ -65,7 +65,7 @@ final class Draft {
     this.input =
         new SchedulerInput(
             config,
-            self.directives(),
+            documents.directives(),
             Maps.transformValues(nodes, NodeTracker.Entry::facts),
             now.wall());
   }

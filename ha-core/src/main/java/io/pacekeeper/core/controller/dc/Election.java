@@ -3,8 +3,12 @@ package io.pacekeeper.core.controller.dc;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.CurrentPlan;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
+import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
@@ -51,7 +55,11 @@ public final class Election {
   private static final Comparator<Stored> BY_JOINING =
       Comparator.comparingLong(Stored::created).thenComparing(Stored::key);
 
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final Outbox out;
+  private final ReadState reads;
+  private final NodeLifecycle lifecycle;
   private final LeaseObservations observations;
   private boolean underWay;
   private boolean suspicious;
@@ -67,18 +75,28 @@ public final class Election {
   private long highestTerm;
   private @Nullable TermDocument announced;
 
-  public Election(NodeContext self, LeaseObservations observations) {
+  public Election(
+      NodeIdentity self,
+      ClusterDocuments documents,
+      Outbox out,
+      ReadState reads,
+      NodeLifecycle lifecycle,
+      LeaseObservations observations) {
     this.self = self;
+    this.documents = documents;
+    this.out = out;
+    this.reads = reads;
+    this.lifecycle = lifecycle;
     this.observations = observations;
   }
 
   /** Returns the term if this incarnation is DC in it, else null. */
   public @Nullable TermDocument ownTerm() {
-    TermDocument term = self.documents.get(DocumentKey.TERM, TermDocument.class);
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
     return term != null
-            && self.takesPart()
-            && term.incarnation().equals(self.incarnation())
-            && ownElectionRecord(self.documents, term) != null
+            && lifecycle.takesPart()
+            && term.incarnation().equals(lifecycle.incarnation())
+            && ownElectionRecord(documents, term) != null
         ? term
         : null;
   }
@@ -99,7 +117,7 @@ public final class Election {
 
   /** Takes in the term that was read: who is DC, and the highest term so far. */
   public void read() {
-    TermDocument term = self.documents.get(DocumentKey.TERM, TermDocument.class);
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
     if (term == null) {
       return;
     }
@@ -111,13 +129,13 @@ public final class Election {
       tracesRead = false;
       looked = null;
       vacantSince = null;
-      self.out.publish(new ClusterEvent.DcElected(term.node(), term.term()));
+      out.publish(new ClusterEvent.DcElected(term.node(), term.term()));
     }
   }
 
   /** Returns whether this node reads all documents. */
   public boolean observes() {
-    return self.isDc() || suspicious || rank() < OBSERVERS;
+    return lifecycle.isDc() || suspicious || rank() < OBSERVERS;
   }
 
   /**
@@ -129,14 +147,14 @@ public final class Election {
     if (observes()) {
       return false;
     }
-    TermDocument term = self.documents.get(DocumentKey.TERM, TermDocument.class);
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
     if (term == null) {
       suspicious = true;
       return false;
     }
     LeaseObservation seen = observations.observe(term.node(), now);
     suspicious =
-        isGone(term, self.documents.get(DocumentKey.lease(term.node())))
+        isGone(term, documents.get(DocumentKey.lease(term.node())))
             || (seen.equals(looked) && now.nanos() - seen.dueAtNanos() >= 0);
     looked = seen;
     return true;
@@ -150,17 +168,17 @@ public final class Election {
   }
 
   public void advance(Moment now) {
-    Stored stored = self.documents.get(DocumentKey.TERM);
+    Stored stored = documents.get(DocumentKey.TERM);
     if (underWay
-        || !self.takesPart()
-        || !self.observes()
-        || !self.mayAct(now)
+        || !lifecycle.takesPart()
+        || !reads.observes()
+        || !lifecycle.mayAct(now)
         || ownTerm() != null) {
       return;
     }
     TermDocument term = stored == null ? null : stored.as(TermDocument.class);
     if (term == null) {
-      if (self.documents.get(DocumentKey.CONFIG) != null && due(now)) {
+      if (documents.get(DocumentKey.CONFIG) != null && due(now)) {
         if (tracesRead) {
           electWithoutTerm(stored);
         } else {
@@ -169,13 +187,13 @@ public final class Election {
       }
       return;
     }
-    if (stored != null && term.incarnation().equals(self.incarnation())) {
+    if (stored != null && term.incarnation().equals(lifecycle.incarnation())) {
       // Its own trace was deleted or written over: without it nothing can be written in this term.
       elect(raise(stored, term.term()));
       return;
     }
     String dc = term.node();
-    Stored leaseStored = self.documents.get(DocumentKey.lease(dc));
+    Stored leaseStored = documents.get(DocumentKey.lease(dc));
     LeaseObservation seen = observations.observe(dc, now);
     boolean gone = isGone(term, leaseStored);
     if (stored != null && leaseStored != null && gone && due(now)) {
@@ -208,7 +226,7 @@ public final class Election {
    */
   private void readTraces() {
     tracesRead = true;
-    self.waitForRead();
+    reads.waitForRead();
   }
 
   /**
@@ -219,17 +237,17 @@ public final class Election {
    */
   private void electWithoutTerm(@Nullable Stored stored) {
     long highest = highestTerm;
-    for (Stored orders : self.documents.all(Kind.ORDERS)) {
+    for (Stored orders : documents.all(Kind.ORDERS)) {
       OrdersDocument read = orders.as(OrdersDocument.class);
       highest = Math.max(highest, read == null ? 0 : read.number().term());
     }
-    for (Stored reports : self.documents.all(Kind.REPORT)) {
+    for (Stored reports : documents.all(Kind.REPORT)) {
       ReportDocument read = reports.as(ReportDocument.class);
       highest = Math.max(highest, read == null ? 0 : read.consumed().term());
     }
     SortedSet<String> nodes = new TreeSet<>();
     for (Kind kind : List.of(Kind.ELECTED, Kind.LEASE, Kind.MEMBER)) {
-      for (Stored trace : self.documents.all(kind)) {
+      for (Stored trace : documents.all(kind)) {
         ElectedDocument read = trace.as(ElectedDocument.class);
         highest = Math.max(highest, read == null ? 0 : read.term());
         nodes.add(trace.key().node());
@@ -242,10 +260,10 @@ public final class Election {
     }
     List<Transaction.Step> steps = new ArrayList<>(raise(stored, highest));
     if (stored == null) {
-      ElectedDocument over = new ElectedDocument(highest + 1, self.incarnation());
+      ElectedDocument over = new ElectedDocument(highest + 1, lifecycle.incarnation());
       for (String node : nodes) {
         DocumentKey trace = DocumentKey.elected(node);
-        steps.add(Transaction.write(trace, self.documents.get(trace), over));
+        steps.add(Transaction.write(trace, documents.get(trace), over));
       }
     }
     elect(steps);
@@ -258,28 +276,28 @@ public final class Election {
    */
   private List<Transaction.Step> raise(@Nullable Stored stored, long term) {
     DocumentKey key = DocumentKey.elected(self.node());
-    Stored trace = self.documents.get(key);
+    Stored trace = documents.get(key);
     ElectedDocument last = trace == null ? null : trace.as(ElectedDocument.class);
     long next = Math.max(term, last == null ? 0 : last.term()) + 1;
     return List.of(
         Transaction.write(
-            DocumentKey.TERM, stored, new TermDocument(next, self.node(), self.incarnation())),
-        Transaction.write(key, trace, new ElectedDocument(next, self.incarnation())));
+            DocumentKey.TERM, stored, new TermDocument(next, self.node(), lifecycle.incarnation())),
+        Transaction.write(key, trace, new ElectedDocument(next, lifecycle.incarnation())));
   }
 
   private void elect(List<Transaction.Step> steps) {
     underWay = true;
     tracesRead = false;
-    self.out.commit(
+    out.commit(
         steps,
         answer -> {
           underWay = false;
           vacantSince = null;
           if (answer.isCommitted()) {
-            self.reread();
+            reads.reread();
             read();
           } else {
-            self.waitForRead();
+            reads.waitForRead();
           }
         });
   }
@@ -290,12 +308,14 @@ public final class Election {
    */
   private List<Transaction.Step> succession(Stored stored, String dc, Moment now) {
     LeaseDocument lease = stored.as(LeaseDocument.class);
-    if (lease == null || self.expiryProvesDeath(lease)) {
+    if (lease == null || documents.expiryProvesDeath(lease)) {
       CurrentPlan plan =
-          lease == null || planTried ? null : CurrentPlan.of(self, dc, lease.incarnation());
+          lease == null || planTried
+              ? null
+              : CurrentPlan.of(documents, reads, dc, lease.incarnation());
       planTried = true;
       List<Transaction.Step> steps = new ArrayList<>(plan == null ? List.of() : plan.steps());
-      steps.addAll(revocation(self, dc, now));
+      steps.addAll(revocation(self, documents, dc, now));
       return steps;
     }
     return List.of(
@@ -306,19 +326,20 @@ public final class Election {
   }
 
   /** Returns the steps that revoke a lease that has not been renewed for long enough. */
-  static List<Transaction.Step> revocation(NodeContext self, String node, Moment now) {
+  static List<Transaction.Step> revocation(
+      NodeIdentity self, ClusterDocuments documents, String node, Moment now) {
     DocumentKey key = DocumentKey.lease(node);
-    Stored stored = self.documents.get(key);
+    Stored stored = documents.get(key);
     LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
     LeaseOptions own = self.options.lease();
     LeaseDocument ended =
         lease == null ? LeaseDocument.ofNobody(own.length().plus(own.margin())) : lease;
     // An older version would keep the field when it takes the lease again.
-    ConfigDocument config = self.config();
+    ConfigDocument config = documents.config();
     boolean known = config != null && config.featureSet() >= FeatureSet.DELETED_LEASES;
     long renewed = stored != null && known ? stored.modified() : 0;
     DocumentKey fencing = DocumentKey.fencing(node);
-    Stored history = self.documents.get(fencing);
+    Stored history = documents.get(fencing);
     return List.of(
         Transaction.write(key, stored, ended.revoked(renewed)),
         Transaction.write(
@@ -329,16 +350,16 @@ public final class Election {
 
   /** Returns how much later this node tries than the first candidate. */
   private long stagger() {
-    return rank() * STAGGER + (self.phase() == NodeContext.Phase.LEAVING ? LEAVES_LATER : 0);
+    return rank() * STAGGER + (lifecycle.phase() == NodeLifecycle.Phase.LEAVING ? LEAVES_LATER : 0);
   }
 
   /** Returns this node's place among the candidates, from 0: how many of them joined before it. */
   private int rank() {
-    TermDocument term = self.documents.get(DocumentKey.TERM, TermDocument.class);
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
     String dc = term == null ? "" : term.node();
-    Stored own = dc.equals(self.node()) ? null : self.documents.get(self.memberKey);
+    Stored own = dc.equals(self.node()) ? null : documents.get(self.memberKey);
     int before = 0;
-    for (Stored member : self.documents.all(Kind.MEMBER)) {
+    for (Stored member : documents.all(Kind.MEMBER)) {
       if (!member.key().node().equals(dc) && (own == null || BY_JOINING.compare(member, own) < 0)) {
         before++;
       }
@@ -348,16 +369,16 @@ public final class Election {
 
   public long wakeAtNanos(Moment now) {
     if (underWay
-        || !self.takesPart()
-        || !self.observes()
-        || !self.mayAct(now)
+        || !lifecycle.takesPart()
+        || !reads.observes()
+        || !lifecycle.mayAct(now)
         || ownTerm() != null) {
       return Long.MAX_VALUE;
     }
     if (vacantSince != null) {
       return vacantSince + stagger();
     }
-    TermDocument term = self.documents.get(DocumentKey.TERM, TermDocument.class);
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
     LeaseObservation seen = term == null ? null : observations.get(term.node());
     return seen == null ? Long.MAX_VALUE : seen.dueAtNanos() + stagger();
   }

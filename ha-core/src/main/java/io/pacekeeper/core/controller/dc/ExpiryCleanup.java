@@ -1,12 +1,12 @@
 package io.pacekeeper.core.controller.dc;
 
-import io.pacekeeper.core.controller.state.DocumentCache;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.node.Documents;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ final class ExpiryCleanup {
   private ExpiryCleanup() {}
 
   /** Returns the writes that remove what has expired; none if nothing has. */
-  static List<Transaction.Step> steps(DocumentCache documents, Instant now) {
+  static List<Transaction.Step> steps(Documents documents, Instant now) {
     List<Transaction.Step> steps = new ArrayList<>();
     Stored stored = documents.get(DocumentKey.DIRECTIVES);
     DirectivesDocument directives = stored == null ? null : stored.as(DirectivesDocument.class);

@@ -2,7 +2,7 @@ package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -11,6 +11,7 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.node.Documents;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,15 +21,17 @@ import org.jspecify.annotations.Nullable;
  * has been upgraded. It is never lowered, because documents may already use it.
  */
 final class FeatureSetUpgrade {
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final Documents documents;
 
-  FeatureSetUpgrade(NodeContext self) {
+  FeatureSetUpgrade(NodeIdentity self, Documents documents) {
     this.self = self;
+    this.documents = documents;
   }
 
   /** Returns the step that raises the feature set, or null if it is as high as it can be. */
   Transaction.@Nullable Step raise(Moment now) {
-    Stored stored = self.documents.get(DocumentKey.CONFIG);
+    Stored stored = documents.get(DocumentKey.CONFIG);
     ConfigDocument config = stored == null ? null : stored.as(ConfigDocument.class);
     if (stored == null || config == null) {
       return null;
@@ -56,15 +59,15 @@ final class FeatureSetUpgrade {
    */
   private int knownByAll() {
     int lowest = self.options.settings().joining().newestFeatureSet();
-    for (Stored lease : self.documents.all(Kind.LEASE)) {
+    for (Stored lease : documents.all(Kind.LEASE)) {
       LeaseDocument held = lease.as(LeaseDocument.class);
       String node = lease.key().node();
       if ((held == null || !held.state().isOver())
-          && self.documents.get(DocumentKey.member(node), MemberDocument.class) == null) {
+          && documents.get(DocumentKey.member(node), MemberDocument.class) == null) {
         return 0; // The node may still be alive, and its version is unknown.
       }
     }
-    for (Stored stored : self.documents.all(Kind.MEMBER)) {
+    for (Stored stored : documents.all(Kind.MEMBER)) {
       MemberDocument member = stored.as(MemberDocument.class);
       lowest = member == null ? 0 : Math.min(lowest, member.featureSet());
     }
@@ -74,7 +77,7 @@ final class FeatureSetUpgrade {
   /** Returns a warning for each member that is too old for the cluster. */
   List<String> warnings(ConfigDocument config) {
     List<String> warnings = new ArrayList<>();
-    for (Stored stored : self.documents.all(Kind.MEMBER)) {
+    for (Stored stored : documents.all(Kind.MEMBER)) {
       MemberDocument member = stored.as(MemberDocument.class);
       if (member != null && member.featureSet() < config.featureSet()) {
         warnings.add(

@@ -9,7 +9,10 @@ import io.pacekeeper.core.cib.Tickets;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeProfile;
+import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
@@ -75,7 +78,10 @@ final class FencingCoordinator {
   static final Outcome NOTHING =
       new Outcome(List.of(), List.of(), List.of(), Collections.emptySortedMap());
 
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final Outbox out;
+  private final NodeProfile profile;
   private final LeaseObservations observations;
   private final NodeTracker tracker;
   private final FencingRequests requests;
@@ -85,8 +91,17 @@ final class FencingCoordinator {
   private long wakeAtNanos = Long.MAX_VALUE;
 
   FencingCoordinator(
-      NodeContext self, LeaseObservations observations, NodeTracker tracker, TermDocument term) {
+      NodeIdentity self,
+      ClusterDocuments documents,
+      Outbox out,
+      NodeProfile profile,
+      LeaseObservations observations,
+      NodeTracker tracker,
+      TermDocument term) {
     this.self = self;
+    this.documents = documents;
+    this.out = out;
+    this.profile = profile;
     this.observations = observations;
     this.tracker = tracker;
     this.requests = new FencingRequests(self.node(), term.term(), setup);
@@ -98,7 +113,7 @@ final class FencingCoordinator {
       configured = config;
       setup = FencingSetup.of(config);
       warnings = new ArrayList<>(setup.warnings());
-      warnings.addAll(setup.missing(self.devices.keySet()));
+      warnings.addAll(setup.missing(profile.devices().keySet()));
     }
     return warnings;
   }
@@ -110,7 +125,7 @@ final class FencingCoordinator {
 
   /** The term is over: calls of devices are given up. */
   void end() {
-    requests.abandon().forEach(call -> self.out.add(new Effect.InterruptFencing(call)));
+    requests.abandon().forEach(call -> out.add(new Effect.InterruptFencing(call)));
   }
 
   /**
@@ -125,8 +140,7 @@ final class FencingCoordinator {
         new Outcome(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new TreeMap<>());
     List<Victim> victims = new ArrayList<>();
     for (Map.Entry<String, NodeTracker.Entry> node : nodes.entrySet()) {
-      LeaseDocument lease =
-          self.documents.get(DocumentKey.lease(node.getKey()), LeaseDocument.class);
+      LeaseDocument lease = documents.get(DocumentKey.lease(node.getKey()), LeaseDocument.class);
       if (lease != null && (lease.state().isOver() || !lease.isOfNobody())) {
         consider(node.getKey(), lease, nodes, outcome, victims, now);
       }
@@ -135,9 +149,9 @@ final class FencingCoordinator {
       endWithoutTicket(nodes, outcome, now);
     }
     FencingRequests.Step step = requests.step(victims, now.nanos(), now.wall());
-    step.events().forEach(self.out::publish);
-    step.calls().forEach(call -> self.out.add(new Effect.Fence(call)));
-    step.interrupts().forEach(call -> self.out.add(new Effect.InterruptFencing(call)));
+    step.events().forEach(out::publish);
+    step.calls().forEach(call -> out.add(new Effect.Fence(call)));
+    step.interrupts().forEach(call -> out.add(new Effect.InterruptFencing(call)));
     step.writes().forEach((node, document) -> outcome.steps().add(write(node, document)));
     step.confirmed().forEach((node, what) -> confirm(node, what, nodes, outcome));
     outcome
@@ -158,11 +172,10 @@ final class FencingCoordinator {
    */
   private void endWithoutTicket(
       SortedMap<String, NodeTracker.Entry> nodes, Outcome outcome, Moment now) {
-    Tickets.toFence(NodeTracker.cib(self, nodes))
+    Tickets.toFence(NodeTracker.cib(documents, nodes))
         .forEach(
             (node, reason) -> {
-              LeaseDocument lease =
-                  self.documents.get(DocumentKey.lease(node), LeaseDocument.class);
+              LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
               if (lease != null && isAlive(node, lease, nodes, now)) {
                 outcome.ended().putIfAbsent(node, "it is to be fenced: " + reason);
               }
@@ -182,7 +195,7 @@ final class FencingCoordinator {
       Outcome outcome,
       List<Victim> victims,
       Moment now) {
-    FencingDocument known = self.documents.get(DocumentKey.fencing(node), FencingDocument.class);
+    FencingDocument known = documents.get(DocumentKey.fencing(node), FencingDocument.class);
     Request open = known == null ? null : known.request();
     Request asked = open == null || isMoot(open, lease) ? null : open;
     if (known != null && open != null && asked == null) {
@@ -258,20 +271,20 @@ final class FencingCoordinator {
       Moment now) {
     boolean rejoins =
         entry.report() == null
-            && self.documents.get(DocumentKey.report(node), ReportDocument.class) != null;
+            && documents.get(DocumentKey.report(node), ReportDocument.class) != null;
     if (lease.isOfNobody() || rejoins) {
       return null; // No confirmation could name the right incarnation.
     }
     Set<String> left = entry.reading().leftovers();
-    if (ExternalStates.isSpared(self.documents, node, left)) {
-      Cib cib = NodeTracker.cib(self, nodes);
+    if (ExternalStates.isSpared(documents, node, left)) {
+      Cib cib = NodeTracker.cib(documents, nodes);
       NodeState state = cib.nodes().get(node);
       return state == null ? null : Tickets.reasonToFence(cib, state);
     }
     if (lease.host() == LeaseDocument.Host.STOPPING) {
       long until =
           observations.observe(node, now).sinceNanos()
-              + ExternalStates.stopTime(left, self::definition).toNanos();
+              + ExternalStates.stopTime(left, profile::definition).toNanos();
       if (now.nanos() - until < 0) {
         wakeAtNanos = WakeTimes.earlier(wakeAtNanos, until);
         return null;
@@ -287,9 +300,9 @@ final class FencingCoordinator {
    * store's transaction numbers decide, so that every DC comes to the same result.
    */
   private boolean wasHeardOf(String node) {
-    Stored lease = self.documents.get(DocumentKey.lease(node));
+    Stored lease = documents.get(DocumentKey.lease(node));
     long began =
-        self.documents.all(DocumentKey.Kind.MEMBER).stream()
+        documents.all(DocumentKey.Kind.MEMBER).stream()
             .mapToLong(Stored::created)
             .min()
             .orElse(Long.MAX_VALUE);
@@ -306,7 +319,7 @@ final class FencingCoordinator {
     if (option.isZero() || target == null) {
       return Duration.ZERO;
     }
-    SortedMap<String, ResourceDefinition> definitions = self.effective().definitions();
+    SortedMap<String, ResourceDefinition> definitions = documents.effective().definitions();
     return PriorityFencingDelay.of(
         option,
         peer(target, definitions),
@@ -334,7 +347,7 @@ final class FencingCoordinator {
       Confirmation confirmation,
       SortedMap<String, NodeTracker.Entry> nodes,
       Outcome outcome) {
-    LeaseDocument lease = self.documents.get(DocumentKey.lease(node), LeaseDocument.class);
+    LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
     if (lease == null || !lease.incarnation().equals(confirmation.incarnation())) {
       return;
     }
@@ -350,7 +363,7 @@ final class FencingCoordinator {
       return;
     }
     outcome.steps().add(end(node, held -> held.dead(off ? LeaseDocument.Host.OFF : held.host())));
-    Stored member = self.documents.get(DocumentKey.member(node));
+    Stored member = documents.get(DocumentKey.member(node));
     MemberDocument shown = member == null ? null : member.as(MemberDocument.class);
     if (member != null && shown != null && shown.incarnation().equals(lease.incarnation())) {
       outcome.steps().add(new Transaction.Delete(member.key(), member.version()));
@@ -359,7 +372,7 @@ final class FencingCoordinator {
   }
 
   private Transaction.Step end(String node, UnaryOperator<LeaseDocument> change) {
-    Stored stored = self.documents.get(DocumentKey.lease(node));
+    Stored stored = documents.get(DocumentKey.lease(node));
     LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
     if (stored == null || lease == null) {
       throw new IllegalStateException("the lease of " + node + " was readable before");
@@ -369,6 +382,6 @@ final class FencingCoordinator {
 
   private Transaction.Step write(String node, FencingDocument document) {
     DocumentKey key = DocumentKey.fencing(node);
-    return Transaction.write(key, self.documents.get(key), document);
+    return Transaction.write(key, documents.get(key), document);
   }
 }

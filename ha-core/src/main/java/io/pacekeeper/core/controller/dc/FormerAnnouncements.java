@@ -1,7 +1,6 @@
 package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.core.cib.NodeState.Membership;
-import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.FencingDocument;
@@ -9,6 +8,7 @@ import io.pacekeeper.core.document.FencingDocument.Confirmation;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.node.Documents;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -30,18 +30,18 @@ final class FormerAnnouncements {
     static final Announced NOTHING = new Announced(Membership.OFFLINE, null);
   }
 
-  private final NodeContext self;
+  private final Documents documents;
 
   /** The store's number of the last transaction of a former DC, 0 if there is none. */
   private final long lastWrite;
 
   /** Reads what there is of former DCs. This node must not have written anything as DC yet. */
-  FormerAnnouncements(NodeContext self) {
-    this.self = self;
-    Stored history = self.documents.get(DocumentKey.HISTORY);
-    Set<Long> copied = UsedPlans.transactions(self.documents);
+  FormerAnnouncements(Documents documents) {
+    this.documents = documents;
+    Stored history = documents.get(DocumentKey.HISTORY);
+    Set<Long> copied = UsedPlans.transactions(documents);
     lastWrite =
-        Stream.concat(Stream.ofNullable(history), self.documents.all(Kind.ORDERS).stream())
+        Stream.concat(Stream.ofNullable(history), documents.all(Kind.ORDERS).stream())
             .mapToLong(Stored::modified)
             .filter(transaction -> !copied.contains(transaction))
             .max()
@@ -50,7 +50,7 @@ final class FormerAnnouncements {
 
   /** Returns what was announced about a node. */
   Announced about(String node) {
-    Stored stored = self.documents.get(DocumentKey.lease(node));
+    Stored stored = documents.get(DocumentKey.lease(node));
     LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
     if (stored == null || lease == null) {
       return Announced.NOTHING;
@@ -60,13 +60,13 @@ final class FormerAnnouncements {
       // If all nodes had left, there is nobody whom it would tell anything new.
       boolean news = lease.state() != LeaseDocument.State.RELEASED || stored.modified() > began();
       // The end of a node was announced before it was forgotten or deleted with its report.
-      return news && isLater(stored) && self.documents.has(DocumentKey.report(node))
+      return news && isLater(stored) && documents.has(DocumentKey.report(node))
           ? new Announced(Membership.ONLINE, incarnation)
           : Announced.NOTHING;
     }
-    OrdersDocument orders = self.documents.get(DocumentKey.orders(node), OrdersDocument.class);
+    OrdersDocument orders = documents.get(DocumentKey.orders(node), OrdersDocument.class);
     boolean ordered = orders != null && orders.incarnation().equals(incarnation);
-    Stored member = self.documents.get(DocumentKey.member(node));
+    Stored member = documents.get(DocumentKey.member(node));
     return ordered || (member != null && member.created() <= lastWrite)
         ? new Announced(Membership.ONLINE, incarnation)
         : formerLife(node, incarnation);
@@ -74,7 +74,7 @@ final class FormerAnnouncements {
 
   /** Returns whether a node that has joined since then had died since then, too. */
   private Announced formerLife(String node, String incarnation) {
-    Stored stored = self.documents.get(DocumentKey.fencing(node));
+    Stored stored = documents.get(DocumentKey.fencing(node));
     FencingDocument fencing = stored == null ? null : stored.as(FencingDocument.class);
     if (stored == null || fencing == null || !isLater(stored)) {
       return Announced.NOTHING;
@@ -90,7 +90,7 @@ final class FormerAnnouncements {
 
   /** Returns the store's number of the transaction in which the first of today's members joined. */
   private long began() {
-    return self.documents.all(Kind.MEMBER).stream()
+    return documents.all(Kind.MEMBER).stream()
         .mapToLong(Stored::created)
         .min()
         .orElse(Long.MAX_VALUE);

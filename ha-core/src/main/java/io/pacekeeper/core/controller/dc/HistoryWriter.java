@@ -5,7 +5,9 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.dc.TransitionNotes.Attempt;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HistoryDocument;
@@ -49,7 +51,9 @@ final class HistoryWriter {
   /** How many entries may wait to be written. */
   private static final int MAX_WAITING = 100;
 
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final Outbox out;
   private final RepeatedStarts repeats;
   private final ReportComparison reported;
   private final MoveReasons reasons;
@@ -106,13 +110,15 @@ final class HistoryWriter {
   record Addition(Transaction.@Nullable Step step, List<Note> notes) {}
 
   /** Creates the writer of a DC; its election is the first entry. */
-  HistoryWriter(NodeContext self, TermDocument term) {
+  HistoryWriter(NodeIdentity self, ClusterDocuments documents, Outbox out, TermDocument term) {
     this.self = self;
-    this.repeats = new RepeatedStarts(self.out::publish);
+    this.documents = documents;
+    this.out = out;
+    this.repeats = new RepeatedStarts(out::publish);
     this.reported = new ReportComparison(repeats);
-    this.reasons = new MoveReasons(self);
+    this.reasons = new MoveReasons(documents);
     String text = new ClusterEvent.DcElected(term.node(), term.term()).describe();
-    add(List.of(new Note(self.wall(), Kind.ELECTION, term.node(), null, 0, text)));
+    add(List.of(new Note(documents.wall(), Kind.ELECTION, term.node(), null, 0, text)));
   }
 
   /** Takes in the reports and the membership of all nodes. */
@@ -120,15 +126,15 @@ final class HistoryWriter {
     unclean =
         nodes.values().stream().anyMatch(node -> node.facts().membership() == Membership.UNCLEAN);
     reasons.look(nodes);
-    Stored config = self.documents.get(DocumentKey.CONFIG);
+    Stored config = documents.get(DocumentKey.CONFIG);
     if (config != null && config.document() != null && config.modified() != configured) {
       configured = config.modified();
-      Set<String> resources = self.effective().definitions().keySet();
+      Set<String> resources = documents.effective().definitions().keySet();
       reasons.retain(resources);
       reported.retain(resources);
       attempts.keySet().removeIf(name -> !resources.contains(InstanceName.resource(name)));
     }
-    add(reported.look(self.documents.all(DocumentKey.Kind.REPORT), self.wall()));
+    add(reported.look(documents.all(DocumentKey.Kind.REPORT), documents.wall()));
     tellOfSuccesses();
   }
 
@@ -147,9 +153,9 @@ final class HistoryWriter {
     }
     succeeded.forEach(
         (number, all) -> {
-          TransitionNotes moved = TransitionNotes.succeeded(number, all, self.wall());
+          TransitionNotes moved = TransitionNotes.succeeded(number, all, documents.wall());
           add(moved.notes());
-          moved.moves().forEach(self.out::publish);
+          moved.moves().forEach(out::publish);
         });
   }
 
@@ -157,7 +163,8 @@ final class HistoryWriter {
       OrderNumber number,
       SortedMap<String, OrdersDocument> orders,
       Function<String, @Nullable String> homes) {
-    TransitionNotes transition = TransitionNotes.of(number, orders, homes, reasons, self.wall());
+    TransitionNotes transition =
+        TransitionNotes.of(number, orders, homes, reasons, documents.wall());
     transition.attempts().forEach(attempt -> attempts.put(attempt.resource(), attempt));
     return transition;
   }
@@ -169,23 +176,23 @@ final class HistoryWriter {
 
   /** Adds that a node was forgotten. */
   void node(String node, String text) {
-    add(List.of(new Note(self.wall(), Kind.NODE, node, null, 0, text)));
+    add(List.of(new Note(documents.wall(), Kind.NODE, node, null, 0, text)));
   }
 
   /** Adds that a node renews its lease again. */
   void renewed(String node) {
     String text = HistoryDocument.renewsAgain(node);
-    add(List.of(new Note(self.wall(), Kind.LEASE, node, null, 0, text, true)));
+    add(List.of(new Note(documents.wall(), Kind.LEASE, node, null, 0, text, true)));
   }
 
   /** Adds a warning about the lease of a node. */
   void lease(String node, String text) {
-    add(List.of(new Note(self.wall(), Kind.LEASE, node, null, 0, text)));
+    add(List.of(new Note(documents.wall(), Kind.LEASE, node, null, 0, text)));
   }
 
   /** Adds that the DC cannot decide, or can again. */
   void decision(String text) {
-    add(List.of(new Note(self.wall(), Kind.TRANSITION, self.node(), null, 0, text)));
+    add(List.of(new Note(documents.wall(), Kind.TRANSITION, self.node(), null, 0, text)));
   }
 
   private void add(List<Note> notes) {
@@ -211,7 +218,7 @@ final class HistoryWriter {
     } else {
       return List.of();
     }
-    return List.of(new Note(self.wall(), kind, node, null, 0, event.describe()));
+    return List.of(new Note(documents.wall(), kind, node, null, 0, event.describe()));
   }
 
   /**
@@ -245,7 +252,7 @@ final class HistoryWriter {
   List<ClusterEvent> planUsed(
       String node, OrderNumber number, SortedMap<String, OrdersDocument> orders) {
     // The survivors may have reported the resources already.
-    ReportDocument last = self.documents.get(DocumentKey.report(node), ReportDocument.class);
+    ReportDocument last = documents.get(DocumentKey.report(node), ReportDocument.class);
     Function<String, @Nullable String> homes =
         id -> last != null && last.resources().containsKey(id) && home(id) != null ? node : null;
     TransitionNotes transition = describe(number, orders, homes);
@@ -258,7 +265,7 @@ final class HistoryWriter {
    * active on many.
    */
   private @Nullable String home(String resource) {
-    ResourceDefinition definition = self.effective().definitions().get(resource);
+    ResourceDefinition definition = documents.effective().definitions().get(resource);
     return definition != null && definition.isAnonymousClone() ? null : reported.home(resource);
   }
 
@@ -278,7 +285,7 @@ final class HistoryWriter {
     if (notes.isEmpty()) {
       return new Addition(null, notes);
     }
-    Stored stored = self.documents.get(DocumentKey.HISTORY);
+    Stored stored = documents.get(DocumentKey.HISTORY);
     HistoryDocument read = stored == null ? null : stored.as(HistoryDocument.class);
     HistoryDocument before = read == null ? HistoryDocument.EMPTY : read;
     List<Entry> entries = new ArrayList<>(notes.size());
@@ -296,7 +303,7 @@ final class HistoryWriter {
               note.goodNews()));
     }
     HistoryDocument next =
-        Departures.addTo(before.with(entries, limit()), before, notes, self.documents);
+        Departures.addTo(before.with(entries, limit()), before, notes, documents);
     return new Addition(Transaction.write(DocumentKey.HISTORY, stored, next), notes);
   }
 
@@ -314,7 +321,7 @@ final class HistoryWriter {
   }
 
   private int limit() {
-    ConfigDocument config = self.config();
+    ConfigDocument config = documents.config();
     return (config == null ? ConfigDocument.EMPTY : config).options().historyLimit();
   }
 

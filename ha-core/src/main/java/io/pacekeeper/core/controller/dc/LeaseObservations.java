@@ -1,7 +1,7 @@
 package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * back.
  */
 public final class LeaseObservations {
-  private final NodeContext self;
+  private final ClusterDocuments documents;
   private final SortedMap<String, LeaseObservation> leases = new TreeMap<>();
 
   /**
@@ -25,15 +25,15 @@ public final class LeaseObservations {
    */
   private int pruneAt;
 
-  public LeaseObservations(NodeContext self) {
-    this.self = self;
+  public LeaseObservations(ClusterDocuments documents) {
+    this.documents = documents;
   }
 
   /** Takes in the lease of a node as it was read last. */
   public LeaseObservation observe(String node, Moment now) {
     LeaseObservation seen =
         LeaseObservation.of(
-            leases.get(node), self.documents.get(DocumentKey.lease(node)), maxLease(), now.nanos());
+            leases.get(node), documents.get(DocumentKey.lease(node)), maxLease(), now.nanos());
     if (leases.put(node, seen) == null && leases.size() >= pruneAt) {
       leases.keySet().removeIf(other -> !other.equals(node) && isForgotten(other));
       pruneAt = 2 * leases.size();
@@ -42,7 +42,7 @@ public final class LeaseObservations {
   }
 
   private boolean isForgotten(String node) {
-    return self.documents.isGone(node) && !self.documents.has(DocumentKey.report(node));
+    return documents.isGone(node) && !documents.has(DocumentKey.report(node));
   }
 
   /** Returns the last observation, or null. */
@@ -61,7 +61,7 @@ public final class LeaseObservations {
   }
 
   private Duration maxLease() {
-    ConfigDocument config = self.config();
+    ConfigDocument config = documents.config();
     return config == null ? ClusterOptions.DEFAULTS.maxLease() : config.options().maxLease();
   }
 }

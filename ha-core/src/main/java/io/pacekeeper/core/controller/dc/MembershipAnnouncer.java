@@ -4,13 +4,14 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.dc.FormerAnnouncements.Announced;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.FencingDocument.Confirmation;
 import io.pacekeeper.core.document.FencingDocument.Scope;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.node.Documents;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,7 +30,8 @@ final class MembershipAnnouncer {
    */
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final Documents documents;
   private final Consumer<? super ClusterEvent> audience;
   private final Map<String, Announced> announced = new HashMap<>();
   private final Map<String, String> lapsed = new HashMap<>();
@@ -37,15 +39,17 @@ final class MembershipAnnouncer {
   private @Nullable FormerAnnouncements former;
 
   /** Creates an announcer that passes events to this consumer. */
-  MembershipAnnouncer(NodeContext self, Consumer<? super ClusterEvent> audience) {
+  MembershipAnnouncer(
+      NodeIdentity self, Documents documents, Consumer<? super ClusterEvent> audience) {
     this.self = self;
+    this.documents = documents;
     this.audience = audience;
   }
 
   /** Takes in what former DCs have announced, before this one writes anything. */
   void begin() {
     if (former == null) {
-      former = new FormerAnnouncements(self);
+      former = new FormerAnnouncements(documents);
     }
   }
 
@@ -145,7 +149,7 @@ final class MembershipAnnouncer {
    * @return false if that is not known yet
    */
   private boolean announceEnd(String node, @Nullable String incarnation, Moment now) {
-    LeaseDocument lease = self.documents.get(DocumentKey.lease(node), LeaseDocument.class);
+    LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
     if (incarnation == null || lease == null) {
       return true;
     }
@@ -154,7 +158,7 @@ final class MembershipAnnouncer {
       audience.accept(new ClusterEvent.NodeOffline(node));
       return true;
     }
-    FencingDocument known = self.documents.get(DocumentKey.fencing(node), FencingDocument.class);
+    FencingDocument known = documents.get(DocumentKey.fencing(node), FencingDocument.class);
     Confirmation told = known == null ? null : known.confirmation(incarnation, Scope.PROCESS);
     if (told == null && waits(node, now)) {
       return false;

@@ -4,11 +4,11 @@ import io.pacekeeper.api.ClusterEvent.MoveCause;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.NodeState.Membership;
-import io.pacekeeper.core.controller.state.NodeContext;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.node.Documents;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * only knows that it is inactive; why it was stopped was decided earlier, and is remembered here.
  */
 final class MoveReasons {
-  private final NodeContext self;
+  private final Documents documents;
   private final Map<String, Reason> stops = new HashMap<>();
 
   /** Why each resource was last started, for the case that this start fails. */
@@ -36,8 +36,8 @@ final class MoveReasons {
    */
   record Reason(String text, MoveCause cause) {}
 
-  MoveReasons(NodeContext self) {
-    this.self = self;
+  MoveReasons(Documents documents) {
+    this.documents = documents;
   }
 
   /** Takes in the state of all nodes. */
@@ -89,7 +89,7 @@ final class MoveReasons {
     if (membership == Membership.ONLINE || membership == Membership.PENDING) {
       return new Reason(action.reason(), cause(home, action.resource()));
     }
-    LeaseDocument lease = self.documents.get(DocumentKey.lease(home), LeaseDocument.class);
+    LeaseDocument lease = documents.get(DocumentKey.lease(home), LeaseDocument.class);
     boolean left = lease != null && lease.state() == LeaseDocument.State.RELEASED;
     return left
         ? new Reason(home + " has left", MoveCause.NODE_LEFT)

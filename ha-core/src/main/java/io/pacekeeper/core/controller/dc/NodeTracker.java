@@ -5,7 +5,8 @@ import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.CibAssembly;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
@@ -62,7 +63,8 @@ final class NodeTracker {
     }
   }
 
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
   private final LeaseObservations observations;
 
   /** The newest orders of each node that were read or written. */
@@ -71,8 +73,9 @@ final class NodeTracker {
   /** The last readable settings of each node. */
   private final Map<String, NodeDocument> settings = new HashMap<>();
 
-  NodeTracker(NodeContext self, LeaseObservations observations) {
+  NodeTracker(NodeIdentity self, ClusterDocuments documents, LeaseObservations observations) {
     this.self = self;
+    this.documents = documents;
     this.observations = observations;
   }
 
@@ -89,7 +92,7 @@ final class NodeTracker {
   /** Returns every node by name, given the resources that the cluster is to run. */
   SortedMap<String, Entry> entries(Set<String> resources, Moment now) {
     SortedMap<String, Entry> result = new TreeMap<>();
-    for (String node : self.documents.nodes(self.config())) {
+    for (String node : documents.nodes(documents.config())) {
       result.put(node, entry(node, resources, now));
     }
     orders.keySet().retainAll(result.keySet());
@@ -100,20 +103,20 @@ final class NodeTracker {
   private Entry entry(String node, Set<String> resources, Moment now) {
     remember(node);
     EarlierReadings earlier = new EarlierReadings(orders.get(node), settings.get(node));
-    NodeReading reading = NodeReading.of(self.documents, node, self.config(), resources, earlier);
+    NodeReading reading = NodeReading.of(documents, node, documents.config(), resources, earlier);
     OrdersDocument newest = reading.orders();
     if (newest != null) {
       orders.put(node, newest);
     }
     boolean observed = !reading.ended() && !node.equals(self.node());
     boolean lapsed = observed && observations.observe(node, now).hasLapsed(now.nanos());
-    ReportDocument report = self.documents.get(DocumentKey.report(node), ReportDocument.class);
+    ReportDocument report = documents.get(DocumentKey.report(node), ReportDocument.class);
     boolean own = report != null && report.incarnation().equals(reading.incarnation());
     return new Entry(reading, lapsed, own ? report : null);
   }
 
   private void remember(String node) {
-    NodeDocument read = self.documents.get(DocumentKey.node(node), NodeDocument.class);
+    NodeDocument read = documents.get(DocumentKey.node(node), NodeDocument.class);
     if (read != null) {
       settings.put(node, read);
     }
@@ -121,12 +124,12 @@ final class NodeTracker {
 
   /** Returns the entry of a node whose lease is being revoked. */
   Entry revoked(String node, Entry entry) {
-    return new Entry(entry.reading().revoked(self.documents, node, self.config()), false, null);
+    return new Entry(entry.reading().revoked(documents, node, documents.config()), false, null);
   }
 
   /** Returns the entry of a node whose host has been switched off. */
   Entry switchedOff(String node, Entry entry) {
-    return new Entry(entry.reading().switchedOff(self.documents, node), false, null);
+    return new Entry(entry.reading().switchedOff(documents, node), false, null);
   }
 
   /**
@@ -135,11 +138,11 @@ final class NodeTracker {
    */
   long highestNumber(TermDocument term) {
     long highest = 0;
-    for (Stored stored : self.documents.all(DocumentKey.Kind.ORDERS)) {
+    for (Stored stored : documents.all(DocumentKey.Kind.ORDERS)) {
       OrdersDocument orders = stored.as(OrdersDocument.class);
       highest = Math.max(highest, orders == null ? 0 : place(orders.number(), term));
     }
-    for (Stored stored : self.documents.all(DocumentKey.Kind.REPORT)) {
+    for (Stored stored : documents.all(DocumentKey.Kind.REPORT)) {
       ReportDocument report = stored.as(ReportDocument.class);
       highest = Math.max(highest, report == null ? 0 : place(report.consumed(), term));
     }
@@ -151,14 +154,15 @@ final class NodeTracker {
   }
 
   /** Returns the cluster as these entries show it. */
-  static Cib cib(NodeContext self, SortedMap<String, Entry> nodes) {
+  static Cib cib(ClusterDocuments documents, SortedMap<String, Entry> nodes) {
     return CibAssembly.assemble(
-        self.effective(), Maps.transformValues(nodes, Entry::facts), self.wall());
+        documents.effective(), Maps.transformValues(nodes, Entry::facts), documents.wall());
   }
 
   /** Returns when the next claim of an administrator ends, or null if none does. */
-  static @Nullable Instant nextEnd(NodeContext self, SortedMap<String, Entry> nodes, Instant now) {
-    Instant next = self.effective().nextEnd();
+  static @Nullable Instant nextEnd(
+      ClusterDocuments documents, SortedMap<String, Entry> nodes, Instant now) {
+    Instant next = documents.effective().nextEnd();
     for (Entry entry : nodes.values()) {
       NodeDocument said = entry.facts().node();
       next = said == null ? next : Claim.earlier(next, said.nextEnd(now));

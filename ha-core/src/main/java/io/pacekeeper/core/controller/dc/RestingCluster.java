@@ -8,7 +8,8 @@ import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.cib.SchedulerInput;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -22,6 +23,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.document.TransitionOptions;
+import io.pacekeeper.core.node.Documents;
 import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.scheduler.Transition;
 import java.time.Instant;
@@ -42,7 +44,8 @@ import org.jspecify.annotations.Nullable;
  * @param basis the documents that a decision rests on
  */
 record RestingCluster(
-    NodeContext self,
+    NodeIdentity self,
+    Documents documents,
     ConfigDocument config,
     DirectivesDocument directives,
     EffectiveResources effective,
@@ -53,8 +56,9 @@ record RestingCluster(
   private static final int MAX_ACTIONS = 1_000;
 
   /** Returns the cluster, or null if it cannot have plans now. */
-  static @Nullable RestingCluster of(NodeContext self, SortedMap<String, NodeTracker.Entry> nodes) {
-    ConfigDocument config = self.documents.get(DocumentKey.CONFIG, ConfigDocument.class);
+  static @Nullable RestingCluster of(
+      NodeIdentity self, ClusterDocuments documents, SortedMap<String, NodeTracker.Entry> nodes) {
+    ConfigDocument config = documents.get(DocumentKey.CONFIG, ConfigDocument.class);
     if (config == null
         || config.featureSet() < FeatureSet.PLANS
         || !nodes.values().stream().allMatch(RestingCluster::rests)) {
@@ -76,10 +80,11 @@ record RestingCluster(
                     DocumentKey.report(node),
                     isOnline(entry) ? DocumentKey.member(node) : DocumentKey.lease(node))));
     List<Stored> basis =
-        keys.stream().flatMap(key -> Stream.ofNullable(self.documents.get(key))).toList();
+        keys.stream().flatMap(key -> Stream.ofNullable(documents.get(key))).toList();
     return basis.stream().anyMatch(stored -> stored.document() == null)
         ? null
-        : new RestingCluster(self, config, self.directives(), self.effective(), nodes, basis);
+        : new RestingCluster(
+            self, documents, config, documents.directives(), documents.effective(), nodes, basis);
   }
 
   private static boolean rests(NodeTracker.Entry entry) {
@@ -116,12 +121,12 @@ record RestingCluster(
    */
   List<Transaction.Step> missingDocuments() {
     List<Transaction.Step> steps = new ArrayList<>();
-    if (!self.documents.has(DocumentKey.DIRECTIVES)) {
+    if (!documents.has(DocumentKey.DIRECTIVES)) {
       steps.add(new Transaction.Create(DocumentKey.DIRECTIVES, DirectivesDocument.EMPTY));
     }
     for (Stored stored : basis) {
       DocumentKey settings = DocumentKey.node(stored.key().node());
-      if (stored.key().kind() == DocumentKey.Kind.MEMBER && !self.documents.has(settings)) {
+      if (stored.key().kind() == DocumentKey.Kind.MEMBER && !documents.has(settings)) {
         // Settings would bring back a node that has just been deleted.
         steps.add(new Transaction.Check(stored.key(), stored.version()));
         steps.add(new Transaction.Create(settings, NodeDocument.EMPTY));
@@ -159,8 +164,7 @@ record RestingCluster(
     after.computeIfPresent(
         node,
         (name, entry) ->
-            new NodeTracker.Entry(
-                entry.reading().revoked(self.documents, name, config), false, null));
+            new NodeTracker.Entry(entry.reading().revoked(documents, name, config), false, null));
     return after;
   }
 

@@ -9,7 +9,9 @@ import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.cib.SchedulerInput;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.Notices;
+import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.MemberDocument;
@@ -46,7 +48,9 @@ final class RestlessResources {
   /** How far back stops and demotions count. */
   private static final long PERIOD = Duration.ofHours(1).toNanos();
 
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final Outbox out;
+  private final Notices notices;
   private final HistoryWriter history;
   private final Map<Ending, Deque<Long>> endings = new HashMap<>();
   private final SortedSet<String> left = new TreeSet<>();
@@ -89,8 +93,10 @@ final class RestlessResources {
     }
   }
 
-  RestlessResources(NodeContext self, HistoryWriter history) {
+  RestlessResources(NodeIdentity self, Outbox out, Notices notices, HistoryWriter history) {
     this.self = self;
+    this.out = out;
+    this.notices = notices;
     this.history = history;
   }
 
@@ -113,7 +119,7 @@ final class RestlessResources {
       circumstances = now;
       endings.clear();
       left.clear();
-      self.setRestless(left, null);
+      notices.setRestless(left, null);
     } else if (!affected.isEmpty()) {
       endings.keySet().removeIf(ending -> affected.contains(InstanceName.resource(ending.name())));
       if (left.removeAll(affected)) {
@@ -184,12 +190,12 @@ final class RestlessResources {
 
   private void tell() {
     showLeft();
-    self.out.publish(new ClusterEvent.Warned(self.node(), describeLeft(), Warning.Kind.DECISION));
+    out.publish(new ClusterEvent.Warned(self.node(), describeLeft(), Warning.Kind.DECISION));
     history.decision(describeLeft());
   }
 
   private void showLeft() {
-    self.setRestless(
+    notices.setRestless(
         left,
         left.isEmpty() ? null : "this node is the DC, and found a problem: " + describeLeft());
   }

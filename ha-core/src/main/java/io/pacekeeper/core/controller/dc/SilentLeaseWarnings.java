@@ -3,13 +3,15 @@ package io.pacekeeper.core.controller.dc;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.lease.LeaseObservation;
+import io.pacekeeper.core.node.Documents;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,7 +21,9 @@ import java.util.Map;
  * before its services are moved.
  */
 final class SilentLeaseWarnings {
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final Documents documents;
+  private final Outbox out;
   private final LeaseObservations observations;
   private final HistoryWriter history;
 
@@ -28,8 +32,15 @@ final class SilentLeaseWarnings {
 
   private long wakeAtNanos;
 
-  SilentLeaseWarnings(NodeContext self, LeaseObservations observations, HistoryWriter history) {
+  SilentLeaseWarnings(
+      NodeIdentity self,
+      Documents documents,
+      Outbox out,
+      LeaseObservations observations,
+      HistoryWriter history) {
     this.self = self;
+    this.documents = documents;
+    this.out = out;
     this.observations = observations;
     this.history = history;
     this.wakeAtNanos = Long.MAX_VALUE;
@@ -38,9 +49,9 @@ final class SilentLeaseWarnings {
   /** Checks the leases of all members. */
   void advance(Moment now) {
     wakeAtNanos = Long.MAX_VALUE;
-    for (Stored member : self.documents.all(Kind.MEMBER)) {
+    for (Stored member : documents.all(Kind.MEMBER)) {
       String node = member.key().node();
-      LeaseDocument lease = self.documents.get(DocumentKey.lease(node), LeaseDocument.class);
+      LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
       LeaseObservation seen = observations.get(node);
       if (node.equals(self.node())
           || lease == null
@@ -77,7 +88,7 @@ final class SilentLeaseWarnings {
                 Duration.ofNanos(now.nanos() - since).toMillis(),
                 Duration.ofNanos(Math.max(0, seen.dueAtNanos() - now.nanos())).toMillis());
     history.lease(node, text);
-    self.out.publish(new ClusterEvent.Warned(self.node(), text, Warning.Kind.LEASE));
+    out.publish(new ClusterEvent.Warned(self.node(), text, Warning.Kind.LEASE));
   }
 
   long wakeAtNanos() {

@@ -1,7 +1,9 @@
 package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.lease.HeldLease;
 import org.jspecify.annotations.Nullable;
@@ -12,20 +14,24 @@ import org.jspecify.annotations.Nullable;
  * lease for an outage.
  */
 public final class StaleReports {
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final NodeLifecycle lifecycle;
   private boolean away;
   private @Nullable Long awayAtNanos;
 
   /** The number of the first orders after the outage; null until the DC has decided. */
   private @Nullable OrderNumber first;
 
-  public StaleReports(NodeContext self) {
+  public StaleReports(NodeIdentity self, ClusterDocuments documents, NodeLifecycle lifecycle) {
     this.self = self;
+    this.documents = documents;
+    this.lifecycle = lifecycle;
   }
 
   /** Takes in the state of this node's lease. */
   public void advance(Moment now) {
-    HeldLease lease = self.lease();
+    HeldLease lease = lifecycle.lease();
     boolean missed =
         lease != null
             && now.nanos() - lease.untilNanos() + lease.document().length().toNanos()
@@ -44,7 +50,7 @@ public final class StaleReports {
    * @param next the number that new orders get
    */
   OrderNumber freshFrom(OrderNumber next, Moment now) {
-    long longest = self.effective().options().maxLease().toNanos();
+    long longest = documents.effective().options().maxLease().toNanos();
     if (awayAtNanos == null || now.nanos() - awayAtNanos > 2 * longest) {
       return OrderNumber.NONE;
     }

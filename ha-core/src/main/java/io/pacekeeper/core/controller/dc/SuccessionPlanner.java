@@ -5,7 +5,8 @@ import io.pacekeeper.core.cib.CibAssembly;
 import io.pacekeeper.core.cib.SchedulerInput;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.OrderNumber;
@@ -36,7 +37,8 @@ final class SuccessionPlanner {
   /** The wait doubles up to this while documents keep changing and nothing has to be ordered. */
   private static final long MAX_QUIET = Duration.ofMinutes(1).toNanos();
 
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
   private final TermDocument term;
   private final DecisionRequests requests;
   private final Deque<String> waiting = new ArrayDeque<>();
@@ -66,8 +68,10 @@ final class SuccessionPlanner {
   private long plannedNanos;
   private long dueAtNanos = Long.MAX_VALUE;
 
-  SuccessionPlanner(NodeContext self, TermDocument term, DecisionRequests requests) {
+  SuccessionPlanner(
+      NodeIdentity self, ClusterDocuments documents, TermDocument term, DecisionRequests requests) {
     this.self = self;
+    this.documents = documents;
     this.term = term;
     this.requests = requests;
   }
@@ -81,7 +85,7 @@ final class SuccessionPlanner {
 
   /** A decision has found nothing to do. The next orders will have this number. */
   void rests(SortedMap<String, NodeTracker.Entry> nodes, OrderNumber next, Moment now) {
-    RestingCluster read = RestingCluster.of(self, nodes);
+    RestingCluster read = RestingCluster.of(self, documents, nodes);
     if (read == null) {
       pause();
       return;
@@ -99,7 +103,7 @@ final class SuccessionPlanner {
     input = null;
     loss = null;
     tidy = false;
-    until = NodeTracker.nextEnd(self, nodes, now.wall());
+    until = NodeTracker.nextEnd(documents, nodes, now.wall());
     decisions.clear();
     waiting.clear();
     waiting.addAll(read.fullestNodes());
@@ -111,7 +115,7 @@ final class SuccessionPlanner {
     return cluster != null
         && cluster.basis().equals(read.basis())
         && (until == null || now.wall().isBefore(until))
-        && self.documents.all(DocumentKey.Kind.PLAN).stream()
+        && documents.all(DocumentKey.Kind.PLAN).stream()
             .allMatch(stored -> !tidy || stored.document() != null);
   }
 
@@ -121,14 +125,14 @@ final class SuccessionPlanner {
    */
   boolean restsOnReplacedDocument() {
     DocumentKey key = DocumentKey.elected(self.node());
-    if (!Objects.equals(compared.get(key), self.documents.get(key))) {
+    if (!Objects.equals(compared.get(key), documents.get(key))) {
       compared.clear();
     }
     return compared.values().stream().anyMatch(this::isReplaced);
   }
 
   private boolean isReplaced(Stored before) {
-    Stored now = self.documents.get(before.key());
+    Stored now = documents.get(before.key());
     return now != null && now.created() != before.created();
   }
 
@@ -173,7 +177,7 @@ final class SuccessionPlanner {
   }
 
   private List<Transaction.Step> unwantedPlans() {
-    return self.documents.all(DocumentKey.Kind.PLAN).stream()
+    return documents.all(DocumentKey.Kind.PLAN).stream()
         .filter(stored -> stored.document() == null || !waiting.contains(stored.key().node()))
         .<Transaction.Step>map(stored -> new Transaction.Delete(stored.key(), stored.version()))
         .toList();
@@ -222,7 +226,7 @@ final class SuccessionPlanner {
     input = null;
     loss = null;
     DocumentKey key = DocumentKey.plan(node);
-    Stored stored = self.documents.get(key);
+    Stored stored = documents.get(key);
     if (plan != null) {
       return List.of(Transaction.write(key, stored, plan));
     }

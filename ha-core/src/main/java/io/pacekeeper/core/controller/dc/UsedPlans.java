@@ -1,7 +1,7 @@
 package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.core.controller.Effect;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.OrdersDocument;
@@ -16,15 +16,17 @@ import java.util.stream.Collectors;
 
 /** Publishes the events of a succession plan that was used, and adds them to the history. */
 final class UsedPlans {
-  private final NodeContext self;
+  private final Documents documents;
+  private final Outbox out;
   private final HistoryWriter history;
   private final SuccessionPlanner planner;
 
   /** The store's number of the last use that this DC has announced. */
   private long announced;
 
-  UsedPlans(NodeContext self, HistoryWriter history, SuccessionPlanner planner) {
-    this.self = self;
+  UsedPlans(Documents documents, Outbox out, HistoryWriter history, SuccessionPlanner planner) {
+    this.documents = documents;
+    this.out = out;
     this.history = history;
     this.planner = planner;
   }
@@ -39,9 +41,9 @@ final class UsedPlans {
 
   /** Announces what is new. Whichever DC wrote the history had announced every use before that. */
   void announce() {
-    Stored written = self.documents.get(DocumentKey.HISTORY);
+    Stored written = documents.get(DocumentKey.HISTORY);
     long known = Math.max(announced, written == null ? 0 : written.modified());
-    for (Stored stored : self.documents.all(Kind.PLAN)) {
+    for (Stored stored : documents.all(Kind.PLAN)) {
       if (stored.modified() > known
           && stored.document() instanceof PlanDocument plan
           && plan.isUsed()) {
@@ -53,7 +55,7 @@ final class UsedPlans {
 
   private void announce(String node, PlanDocument plan) {
     SortedMap<String, OrdersDocument> orders = new TreeMap<>();
-    for (Stored stored : self.documents.all(Kind.ORDERS)) {
+    for (Stored stored : documents.all(Kind.ORDERS)) {
       if (stored.document() instanceof OrdersDocument read && read.number().equals(plan.number())) {
         orders.put(stored.key().node(), read);
       }
@@ -63,10 +65,10 @@ final class UsedPlans {
     }
     SchedulerRun run = planner.decision(node);
     if (run != null) {
-      self.out.add(new Effect.Scheduled(run));
+      out.add(new Effect.Scheduled(run));
     }
-    self.out.publish(
+    out.publish(
         TransitionNotes.event(plan.number(), orders, ", as planned for the end of " + node));
-    history.planUsed(node, plan.number(), orders).forEach(self.out::publish);
+    history.planUsed(node, plan.number(), orders).forEach(out::publish);
   }
 }

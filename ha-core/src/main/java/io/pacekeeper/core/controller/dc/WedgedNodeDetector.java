@@ -4,7 +4,8 @@ import io.pacekeeper.api.MigrationPolicy;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.PromotionPolicies;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.DocumentKey;
@@ -36,11 +37,13 @@ final class WedgedNodeDetector {
 
   private record Owed(Debt debt, long untilNanos) {}
 
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
   private final SortedMap<String, Owed> owed = new TreeMap<>();
 
-  WedgedNodeDetector(NodeContext self) {
+  WedgedNodeDetector(NodeIdentity self, ClusterDocuments documents) {
     this.self = self;
+    this.documents = documents;
   }
 
   /** Takes in the current state of all nodes. */
@@ -60,7 +63,7 @@ final class WedgedNodeDetector {
   }
 
   private @Nullable Debt debt(String node, NodeTracker.Entry entry) {
-    Stored lease = self.documents.get(DocumentKey.lease(node));
+    Stored lease = documents.get(DocumentKey.lease(node));
     LeaseDocument read = lease == null ? null : lease.as(LeaseDocument.class);
     String incarnation = entry.incarnation();
     OrdersDocument orders = entry.orders();
@@ -76,7 +79,7 @@ final class WedgedNodeDetector {
     if (!unanswered && !unfinished) {
       return null;
     }
-    Stored report = self.documents.get(DocumentKey.report(node));
+    Stored report = documents.get(DocumentKey.report(node));
     return new Debt(
         incarnation,
         orders == null ? "none" : orders.number().toString(),
@@ -95,7 +98,7 @@ final class WedgedNodeDetector {
    */
   private Duration longest(NodeTracker.Entry entry) {
     Duration longest = Duration.ZERO;
-    SortedMap<String, ResourceDefinition> definitions = self.effective().definitions();
+    SortedMap<String, ResourceDefinition> definitions = documents.effective().definitions();
     for (String resource : entry.facts().resources().keySet()) {
       ResourceDefinition definition = definitions.get(InstanceName.resource(resource));
       if (definition != null) {

@@ -24,10 +24,15 @@ import io.pacekeeper.core.controller.resources.FailureRules;
 import io.pacekeeper.core.controller.resources.ForbiddenOperations;
 import io.pacekeeper.core.controller.resources.LocalResources;
 import io.pacekeeper.core.controller.resources.RemovedResources;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.DocumentCache;
 import io.pacekeeper.core.controller.state.DocumentCache.News;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
+import io.pacekeeper.core.controller.state.NodeProfile;
+import io.pacekeeper.core.controller.state.Notices;
 import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
@@ -57,8 +62,14 @@ public final class Controller {
   private static final long RETRY_REFUSED = Duration.ofSeconds(1).toNanos();
 
   private final Outbox out;
-  private final DocumentCache documents = new DocumentCache();
-  private final NodeContext self;
+  private final DocumentCache cache = new DocumentCache();
+  private final ClusterDocuments documents = new ClusterDocuments(cache);
+  private final Notices notices = new Notices();
+  private final NodeIdentity self;
+  private final ReadState reads;
+  private final NodeLifecycle lifecycle;
+  private final NodeProfile profile;
+  private final DocumentReader reader;
   private final LocalResources services;
   private final ForbiddenOperations forbidden;
   private final RemovedResources removed;
@@ -80,13 +91,6 @@ public final class Controller {
   private final AgentDevices agentDevices;
   private @Nullable DesignatedController duties;
 
-  private Effect.@Nullable Interest watched;
-  private long readRequest;
-  private boolean readAfterCommit;
-  private Effect.@Nullable Interest readInterest;
-  private long readMark;
-  private long readAtNanos;
-  private long resyncAtNanos;
   private long wakeAtNanos = Long.MAX_VALUE;
 
   /** Creates the controller of a node, which joins as soon as its cluster layer is connected. */
@@ -100,30 +104,40 @@ public final class Controller {
    */
   public Controller(ControllerOptions options, int warmupDecisions) {
     out = new Outbox(options.node(), documents);
-    self = new NodeContext(options, out, documents);
+    self = new NodeIdentity(options);
+    reads = new ReadState(options.node(), cache);
+    lifecycle = new NodeLifecycle(self, documents, reads);
+    profile = new NodeProfile(options, documents);
+    reader = new DocumentReader(cache, out, reads, options.settings().timing().resyncInterval());
     services =
         new LocalResources(
             options.node(),
             options.settings().operationThreads(),
             options.settings().timing(),
             out);
-    forbidden = new ForbiddenOperations(self, services);
-    removed = new RemovedResources(self, services);
-    keeper = new LeaseKeeper(self, services);
-    joining = new Joining(self, services, keeper);
-    reporter = new Reporter(self, services, forbidden, joining);
-    directory = new ServiceDirectory(self);
-    knowledge = new KnowledgeAnnouncer(self);
-    requests = new AdministratorRequests(self, services);
-    leaving = new Leaving(self, services, reporter, joining);
-    observations = new LeaseObservations(self);
-    staleReports = new StaleReports(self);
-    election = new Election(self, observations);
+    forbidden = new ForbiddenOperations(self, documents, out, reads, services);
+    removed = new RemovedResources(documents, profile, services);
+    keeper = new LeaseKeeper(self, documents, out, reads, lifecycle, profile, services);
+    joining =
+        new Joining(self, documents, out, reads, lifecycle, profile, notices, services, keeper);
+    reporter =
+        new Reporter(
+            self, documents, out, reads, lifecycle, profile, notices, services, forbidden, joining);
+    directory = new ServiceDirectory(documents, out, reads, lifecycle);
+    knowledge = new KnowledgeAnnouncer(self, documents, out, reads, lifecycle);
+    requests = new AdministratorRequests(self, documents, out, reads, lifecycle, services);
+    leaving =
+        new Leaving(self, documents, out, reads, lifecycle, notices, services, reporter, joining);
+    observations = new LeaseObservations(documents);
+    staleReports = new StaleReports(self, documents, lifecycle);
+    election = new Election(self, documents, out, reads, lifecycle, observations);
     decisions = new DecisionRequests(out, options.lease(), false);
     plans = new DecisionRequests(out, options.lease(), true);
-    decisionWarmup = new DecisionWarmup(self, observations, decisions, warmupDecisions);
-    healthMonitor = new HealthMonitor(self);
-    agentDevices = new AgentDevices(self);
+    decisionWarmup =
+        new DecisionWarmup(
+            self, documents, reads, lifecycle, observations, decisions, warmupDecisions);
+    healthMonitor = new HealthMonitor(documents, out, profile);
+    agentDevices = new AgentDevices(self, documents, out, profile);
   }
 
   /** Takes in one input, and returns what is to be done. */
@@ -133,8 +147,8 @@ public final class Controller {
 
   /** Takes in inputs, one after the other, and returns what is to be done after all of them. */
   public List<Effect> step(List<? extends Input> inputs, Moment now) {
-    if (self.phase() != NodeContext.Phase.FINISHED) {
-      self.setWall(now.wall());
+    if (lifecycle.phase() != NodeLifecycle.Phase.FINISHED) {
+      documents.setWall(now.wall());
       inputs.forEach(input -> take(input, now));
       advance(now);
     }
@@ -159,16 +173,14 @@ public final class Controller {
     } else if (input instanceof Input.ReadDone done) {
       readDone(done, now);
     } else if (input instanceof Input.ReadFailed failed) {
-      if (failed.request() == readRequest) {
-        readRequest = 0;
-        self.requestRead();
-        readAtNanos = now.nanos() + RETRY;
+      if (reader.failed(failed.request())) {
+        reader.pauseUntil(now.nanos() + RETRY);
         joining.readFailed(failed.reason());
       }
     } else if (input instanceof Input.Changed changed) {
-      news(changed.stored().key(), documents.put(changed.stored()), now);
+      news(changed.stored().key(), cache.put(changed.stored()), now);
     } else if (input instanceof Input.Removed gone) {
-      news(gone.key(), documents.remove(gone.key()) ? News.CONTENT : News.NONE, now);
+      news(gone.key(), cache.remove(gone.key()) ? News.CONTENT : News.NONE, now);
     } else if (input instanceof Input.Committed committed) {
       committed(committed);
     } else if (input instanceof Input.Conflicted conflicted) {
@@ -180,14 +192,14 @@ public final class Controller {
       out.answered(
           refused.request(),
           new Outbox.Answer(Outbox.Answer.Result.REFUSED, null, refused.reason()));
-      readAtNanos = now.nanos() + RETRY_REFUSED;
+      reader.pauseUntil(now.nanos() + RETRY_REFUSED);
     } else if (input instanceof Input.Uncertain uncertain) {
       out.answered(
           uncertain.request(),
           new Outbox.Answer(Outbox.Answer.Result.UNCERTAIN, null, "no answer"));
-      self.commitIsUncertain();
+      reads.commitIsUncertain();
       keeper.renewAt(now.nanos() + RETRY);
-      readAtNanos = now.nanos() + RETRY;
+      reader.pauseUntil(now.nanos() + RETRY);
     } else {
       takeLocal(input, now);
     }
@@ -215,19 +227,19 @@ public final class Controller {
     } else if (input instanceof Input.PromotionScoreSet set) {
       services.promotionScore(set.resource(), set.token(), set.score());
     } else if (input instanceof Input.ResourceAdded added) {
-      self.declare(added.definition());
+      profile.declare(added.definition());
     } else if (input instanceof Input.ResourceRemoved gone) {
-      self.withdraw(gone.resource());
+      profile.withdraw(gone.resource());
     } else if (input instanceof Input.EligibilityChanged changed) {
-      self.setObstacle(changed.obstacle());
+      profile.setObstacle(changed.obstacle());
     } else if (input instanceof Input.GuardChanged changed) {
-      self.setUnguarded(changed.unguarded());
+      profile.setUnguarded(changed.unguarded());
     } else if (input instanceof Input.Measured measured) {
       healthMonitor.measured(measured, now);
     } else if (input instanceof Input.LocationsWanted) {
       directory.wanted();
     } else if (input instanceof Input.AttributeSet set) {
-      self.attributes.set(set.name(), set.value());
+      profile.attributes().set(set.name(), set.value());
     } else if (input instanceof Input.DeviceChanged device) {
       agentDevices.changed(device);
     } else if (input instanceof Input.Fenced fenced) {
@@ -245,8 +257,8 @@ public final class Controller {
     } else if (input instanceof Input.Proved proved) {
       requests.proved(proved, now);
     } else if (input instanceof Input.LeaveRequested leave) {
-      if (self.leaveReason() == null) {
-        self.setLeaveReason(leave.reason());
+      if (lifecycle.leaveReason() == null) {
+        lifecycle.setLeaveReason(leave.reason());
       }
     } else if (!(input instanceof Input.Tick)) { // A tick only asks for the step itself.
       throw new IllegalArgumentException("unhandled input: " + input);
@@ -254,40 +266,31 @@ public final class Controller {
   }
 
   private void connected(Input.Connected connected, Moment now) {
-    boolean again = self.lease() != null && !self.isConnected();
-    self.connect(connected.session());
-    readRequest = 0;
-    readAtNanos = now.nanos();
-    watched = null;
+    boolean again = lifecycle.lease() != null && !reads.isConnected();
+    reads.connect(connected.session());
+    reader.connected(now);
     keeper.renewAt(now.nanos());
-    if (again && self.takesPart()) {
+    if (again && lifecycle.takesPart()) {
       out.publish(new ClusterEvent.ConnectionRestored(self.node()));
     }
   }
 
   private void disconnected(Moment now) {
-    HeldLease lease = self.lease();
-    if (self.isConnected() && self.takesPart() && lease != null) {
+    HeldLease lease = lifecycle.lease();
+    if (reads.isConnected() && lifecycle.takesPart() && lease != null) {
       Duration remaining = Duration.ofNanos(Math.max(0, lease.untilNanos() - now.nanos()));
       out.publish(new ClusterEvent.ConnectionLost(self.node(), remaining));
     }
-    self.disconnect();
+    reads.disconnect();
   }
 
   private void readDone(Input.ReadDone done, Moment now) {
-    Effect.Interest interest = readInterest;
-    if (done.request() != readRequest || interest == null) {
+    Effect.Interest interest = reader.done(done, (key, news) -> news(key, news, now), now);
+    if (interest == null) {
       return;
     }
-    readRequest = 0;
-    readInterest = null;
-    documents
-        .replace(done.documents(), interest, readMark)
-        .forEach((key, news) -> news(key, news, now));
     keeper.read();
-    self.finishRead(interest, readAfterCommit);
     directory.readAll(interest);
-    resyncAtNanos = now.nanos() + self.options.settings().timing().resyncInterval().toNanos();
     if (duties != null) {
       duties.changed();
     }
@@ -295,15 +298,15 @@ public final class Controller {
 
   private void committed(Input.Committed committed) {
     for (Stored stored : committed.written()) {
-      News news = documents.put(stored);
+      News news = cache.put(stored);
       directory.read(stored.key());
       knowledge.read(stored.key());
       if (news == News.CONTENT && duties != null && stored.key().kind() != Kind.PLAN) {
         duties.changed();
       }
     }
-    if (self.countCommit() && self.observes()) {
-      self.reread();
+    if (reads.countCommit() && reads.observes()) {
+      reads.reread();
     }
     out.answered(
         committed.request(),
@@ -314,7 +317,7 @@ public final class Controller {
   private void news(DocumentKey key, News news, Moment now) {
     if (key.equals(self.leaseKey)) {
       keeper.read();
-    } else if (key.kind() == Kind.LEASE && self.observes()) {
+    } else if (key.kind() == Kind.LEASE && reads.observes()) {
       observations.observe(key.node(), now);
     }
     if (news != News.CONTENT) {
@@ -340,14 +343,14 @@ public final class Controller {
   private boolean isMissed(DocumentKey key) {
     return !key.kind().isEphemeral()
         && key.kind() != Kind.PLAN
-        && (key.kind().isSingle() || self.observes() || key.node().equals(self.node()))
-        && self.takesPart()
+        && (key.kind().isSingle() || reads.observes() || key.node().equals(self.node()))
+        && lifecycle.takesPart()
         && (key.kind().isSingle() || !documents.isGone(key.node()));
   }
 
   private void advance(Moment now) {
-    NodeContext.Phase before = self.phase();
-    services.external().follow(self);
+    NodeLifecycle.Phase before = lifecycle.phase();
+    services.external().follow(self, documents, profile);
     agentDevices.advance();
     keeper.advance(now);
     staleReports.advance(now);
@@ -356,13 +359,13 @@ public final class Controller {
     }
     leaving.advance(now, conditions(now));
     joining.advance(now);
-    if (before != self.phase() && self.phase() == NodeContext.Phase.JOINING) {
+    if (before != lifecycle.phase() && lifecycle.phase() == NodeLifecycle.Phase.JOINING) {
       reporter.reset();
     }
     settleInterest();
-    String notice = self.notice();
+    String notice = notices.notice();
     requests.take(now, conditions(now));
-    if (self.takesPart()) {
+    if (lifecycle.takesPart()) {
       takeOrders();
       forbidden.drop(now);
       services.advance(now, conditions(now));
@@ -388,35 +391,35 @@ public final class Controller {
     directory.advance();
     knowledge.advance();
     resync(now);
-    read(now);
+    if (lifecycle.phase() != NodeLifecycle.Phase.FINISHED) {
+      reader.read(now);
+    }
     keeper.arm();
     // The DC comes last, so the report and the drain see its problems only in another step.
-    boolean again = duties != null && !Objects.equals(notice, self.notice());
+    boolean again = duties != null && !Objects.equals(notice, notices.notice());
     wakeAtNanos = again ? now.nanos() : nextWake(now);
   }
 
   private void takeOrders() {
     OrdersDocument orders = documents.get(self.ordersKey, OrdersDocument.class);
-    if (orders != null && orders.incarnation().equals(self.incarnation()) && !self.isReleasing()) {
+    if (orders != null
+        && orders.incarnation().equals(lifecycle.incarnation())
+        && !lifecycle.isReleasing()) {
       services.order(orders);
       leaving.ordersTaken();
     }
   }
 
   private void settleInterest() {
-    boolean observes = self.takesPart() && election.observes();
-    if (observes != self.observes() && self.hasRead()) {
-      self.setObserves(observes);
-      self.waitForRead();
+    boolean observes = lifecycle.takesPart() && election.observes();
+    if (observes != reads.observes() && reads.hasRead()) {
+      reads.setObserves(observes);
+      reads.waitForRead();
       if (!observes) {
         observations.clear();
       }
     }
-    Effect.Interest interest = self.interest();
-    if (self.isConnected() && !interest.equals(watched)) {
-      watched = interest;
-      out.add(new Effect.Watch(interest));
-    }
+    reader.watch();
   }
 
   private void settleDuties() {
@@ -426,15 +429,26 @@ public final class Controller {
       duties = null;
     }
     if (term != null && duties == null) {
-      duties = new DesignatedController(self, observations, staleReports, term, decisions, plans);
-      self.reread();
+      duties =
+          new DesignatedController(
+              self,
+              documents,
+              out,
+              reads,
+              lifecycle,
+              profile,
+              notices,
+              observations,
+              staleReports,
+              term,
+              decisions,
+              plans);
+      reads.reread();
     }
   }
 
   private void resync(Moment now) {
-    if (self.hasRead() && now.nanos() - resyncAtNanos >= 0) {
-      resyncAtNanos = now.nanos() + self.options.settings().timing().resyncInterval().toNanos();
-      self.requestRead();
+    if (reader.resync(now)) {
       boolean looks = election.look(now);
       TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
       if (looks && term != null) {
@@ -443,32 +457,21 @@ public final class Controller {
     }
   }
 
-  private void read(Moment now) {
-    if (self.wantsRead()
-        && self.isConnected()
-        && readRequest == 0
-        && now.nanos() - readAtNanos >= 0
-        && self.phase() != NodeContext.Phase.FINISHED) {
-      self.beginRead();
-      readAfterCommit = self.hasCommitted();
-      readMark = documents.mark();
-      readInterest = self.interest();
-      readRequest = out.read(readInterest);
-    }
-  }
-
   private LocalResources.Conditions conditions(Moment now) {
-    FailureRules rules = FailureRules.of(self.config());
+    FailureRules rules = FailureRules.of(documents.config());
     NodeDocument said = documents.get(DocumentKey.node(self.node()), NodeDocument.class);
     boolean alone =
-        self.effective().options().maintenanceMode()
+        documents.effective().options().maintenanceMode()
             || (said != null && said.isMaintenance(now.wall()));
     return new LocalResources.Conditions(
-        self.mayAct(now), rules, self::definition, definition -> alone || definition.maintenance());
+        lifecycle.mayAct(now),
+        rules,
+        profile::definition,
+        definition -> alone || definition.maintenance());
   }
 
   private long nextWake(Moment now) {
-    if (self.phase() == NodeContext.Phase.FINISHED) {
+    if (lifecycle.phase() == NodeLifecycle.Phase.FINISHED) {
       return Long.MAX_VALUE;
     }
 
@@ -476,7 +479,7 @@ public final class Controller {
     wake = WakeTimes.earlier(wake, services.wakeAtNanos(conditions(now)));
     wake = WakeTimes.earlier(wake, reporter.wakeAtNanos());
     wake = WakeTimes.earlier(wake, requests.wakeAtNanos());
-    if (self.takesPart()) {
+    if (lifecycle.takesPart()) {
       wake = WakeTimes.earlier(wake, healthMonitor.wakeAtNanos());
     }
     wake = WakeTimes.earlier(wake, leaving.wakeAtNanos(now));
@@ -487,9 +490,6 @@ public final class Controller {
     if (duties != null) {
       wake = WakeTimes.earlier(wake, delay.wakeAtNanos(duties.wakeAtNanos(now)));
     }
-    if (self.wantsRead() && self.isConnected() && readRequest == 0) {
-      wake = WakeTimes.earlier(wake, readAtNanos);
-    }
-    return self.isConnected() && self.hasRead() ? WakeTimes.earlier(wake, resyncAtNanos) : wake;
+    return WakeTimes.earlier(wake, reader.wakeAtNanos());
   }
 }

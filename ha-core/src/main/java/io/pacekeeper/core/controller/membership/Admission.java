@@ -1,13 +1,16 @@
 package io.pacekeeper.core.controller.membership;
 
 import io.pacekeeper.core.controller.JoinOptions;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Participation;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.node.Documents;
 import java.util.SortedMap;
 
 /**
@@ -41,11 +44,11 @@ record Admission(Verdict verdict, String waitsFor, String reason) {
    *
    * @param self whose process it is
    */
-  static Admission of(NodeContext self) {
-    Stored stored = self.documents.get(DocumentKey.CONFIG);
-    ConfigDocument config = self.config();
-    if (stored == null && !self.takesPart()) {
-      if (config != null && self.phase() == NodeContext.Phase.WAITING) {
+  static Admission of(NodeIdentity self, ClusterDocuments documents, NodeLifecycle lifecycle) {
+    Stored stored = documents.get(DocumentKey.CONFIG);
+    ConfigDocument config = documents.config();
+    if (stored == null && !lifecycle.takesPart()) {
+      if (config != null && lifecycle.phase() == NodeLifecycle.Phase.WAITING) {
         // To join would create the cluster again that an administrator has just destroyed.
         return waits(
             "waits for the cluster to be set up again",
@@ -58,7 +61,7 @@ record Admission(Verdict verdict, String waitsFor, String reason) {
       }
     }
     if (config == null) {
-      return stored == null || self.takesPart()
+      return stored == null || lifecycle.takesPart()
           ? GRANTED
           : waits(
               "waits for a configuration that can be read",
@@ -66,7 +69,7 @@ record Admission(Verdict verdict, String waitsFor, String reason) {
                   + " join: "
                   + stored.problem());
     }
-    Admission fits = features(self, config);
+    Admission fits = features(self, documents, config);
     if (!fits.isGranted()) {
       return fits;
     }
@@ -96,7 +99,7 @@ record Admission(Verdict verdict, String waitsFor, String reason) {
         "is disabled", "it is disabled: enable it with pk cluster start %s".formatted(node));
   }
 
-  private static Admission features(NodeContext self, ConfigDocument config) {
+  private static Admission features(NodeIdentity self, Documents documents, ConfigDocument config) {
     JoinOptions knows = self.options.settings().joining();
     int works = config.featureSet();
     String version = self.options.version();
@@ -105,21 +108,21 @@ record Admission(Verdict verdict, String waitsFor, String reason) {
           Verdict.REFUSED,
           "is too old for the cluster, which works at feature set " + works,
           "its version of Pacekeeper (%s) is too old: it knows feature sets up to %s, and the cluster works at %s: run a newer version%s"
-              .formatted(version, knows.newestFeatureSet(), works, example(self, works)));
+              .formatted(version, knows.newestFeatureSet(), works, example(documents, works)));
     }
     if (works < knows.oldestFeatureSet()) {
       return new Admission(
           Verdict.REFUSED,
           "is too new for the cluster, which works at feature set " + works,
           "its version of Pacekeeper (%s) is too new: it knows feature sets from %s on, and the cluster works at %s: run an older version%s, or first upgrade the other nodes to a version that knows both"
-              .formatted(version, knows.oldestFeatureSet(), works, example(self, works)));
+              .formatted(version, knows.oldestFeatureSet(), works, example(documents, works)));
     }
     return GRANTED;
   }
 
   /** Names a version that can take part. */
-  private static String example(NodeContext self, int featureSet) {
-    for (Stored stored : self.documents.all(Kind.MEMBER)) {
+  private static String example(Documents documents, int featureSet) {
+    for (Stored stored : documents.all(Kind.MEMBER)) {
       MemberDocument member = stored.as(MemberDocument.class);
       if (member != null && member.featureSet() >= featureSet) {
         return ", such as %s, which %s runs".formatted(member.version(), stored.key().node());

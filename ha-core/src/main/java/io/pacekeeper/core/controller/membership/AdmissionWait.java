@@ -2,7 +2,11 @@ package io.pacekeeper.core.controller.membership;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
+import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HostDocument;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -24,7 +28,11 @@ import org.jspecify.annotations.Nullable;
  * overwrite each other forever.
  */
 final class AdmissionWait {
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final Outbox out;
+  private final ReadState reads;
+  private final NodeLifecycle lifecycle;
   private final DocumentKey hostKey;
   private boolean underWay;
 
@@ -34,21 +42,30 @@ final class AdmissionWait {
   private @Nullable Instant since;
   private @Nullable String lastReason;
 
-  AdmissionWait(NodeContext self) {
+  AdmissionWait(
+      NodeIdentity self,
+      ClusterDocuments documents,
+      Outbox out,
+      ReadState reads,
+      NodeLifecycle lifecycle) {
     this.self = self;
+    this.documents = documents;
+    this.out = out;
+    this.reads = reads;
+    this.lifecycle = lifecycle;
     this.hostKey = DocumentKey.host(self.node());
   }
 
   /** Returns whether the node may join. If not, says why, and shows that this JVM waits. */
   boolean admits(Moment now) {
-    Admission admission = Admission.of(self);
+    Admission admission = Admission.of(self, documents, lifecycle);
     if (admission.isGranted()) {
-      self.enter(NodeContext.Phase.JOINING);
+      lifecycle.enter(NodeLifecycle.Phase.JOINING);
       since = null;
       lastReason = null;
       return true;
     }
-    self.enter(NodeContext.Phase.WAITING);
+    lifecycle.enter(NodeLifecycle.Phase.WAITING);
     tell(admission);
     if (!underWay && !releaseFormerLease()) {
       show(admission, now);
@@ -59,7 +76,7 @@ final class AdmissionWait {
   private void tell(Admission admission) {
     if (!admission.reason().equals(lastReason)) {
       lastReason = admission.reason();
-      self.out.publish(
+      out.publish(
           admission.verdict() == Admission.Verdict.REFUSED
               ? new ClusterEvent.JoinRefused(self.node(), admission.reason())
               : new ClusterEvent.JoinDelayed(self.node(), admission.reason()));
@@ -72,18 +89,18 @@ final class AdmissionWait {
    */
   private boolean releaseFormerLease() {
     List<Transaction.Step> steps = new ArrayList<>();
-    Stored stored = self.documents.get(self.leaseKey);
+    Stored stored = documents.get(self.leaseKey);
     LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
     if (stored != null
         && lease != null
         && !lease.state().isOver()
-        && self.lived.contains(lease.incarnation())) {
+        && lifecycle.hasLived(lease.incarnation())) {
       LeaseDocument released = lease.with(LeaseDocument.State.RELEASED);
       steps.add(new Transaction.Set(self.leaseKey, stored.version(), released));
     }
-    Stored member = self.documents.get(self.memberKey);
+    Stored member = documents.get(self.memberKey);
     MemberDocument left = member == null ? null : member.as(MemberDocument.class);
-    if (member != null && left != null && self.lived.contains(left.incarnation())) {
+    if (member != null && left != null && lifecycle.hasLived(left.incarnation())) {
       steps.add(new Transaction.Delete(self.memberKey, member.version()));
     }
     if (steps.isEmpty()) {
@@ -94,13 +111,13 @@ final class AdmissionWait {
   }
 
   private void show(Admission admission, Moment now) {
-    Stored stored = self.documents.get(hostKey);
+    Stored stored = documents.get(hostKey);
     HostDocument seen = stored == null ? null : stored.as(HostDocument.class);
     boolean own = seen != null && seen.process().equals(self.process);
     if (own
         && stored != null
         && seen != null
-        && stored.owner() == self.session()
+        && stored.owner() == reads.session()
         && seen.waitsFor().equals(admission.waitsFor())) {
       shown = true;
       return;
@@ -136,18 +153,18 @@ final class AdmissionWait {
    * joins.
    */
   List<Transaction.Step> withdrawal() {
-    Stored stored = self.documents.get(hostKey);
+    Stored stored = documents.get(hostKey);
     return stored == null ? List.of() : List.of(new Transaction.Delete(hostKey, stored.version()));
   }
 
   private void commit(List<Transaction.Step> steps) {
     underWay = true;
-    self.out.commit(
+    out.commit(
         steps,
         answer -> {
           underWay = false;
           if (!answer.isCommitted()) {
-            self.waitForRead();
+            reads.waitForRead();
           } else if (steps.get(steps.size() - 1) instanceof Transaction.Create) {
             shown = true;
           }

@@ -5,8 +5,13 @@ import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.ApplicationVersion;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.membership.Reporter.Compared;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
+import io.pacekeeper.core.controller.state.NodeProfile;
+import io.pacekeeper.core.controller.state.Notices;
 import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
@@ -21,7 +26,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores what this node declares, and {@linkplain MergedDeclarations merges} it into config. */
 final class Declarer {
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final Outbox out;
+  private final ReadState reads;
+  private final NodeLifecycle lifecycle;
+  private final NodeProfile profile;
+  private final Notices notices;
   private boolean underWay;
 
   /** The configuration that contains the declarations, or cannot take them. */
@@ -35,15 +46,28 @@ final class Declarer {
 
   private @Nullable String lastNotice;
 
-  Declarer(NodeContext self) {
+  Declarer(
+      NodeIdentity self,
+      ClusterDocuments documents,
+      Outbox out,
+      ReadState reads,
+      NodeLifecycle lifecycle,
+      NodeProfile profile,
+      Notices notices) {
     this.self = self;
+    this.documents = documents;
+    this.out = out;
+    this.reads = reads;
+    this.lifecycle = lifecycle;
+    this.profile = profile;
+    this.notices = notices;
   }
 
   void advance(Moment now) {
-    if (underWay || self.phase() != NodeContext.Phase.JOINED) {
+    if (underWay || lifecycle.phase() != NodeLifecycle.Phase.JOINED) {
       return;
     }
-    Stored read = self.documents.get(DocumentKey.CONFIG);
+    Stored read = documents.get(DocumentKey.CONFIG);
     ConfigDocument config = read == null ? null : read.as(ConfigDocument.class);
     // First, because the DC would undo a change of config that no node's document backs.
     if (config != null && config.featureSet() >= FeatureSet.UNATTENDED) {
@@ -57,7 +81,7 @@ final class Declarer {
 
   private void store() {
     DocumentKey key = DocumentKey.declared(self.node());
-    Stored read = self.documents.get(key);
+    Stored read = documents.get(key);
     Compared compared = compared(read);
     if (compared.equals(stored)) {
       return;
@@ -81,8 +105,8 @@ final class Declarer {
   }
 
   private void merge(@Nullable Stored read, @Nullable ConfigDocument config, Moment now) {
-    boolean vanished = read == null && self.documents.has(DocumentKey.TERM);
-    if (vanished && !(self.isDc() && self.isFresh() && self.config() == null)) {
+    boolean vanished = read == null && documents.has(DocumentKey.TERM);
+    if (vanished && !(lifecycle.isDc() && reads.isFresh() && documents.config() == null)) {
       return; // The cluster had a configuration once: it is for the DC to restore it.
     }
     Compared compared = compared(read);
@@ -95,10 +119,10 @@ final class Declarer {
             declared(),
             new ChangeNote(self.node(), "join of " + self.node(), now.wall()));
     String notice = declarations.notice();
-    self.setNotice(notice);
+    notices.setNotice(notice);
     if (notice != null && !notice.equals(lastNotice)) {
       lastNotice = notice;
-      self.out.publish(new ClusterEvent.Warned(self.node(), notice, Warning.Kind.CONFIGURATION));
+      out.publish(new ClusterEvent.Warned(self.node(), notice, Warning.Kind.CONFIGURATION));
     }
     ConfigDocument next = declarations.config();
     if (next == null && read != null) {
@@ -121,26 +145,26 @@ final class Declarer {
    */
   private void write(Transaction.Step step, Consumer<Outbox.Answer> onCommit, Runnable onRefusal) {
     underWay = true;
-    self.out.commit(
+    out.commit(
         List.of(step),
         answer -> {
           underWay = false;
           if (answer.isCommitted()) {
             if (step instanceof Transaction.Delete) {
-              self.documents.remove(step.key());
+              reads.deleted(step.key());
             }
             onCommit.accept(answer);
           } else if (answer.result() == Outbox.Answer.Result.REFUSED) {
             onRefusal.run();
             warn("its declarations are refused: " + answer.detail());
-          } else if (self.isConnected()) {
-            self.waitForRead();
+          } else if (reads.isConnected()) {
+            reads.waitForRead();
           }
         });
   }
 
   private Compared compared(@Nullable Stored read) {
-    return new Compared(read == null ? -1 : read.modified(), self.declarations());
+    return new Compared(read == null ? -1 : read.modified(), profile.declarations());
   }
 
   private DeclaredDocument declared() {
@@ -149,7 +173,7 @@ final class Declarer {
         application.name(),
         new Application(
             application.version(),
-            self.declared,
+            profile.declared(),
             self.options.fencing(),
             application.properties()));
   }
@@ -161,7 +185,7 @@ final class Declarer {
   }
 
   private void warn(String warning) {
-    self.out.publish(new ClusterEvent.Warned(self.node(), warning, Warning.Kind.STORE));
+    out.publish(new ClusterEvent.Warned(self.node(), warning, Warning.Kind.STORE));
   }
 
   boolean isIdle() {

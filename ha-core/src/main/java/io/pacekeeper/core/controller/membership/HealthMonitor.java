@@ -4,7 +4,9 @@ import io.pacekeeper.core.cib.NodeHealth;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeProfile;
+import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.document.HealthOptions;
 import java.time.Duration;
 import java.util.Locale;
@@ -20,14 +22,18 @@ public final class HealthMonitor {
   /** How many measurements are made during the dampening time. */
   private static final int MEASURES = 6;
 
-  private final NodeContext self;
+  private final ClusterDocuments documents;
+  private final Outbox out;
+  private final NodeProfile profile;
   private final DampedHealthColor heap = new DampedHealthColor();
   private final DampedHealthColor load = new DampedHealthColor();
   private boolean measuring;
   private long askAtNanos;
 
-  public HealthMonitor(NodeContext self) {
-    this.self = self;
+  public HealthMonitor(ClusterDocuments documents, Outbox out, NodeProfile profile) {
+    this.documents = documents;
+    this.out = out;
+    this.profile = profile;
   }
 
   public void advance(Moment now) {
@@ -43,7 +49,7 @@ public final class HealthMonitor {
       measuring = true;
       long interval = options.dampening().toNanos() / MEASURES;
       askAtNanos = now.nanos() + Math.max(MIN_INTERVAL, Math.min(interval, MAX_INTERVAL));
-      self.out.add(new Effect.Measure());
+      out.add(new Effect.Measure());
     }
   }
 
@@ -61,12 +67,12 @@ public final class HealthMonitor {
     if (color.take(percent, limits, options().dampening().toNanos(), now.nanos())) {
       NodeHealth.Color next = color.get();
       String word = next == null ? null : next.name().toLowerCase(Locale.ROOT);
-      self.attributes.measured(NodeHealth.PREFIX + "-" + what, word);
+      profile.attributes().measured(NodeHealth.PREFIX + "-" + what, word);
     }
   }
 
   private HealthOptions options() {
-    return self.effective().options().placement().health();
+    return documents.effective().options().placement().health();
   }
 
   public long wakeAtNanos() {

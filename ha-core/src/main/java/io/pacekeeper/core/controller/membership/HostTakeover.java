@@ -7,7 +7,10 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.Tickets;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.ExternalResources;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
+import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.ReportDocument;
@@ -32,12 +35,19 @@ import org.jspecify.annotations.Nullable;
  * all of them.
  */
 final class HostTakeover {
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final NodeLifecycle lifecycle;
+  private final NodeProfile profile;
   private @Nullable LeaseObservation stopping;
   private long wakeAtNanos = Long.MAX_VALUE;
 
-  HostTakeover(NodeContext self) {
+  HostTakeover(
+      NodeIdentity self, ClusterDocuments documents, NodeLifecycle lifecycle, NodeProfile profile) {
     this.self = self;
+    this.documents = documents;
+    this.lifecycle = lifecycle;
+    this.profile = profile;
   }
 
   /**
@@ -48,20 +58,20 @@ final class HostTakeover {
   @Nullable String attempt(@Nullable Stored stored, ExternalResources external, Moment now) {
     SortedSet<String> left =
         NodeReading.of(
-                self.documents,
+                documents,
                 self.node(),
-                self.config(),
-                self.effective().definitions().keySet(),
+                documents.config(),
+                documents.effective().definitions().keySet(),
                 EarlierReadings.NONE)
-            .revoked(self.documents, self.node(), self.config())
+            .revoked(documents, self.node(), documents.config())
             .leftovers();
-    ReportDocument former = self.documents.get(self.reportKey, ReportDocument.class);
+    ReportDocument former = documents.get(self.reportKey, ReportDocument.class);
     Probes before = former == null ? external.probes() : former.probes();
     Set<String> open = self.options.machine().isRebootOf(before.machine()) ? Set.of() : left;
     external.inherit(
         only(open, Sets.union(before.leftRunning(), former == null ? Set.of() : started(former))),
         only(open, before.unprobed()));
-    external.follow(self);
+    external.follow(self, documents, profile);
     if (left.isEmpty()) {
       return null;
     }
@@ -70,14 +80,14 @@ final class HostTakeover {
     if (lease != null && lease.host() == LeaseDocument.Host.STOPPING) {
       stopping = LeaseObservation.of(stopping, stored, lease.length(), now.nanos());
       long until =
-          stopping.sinceNanos() + ExternalStates.stopTime(left, self::definition).toNanos();
+          stopping.sinceNanos() + ExternalStates.stopTime(left, profile::definition).toNanos();
       if (now.nanos() - until < 0) {
         wakeAtNanos = until;
         return "the companion of its former JVM is stopping " + names;
       }
     }
 
-    boolean sameJvm = lease != null && self.lived.contains(lease.incarnation());
+    boolean sameJvm = lease != null && lifecycle.hasLived(lease.incarnation());
     String unticketed = sameJvm ? withoutTicket(only(open, before.leftRunning())) : null;
     if (unticketed != null) {
       // A join would call off the fencing, only for the probe to fail and the lease to end again.
@@ -104,9 +114,9 @@ final class HostTakeover {
   /** Returns one of these instances for which a revoked ticket fences the host, or null. */
   private @Nullable String withoutTicket(Set<String> instances) {
     for (String name : instances) {
-      ResourceDefinition definition = self.definition(InstanceName.resource(name));
+      ResourceDefinition definition = profile.definition(InstanceName.resource(name));
       if (definition.managed()
-          && Tickets.fencing(definition, true, self.effective().tickets()) != null) {
+          && Tickets.fencing(definition, true, documents.effective().tickets()) != null) {
         return name;
       }
     }
@@ -115,7 +125,7 @@ final class HostTakeover {
 
   /** Returns the instances that the former JVM has started, found running, or was told to start. */
   private Set<String> started(ReportDocument former) {
-    OrdersDocument orders = self.documents.get(self.ordersKey, OrdersDocument.class);
+    OrdersDocument orders = documents.get(self.ordersKey, OrdersDocument.class);
     boolean unreported =
         orders != null
             && orders.incarnation().equals(former.incarnation())
@@ -132,7 +142,7 @@ final class HostTakeover {
           .forEach(
               (id, result) -> {
                 if (result == Probe.INSTALLED) {
-                  started.addAll(ExternalStates.instances(self.definition(id)));
+                  started.addAll(ExternalStates.instances(profile.definition(id)));
                 }
               });
     }

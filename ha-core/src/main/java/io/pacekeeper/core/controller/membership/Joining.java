@@ -11,8 +11,13 @@ import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.LocalResources;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
+import io.pacekeeper.core.controller.state.NodeProfile;
+import io.pacekeeper.core.controller.state.Notices;
 import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -45,7 +50,13 @@ import org.jspecify.annotations.Nullable;
  * alive, and this node is refused.
  */
 public final class Joining {
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final Outbox out;
+  private final ReadState reads;
+  private final NodeLifecycle lifecycle;
+  private final NodeProfile profile;
+  private final Notices notices;
   private final LocalResources services;
   private final LeaseKeeper keeper;
   private final AdmissionWait admissionWait;
@@ -66,22 +77,38 @@ public final class Joining {
   private long refusedAtNanos;
   private boolean warned;
 
-  public Joining(NodeContext self, LocalResources services, LeaseKeeper keeper) {
+  public Joining(
+      NodeIdentity self,
+      ClusterDocuments documents,
+      Outbox out,
+      ReadState reads,
+      NodeLifecycle lifecycle,
+      NodeProfile profile,
+      Notices notices,
+      LocalResources services,
+      LeaseKeeper keeper) {
     this.self = self;
+    this.documents = documents;
+    this.out = out;
+    this.reads = reads;
+    this.lifecycle = lifecycle;
+    this.profile = profile;
+    this.notices = notices;
     this.services = services;
     this.keeper = keeper;
-    this.admissionWait = new AdmissionWait(self);
-    this.takeover = new HostTakeover(self);
+    this.admissionWait = new AdmissionWait(self, documents, out, reads, lifecycle);
+    this.takeover = new HostTakeover(self, documents, lifecycle, profile);
   }
 
   public void advance(Moment now) {
     takeover.forgetWait();
-    if (self.phase() == NodeContext.Phase.LOST && !services.isArmed()) {
+    if (lifecycle.phase() == NodeLifecycle.Phase.LOST && !services.isArmed()) {
       joinAgain();
     }
     boolean outside =
-        self.phase() == NodeContext.Phase.JOINING || self.phase() == NodeContext.Phase.WAITING;
-    if (!outside || !self.isConnected() || !self.hasRead() || isUnderWay()) {
+        lifecycle.phase() == NodeLifecycle.Phase.JOINING
+            || lifecycle.phase() == NodeLifecycle.Phase.WAITING;
+    if (!outside || !reads.isConnected() || !reads.hasRead() || isUnderWay()) {
       return;
     }
     if (!admissionWait.admits(now)) {
@@ -103,7 +130,7 @@ public final class Joining {
           now);
       return;
     }
-    Stored stored = self.documents.get(self.leaseKey);
+    Stored stored = documents.get(self.leaseKey);
     LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
     Request fencingRequest = fencingRequest();
     if (fencingRequest != null) {
@@ -111,13 +138,13 @@ public final class Joining {
     } else if (stored != null
         && lease != null
         && lease.state() == LeaseDocument.State.HELD
-        && lease.incarnation().equals(self.incarnation())) {
+        && lease.incarnation().equals(lifecycle.incarnation())) {
       adopt(stored, lease, now);
     } else if (stored == null && !hasTrace()) {
       join(stored, null, now);
     } else if (lease != null && lease.state().isOver()) {
       join(stored, null, now);
-    } else if (lease != null && self.lived.contains(lease.incarnation())) {
+    } else if (lease != null && lifecycle.hasLived(lease.incarnation())) {
       // An earlier incarnation of this JVM, of which nothing is active: there is nothing to wait
       // for.
       join(stored, lease, now);
@@ -129,11 +156,11 @@ public final class Joining {
   /** Returns the open request to fence the host of an earlier incarnation of this JVM, or null. */
   private @Nullable Request fencingRequest() {
     DocumentKey key = DocumentKey.fencing(self.node());
-    FencingDocument known = self.documents.get(key, FencingDocument.class);
+    FencingDocument known = documents.get(key, FencingDocument.class);
     Request open = known == null ? null : known.request();
     return open != null
             && open.scope() == FencingDocument.Scope.HOST
-            && self.lived.contains(open.incarnation())
+            && lifecycle.hasLived(open.incarnation())
         ? open
         : null;
   }
@@ -153,7 +180,7 @@ public final class Joining {
     if (stored == null
         || lease == null
         || lease.state().isOver()
-        || !self.lived.contains(lease.incarnation())) {
+        || !lifecycle.hasLived(lease.incarnation())) {
       return;
     }
     LeaseDocument released = lease.with(LeaseDocument.State.RELEASED);
@@ -162,12 +189,12 @@ public final class Joining {
 
   private void put(Transaction.Step step) {
     underWay = true;
-    self.out.commit(
+    out.commit(
         List.of(step),
         answer -> {
           underWay = false;
           if (!answer.isCommitted()) {
-            self.waitForRead();
+            reads.waitForRead();
           }
         });
   }
@@ -177,18 +204,18 @@ public final class Joining {
    * one is active any more.
    */
   void joinAgain() {
-    self.enter(NodeContext.Phase.JOINING);
+    lifecycle.enter(NodeLifecycle.Phase.JOINING);
     beginIncarnation();
-    self.setLease(null);
-    self.setReleasing(false);
-    self.waitForRead();
+    lifecycle.setLease(null);
+    lifecycle.setReleasing(false);
+    reads.waitForRead();
     observation = null;
     lastReason = null;
     services.reset();
   }
 
   private void beginIncarnation() {
-    self.beginIncarnation();
+    lifecycle.beginIncarnation();
     mayHaveJoined = false;
   }
 
@@ -206,7 +233,7 @@ public final class Joining {
     LeaseObservation seen = LeaseObservation.of(before, stored, maxLease, now.nanos());
     boolean held = lease != null && lease.state() == LeaseDocument.State.HELD;
     observation = seen;
-    waitsForConfirmation = seen.hasLapsed(now.nanos()) && !self.expiryProvesDeath(lease);
+    waitsForConfirmation = seen.hasLapsed(now.nanos()) && !documents.expiryProvesDeath(lease);
     if (waitsForConfirmation) {
       delayed(
           "its former incarnation must be confirmed dead, and fencing is set to companion: wait for"
@@ -236,13 +263,13 @@ public final class Joining {
 
   /** Says why nothing could be read, if joining waits for that. */
   public void readFailed(String reason) {
-    if (self.phase() == NodeContext.Phase.JOINING) {
+    if (lifecycle.phase() == NodeLifecycle.Phase.JOINING) {
       delayed(reason);
     }
   }
 
   private String holder() {
-    MemberDocument member = self.documents.get(self.memberKey, MemberDocument.class);
+    MemberDocument member = documents.get(self.memberKey, MemberDocument.class);
     return member == null ? "" : " (host " + member.host() + ", pid " + member.pid() + ")";
   }
 
@@ -250,7 +277,7 @@ public final class Joining {
     String word = reason.replaceAll("\\d+", "");
     if (!word.equals(lastReason)) {
       lastReason = word;
-      self.out.publish(new ClusterEvent.JoinDelayed(self.node(), reason));
+      out.publish(new ClusterEvent.JoinDelayed(self.node(), reason));
     }
   }
 
@@ -259,19 +286,19 @@ public final class Joining {
     if (!reason.equals(lastReason) || now.nanos() - refusedAtNanos >= pause) {
       lastReason = reason;
       refusedAtNanos = now.nanos();
-      self.out.publish(new ClusterEvent.JoinRefused(self.node(), reason));
+      out.publish(new ClusterEvent.JoinRefused(self.node(), reason));
     }
   }
 
   private boolean hasTrace() {
-    return self.documents.get(self.memberKey) != null
-        || self.documents.get(self.ordersKey) != null
-        || self.documents.get(self.reportKey) != null
-        || self.documents.get(DocumentKey.fencing(self.node())) != null;
+    return documents.get(self.memberKey) != null
+        || documents.get(self.ordersKey) != null
+        || documents.get(self.reportKey) != null
+        || documents.get(DocumentKey.fencing(self.node())) != null;
   }
 
   private Duration maxLease() {
-    ConfigDocument config = self.config();
+    ConfigDocument config = documents.config();
     return config == null ? ClusterOptions.DEFAULTS.maxLease() : config.options().maxLease();
   }
 
@@ -289,10 +316,10 @@ public final class Joining {
     LeaseOptions terms = self.options.lease();
     LeaseDocument lease =
         new LeaseDocument(
-            LeaseDocument.State.HELD, self.incarnation(), terms.length(), terms.margin());
+            LeaseDocument.State.HELD, lifecycle.incarnation(), terms.length(), terms.margin());
     List<Transaction.Step> steps = new ArrayList<>();
     steps.add(Transaction.write(self.leaseKey, stored, lease));
-    Stored member = self.documents.get(self.memberKey);
+    Stored member = documents.get(self.memberKey);
     if (member != null) {
       steps.add(new Transaction.Delete(self.memberKey, member.version()));
     }
@@ -301,18 +328,18 @@ public final class Joining {
     locked =
         ReportDocument.locked(
             stored == null ? null : stored.as(LeaseDocument.class),
-            self.documents.get(self.reportKey, ReportDocument.class));
-    services.runs().join(self, now.wall());
+            documents.get(self.reportKey, ReportDocument.class));
+    services.runs().join(self, documents, lifecycle, now.wall());
     RunLog.Stamp stamp =
         new RunLog.Stamp(now.wall(), stored == null ? 0 : stored.version() + 1, terms.renewEvery());
     ReportDocument report =
-        new ReportDocument(self.incarnation(), OrderNumber.NONE, false, locked)
+        new ReportDocument(lifecycle.incarnation(), OrderNumber.NONE, false, locked)
             .with(services.external().probes())
             .withLog(services.runs().log(now.wall()).with(stamp));
-    steps.add(Transaction.write(self.reportKey, self.documents.get(self.reportKey), report));
+    steps.add(Transaction.write(self.reportKey, documents.get(self.reportKey), report));
     if (ended != null) {
       DocumentKey key = DocumentKey.fencing(self.node());
-      Stored fencing = self.documents.get(key);
+      Stored fencing = documents.get(key);
       steps.add(
           Transaction.write(
               key,
@@ -321,7 +348,7 @@ public final class Joining {
                   fencing, ended.incarnation(), self.node(), now.wall())));
     }
     underWay = true;
-    self.out.commit(
+    out.commit(
         steps,
         answer -> {
           underWay = false;
@@ -333,7 +360,7 @@ public final class Joining {
               delayed(answer.detail());
             }
             mayHaveJoined = answer.result() == Outbox.Answer.Result.UNCERTAIN;
-            self.waitForRead();
+            reads.waitForRead();
           }
         });
   }
@@ -342,14 +369,14 @@ public final class Joining {
     observation = null;
     waitsForConfirmation = false;
     lastReason = null;
-    self.enter(NodeContext.Phase.JOINED);
-    self.setJoinedNanos(sent.nanos());
+    lifecycle.enter(NodeLifecycle.Phase.JOINED);
+    lifecycle.setJoinedNanos(sent.nanos());
     services.keep(locked);
     keeper.taken(lease, stored.created(), sent);
-    self.out.publish(new ClusterEvent.Joined(self.node(), self.incarnation()));
+    out.publish(new ClusterEvent.Joined(self.node(), lifecycle.incarnation()));
     if (!warned) {
       warned = true;
-      self.declared.values().forEach(this::warnOfDefinition);
+      profile.declared().values().forEach(this::warnOfDefinition);
     }
   }
 
@@ -385,40 +412,40 @@ public final class Joining {
   }
 
   private void warn(String warning) {
-    self.out.publish(new ClusterEvent.Warned(self.node(), warning, Warning.Kind.CONFIGURATION));
+    out.publish(new ClusterEvent.Warned(self.node(), warning, Warning.Kind.CONFIGURATION));
   }
 
   /** Returns the resources that this node has Java code for. The report names the others. */
   SortedSet<String> code() {
     return ImmutableSortedSet.copyOf(
-        Maps.filterValues(self.declared, one -> one.agent() == null).keySet());
+        Maps.filterValues(profile.declared(), one -> one.agent() == null).keySet());
   }
 
   /** Returns the member document of this incarnation. */
   MemberDocument member(Moment now) {
 
     return new MemberDocument(
-        self.incarnation(),
+        lifecycle.incarnation(),
         self.options.host(),
         self.options.pid(),
         self.options.version(),
         now.wall(),
         code(),
-        self.attributes.all(),
-        self.obstacle(),
-        self.devices,
+        profile.attributes().all(),
+        profile.obstacle(),
+        profile.devices(),
         self.process,
         self.options.settings().joining().newestFeatureSet(),
-        self.unguarded(),
-        self.notice(),
+        profile.unguarded(),
+        notices.notice(),
         self.options.settings().capacity(),
-        self.leftAlone(),
+        notices.leftAlone(),
         ImmutableSortedMap.of());
   }
 
   /** Returns the steps that show that this JVM waits, if it will have to wait after it has left. */
   List<Transaction.Step> showing(Moment now) {
-    Admission admission = Admission.of(self);
+    Admission admission = Admission.of(self, documents, lifecycle);
     return admission.isGranted() ? List.of() : admissionWait.showing(admission, now);
   }
 
@@ -428,9 +455,9 @@ public final class Joining {
   }
 
   public long wakeAtNanos() {
-    return self.phase() == NodeContext.Phase.JOINING
+    return lifecycle.phase() == NodeLifecycle.Phase.JOINING
             && observation != null
-            && self.isConnected()
+            && reads.isConnected()
             && !waitsForConfirmation
         ? observation.dueAtNanos()
         : takeover.wakeAtNanos();

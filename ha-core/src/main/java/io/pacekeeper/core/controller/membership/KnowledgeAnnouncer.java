@@ -4,7 +4,11 @@ import io.pacekeeper.api.LocalStatus;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.NodeKnowledge;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
+import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -18,49 +22,62 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells the application's meters what the node knows, whenever that has changed. */
 public final class KnowledgeAnnouncer {
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final Outbox out;
+  private final ReadState reads;
+  private final NodeLifecycle lifecycle;
   private boolean changed;
   private @Nullable LeaseDocument lease;
   private @Nullable NodeKnowledge told;
 
-  public KnowledgeAnnouncer(NodeContext self) {
+  public KnowledgeAnnouncer(
+      NodeIdentity self,
+      ClusterDocuments documents,
+      Outbox out,
+      ReadState reads,
+      NodeLifecycle lifecycle) {
     this.self = self;
+    this.documents = documents;
+    this.out = out;
+    this.reads = reads;
+    this.lifecycle = lifecycle;
   }
 
   /** A document was read that may have changed. */
   public void read(DocumentKey key) {
     if (key.equals(self.leaseKey)) {
       LeaseDocument before = lease;
-      lease = self.documents.get(key, LeaseDocument.class);
+      lease = documents.get(key, LeaseDocument.class);
       changed |= !Objects.equals(before, lease); // A renewal is no news.
       return;
     }
     changed |=
-        self.observes()
+        reads.observes()
             || key.kind() == Kind.MEMBER
             || key.kind() == Kind.TERM
             || key.equals(self.reportKey);
   }
 
   public void advance() {
-    EffectiveResources effective = self.effective();
-    LocalStatus.State state = state(self.phase());
+    EffectiveResources effective = documents.effective();
+    LocalStatus.State state = state(lifecycle.phase());
     if (!changed && isTold(state, effective)) {
       return;
     }
     changed = false;
     SortedSet<String> members = new TreeSet<>();
-    self.documents.all(Kind.MEMBER).forEach(stored -> members.add(stored.key().node()));
+    documents.all(Kind.MEMBER).forEach(stored -> members.add(stored.key().node()));
     told =
         new NodeKnowledge(
             state,
-            self.isConnected(),
+            reads.isConnected(),
             dc(),
             members,
             effective,
             report(),
-            knowsAll() ? self.documents.all() : null);
-    self.out.add(new Effect.Known(told));
+            knowsAll() ? documents.all() : null);
+    out.add(new Effect.Known(told));
   }
 
   // The resources are made anew after each change, so the same object says that nothing changed.
@@ -69,30 +86,30 @@ public final class KnowledgeAnnouncer {
     NodeKnowledge last = told;
     return last != null
         && last.state() == state
-        && last.connected() == self.isConnected()
+        && last.connected() == reads.isConnected()
         && last.effective() == effective
         && (last.documents() != null) == knowsAll();
   }
 
   private boolean knowsAll() {
-    return self.observes() && self.hasRead();
+    return reads.observes() && reads.hasRead();
   }
 
   private @Nullable String dc() {
-    TermDocument term = self.documents.get(DocumentKey.TERM, TermDocument.class);
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
     if (term == null) {
       return null;
     }
-    MemberDocument dc = self.documents.get(DocumentKey.member(term.node()), MemberDocument.class);
+    MemberDocument dc = documents.get(DocumentKey.member(term.node()), MemberDocument.class);
     return dc != null && dc.incarnation().equals(term.incarnation()) ? term.node() : null;
   }
 
   private @Nullable ReportDocument report() {
-    ReportDocument report = self.documents.get(self.reportKey, ReportDocument.class);
-    return report != null && report.incarnation().equals(self.incarnation()) ? report : null;
+    ReportDocument report = documents.get(self.reportKey, ReportDocument.class);
+    return report != null && report.incarnation().equals(lifecycle.incarnation()) ? report : null;
   }
 
-  private static LocalStatus.State state(NodeContext.Phase phase) {
+  private static LocalStatus.State state(NodeLifecycle.Phase phase) {
     return switch (phase) {
       case JOINING -> LocalStatus.State.JOINING;
       case WAITING -> LocalStatus.State.WAITING;

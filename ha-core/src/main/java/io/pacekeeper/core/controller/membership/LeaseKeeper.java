@@ -6,8 +6,12 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.LocalResource;
 import io.pacekeeper.core.controller.resources.LocalResources;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
+import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.NoQuorumPolicy;
@@ -22,7 +26,12 @@ import org.jspecify.annotations.Nullable;
  * when the JVM may run.
  */
 public final class LeaseKeeper {
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final Outbox out;
+  private final ReadState reads;
+  private final NodeLifecycle lifecycle;
+  private final NodeProfile profile;
   private final LocalResources services;
   private final ThreadLiveness threads;
   private boolean wasRead;
@@ -42,10 +51,22 @@ public final class LeaseKeeper {
   private long renewAtNanos;
   private Effect.@Nullable Guard guard;
 
-  public LeaseKeeper(NodeContext self, LocalResources services) {
+  public LeaseKeeper(
+      NodeIdentity self,
+      ClusterDocuments documents,
+      Outbox out,
+      ReadState reads,
+      NodeLifecycle lifecycle,
+      NodeProfile profile,
+      LocalResources services) {
     this.self = self;
+    this.documents = documents;
+    this.out = out;
+    this.reads = reads;
+    this.lifecycle = lifecycle;
+    this.profile = profile;
     this.services = services;
-    this.threads = new ThreadLiveness(self);
+    this.threads = new ThreadLiveness(self, out, lifecycle);
   }
 
   /**
@@ -55,7 +76,7 @@ public final class LeaseKeeper {
    *     made anew the versions begin again, so that comparing them proves nothing
    */
   void taken(HeldLease lease, long document, Moment now) {
-    self.setLease(lease);
+    lifecycle.setLease(lease);
     createdBy = document;
     knownUntilNanos = null;
     ending = false;
@@ -100,21 +121,21 @@ public final class LeaseKeeper {
       threads.ask(now);
     }
     threads.advance(now);
-    HeldLease lease = self.lease();
+    HeldLease lease = lifecycle.lease();
     if (lease == null) {
       return;
     }
     if (wasRead && lease.sentNanos() == null) {
       wasRead = false;
-      lease = lease.observed(original(self.documents.get(self.leaseKey)));
-      self.setLease(lease);
+      lease = lease.observed(original(documents.get(self.leaseKey)));
+      lifecycle.setLease(lease);
     }
     expired |= !lease.isValidAt(now.nanos());
     readAfterGap(lease, now);
-    if (self.takesPart() && lease.lost() && !self.isReleasing()) {
-      self.enter(NodeContext.Phase.LOST);
+    if (lifecycle.takesPart() && lease.lost() && !lifecycle.isReleasing()) {
+      lifecycle.enter(NodeLifecycle.Phase.LOST);
       stopAll("its lease was taken away", now);
-    } else if (self.takesPart() && now.nanos() - self.beginUntilNanos() >= 0) {
+    } else if (lifecycle.takesPart() && now.nanos() - lifecycle.beginUntilNanos() >= 0) {
       endSoon(now);
     } else {
       ending = false;
@@ -132,7 +153,7 @@ public final class LeaseKeeper {
   private void readAfterGap(HeldLease lease, Moment now) {
     Long known = knownUntilNanos;
     if (lease.isValidAt(now.nanos()) && (known == null || now.nanos() - known >= 0)) {
-      self.waitForRead();
+      reads.waitForRead();
     }
     knownUntilNanos = lease.untilNanos();
   }
@@ -148,10 +169,10 @@ public final class LeaseKeeper {
     boolean active = services.hasToEnd(service -> end(service, policy));
     if (first && active && policy == NoQuorumPolicy.SUICIDE) {
       String why = reason + ", and no-quorum-policy is suicide";
-      self.out.publish(new ClusterEvent.Halting(self.node(), why));
-      self.out.add(new Effect.Halt(why));
+      out.publish(new ClusterEvent.Halting(self.node(), why));
+      out.add(new Effect.Halt(why));
     } else if (first && active) {
-      self.out.publish(new ClusterEvent.LeaseEnding(self.node(), reason));
+      out.publish(new ClusterEvent.LeaseEnding(self.node(), reason));
       services.runs().leaseEnds(reason, service -> end(service, policy), now.wall());
       services.endAll(reason, service -> end(service, policy));
     } else if (active) {
@@ -161,7 +182,7 @@ public final class LeaseKeeper {
 
   /** Returns what happens to a resource when the lease ends. */
   private LocalResources.End end(LocalResource service, NoQuorumPolicy policy) {
-    ResourceDefinition definition = self.definition(service.resource);
+    ResourceDefinition definition = profile.definition(service.resource);
     if (policy == NoQuorumPolicy.STOP || policy == NoQuorumPolicy.SUICIDE) {
       return LocalResources.End.STOPPED;
     }
@@ -174,51 +195,51 @@ public final class LeaseKeeper {
   }
 
   private NoQuorumPolicy policy() {
-    ConfigDocument config = self.config();
+    ConfigDocument config = documents.config();
     return config == null ? NoQuorumPolicy.STOP : config.options().noQuorumPolicy();
   }
 
   /** Returns whether any resource that must not run twice is or could be active. */
   private boolean isArmed() {
-    return services.isExclusivelyArmed(self::definition);
+    return services.isExclusivelyArmed(profile::definition);
   }
 
   private void stopAll(String reason, Moment now) {
-    self.out.publish(new ClusterEvent.LeaseEnding(self.node(), reason));
+    out.publish(new ClusterEvent.LeaseEnding(self.node(), reason));
     services.runs().leaseEnds(reason, service -> LocalResources.End.STOPPED, now.wall());
     services.stopAll(reason);
   }
 
   private void renew(HeldLease lease, Moment now) {
-    if (!self.takesPart()
-        || !self.isConnected()
-        || self.isReleasing()
+    if (!lifecycle.takesPart()
+        || !reads.isConnected()
+        || lifecycle.isReleasing()
         || !lease.canRenew()
         || !threads.areAlive(now)
         || now.nanos() - renewAtNanos < 0) {
       return;
     }
     renewAtNanos = now.nanos() + self.options.lease().renewEvery().toNanos();
-    self.setLease(lease.renewing(now.nanos()));
-    String life = self.incarnation();
-    self.out.commit(
+    lifecycle.setLease(lease.renewing(now.nanos()));
+    String life = lifecycle.incarnation();
+    out.commit(
         List.of(new Transaction.Set(self.leaseKey, lease.version(), lease.document())),
         answer -> answered(life, answer));
     threads.ask(now);
   }
 
   private void answered(String life, Outbox.Answer answer) {
-    HeldLease lease = self.lease();
-    if (lease == null || !life.equals(self.incarnation())) {
+    HeldLease lease = lifecycle.lease();
+    if (lease == null || !life.equals(lifecycle.incarnation())) {
       return;
     }
     if (answer.isCommitted()) {
       Stored written = original(answer.written(self.leaseKey));
-      self.setLease(
+      lifecycle.setLease(
           written == null ? lease.unanswered().observed(null) : lease.renewed(written.version()));
     } else {
-      self.setLease(lease.unanswered());
-      self.out.refresh(self.leaseKey);
+      lifecycle.setLease(lease.unanswered());
+      out.refresh(self.leaseKey);
     }
   }
 
@@ -232,7 +253,7 @@ public final class LeaseKeeper {
 
   /** Tells the guard what has changed for it. Called at the end of each step. */
   public void arm() {
-    HeldLease lease = self.lease();
+    HeldLease lease = lifecycle.lease();
     Effect.Guard told = guard;
     Effect.Guard next;
     if (lease == null) {
@@ -243,25 +264,29 @@ public final class LeaseKeeper {
       next = new Effect.Guard(never, told.killAtNanos(), isArmed(), null);
     } else {
       long killAt = lease.untilNanos() - self.options.lease().killBudget().toNanos();
-      boolean mayBegin = self.takesPart() && !self.isReleasing() && !lease.lost();
-      long beginUntil = mayBegin ? self.beginUntilNanos() : lease.untilNanos() - Long.MAX_VALUE / 2;
-      next = new Effect.Guard(beginUntil, killAt, isArmed(), self.incarnation());
+      boolean mayBegin = lifecycle.takesPart() && !lifecycle.isReleasing() && !lease.lost();
+      long beginUntil =
+          mayBegin ? lifecycle.beginUntilNanos() : lease.untilNanos() - Long.MAX_VALUE / 2;
+      next = new Effect.Guard(beginUntil, killAt, isArmed(), lifecycle.incarnation());
     }
     if (!next.equals(guard)) {
       guard = next;
-      self.out.add(next);
+      out.add(next);
     }
   }
 
   public long wakeAtNanos(Moment now) {
-    HeldLease lease = self.lease();
+    HeldLease lease = lifecycle.lease();
     long wake = threads.wakeAtNanos();
-    if (lease == null || !self.takesPart()) {
+    if (lease == null || !lifecycle.takesPart()) {
       return wake;
     }
-    if (self.isConnected() && lease.canRenew() && !self.isReleasing() && threads.areAlive(now)) {
+    if (reads.isConnected()
+        && lease.canRenew()
+        && !lifecycle.isReleasing()
+        && threads.areAlive(now)) {
       wake = WakeTimes.earlier(wake, renewAtNanos);
     }
-    return ending ? wake : WakeTimes.earlier(wake, self.beginUntilNanos());
+    return ending ? wake : WakeTimes.earlier(wake, lifecycle.beginUntilNanos());
   }
 }

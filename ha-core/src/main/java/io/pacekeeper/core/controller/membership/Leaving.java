@@ -7,7 +7,12 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.Drain;
 import io.pacekeeper.core.controller.resources.LocalResources;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
+import io.pacekeeper.core.controller.state.Notices;
+import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
@@ -16,6 +21,7 @@ import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.HeldLease;
 import io.pacekeeper.core.runs.RunLog;
@@ -43,7 +49,12 @@ public final class Leaving {
 
   private static final long LOOK_EVERY = Duration.ofMillis(200).toNanos();
 
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final Outbox out;
+  private final ReadState reads;
+  private final NodeLifecycle lifecycle;
+  private final Notices notices;
   private final LocalResources services;
   private final Reporter reporter;
   private final Joining joining;
@@ -61,32 +72,46 @@ public final class Leaving {
   /** Why an administrator does not want this node to take part; null if one does. */
   private @Nullable String unwantedReason;
 
-  public Leaving(NodeContext self, LocalResources services, Reporter reporter, Joining joining) {
+  public Leaving(
+      NodeIdentity self,
+      ClusterDocuments documents,
+      Outbox out,
+      ReadState reads,
+      NodeLifecycle lifecycle,
+      Notices notices,
+      LocalResources services,
+      Reporter reporter,
+      Joining joining) {
     this.self = self;
+    this.documents = documents;
+    this.out = out;
+    this.reads = reads;
+    this.lifecycle = lifecycle;
+    this.notices = notices;
     this.services = services;
     this.reporter = reporter;
     this.joining = joining;
-    this.planned = new PlannedLeave(self, services, reporter);
+    this.planned = new PlannedLeave(self, documents, reads, lifecycle, services, reporter);
   }
 
   public void advance(Moment now, LocalResources.Conditions given) {
     planned.advance(now);
-    if (self.phase() == NodeContext.Phase.JOINED) {
-      Admission admission = Admission.of(self);
+    if (lifecycle.phase() == NodeLifecycle.Phase.JOINED) {
+      Admission admission = Admission.of(self, documents, lifecycle);
       unwantedReason = admission.isGranted() ? null : "it " + admission.waitsFor();
     }
-    String reason = self.leaveReason() != null ? self.leaveReason() : unwantedReason;
+    String reason = lifecycle.leaveReason() != null ? lifecycle.leaveReason() : unwantedReason;
     if (reason == null) {
       return;
     }
-    switch (self.phase()) {
+    switch (lifecycle.phase()) {
       case JOINING, WAITING -> {
-        if (self.leaveReason() != null && !joining.isUnderWay()) {
+        if (lifecycle.leaveReason() != null && !joining.isUnderWay()) {
           finish(reason);
         }
       }
       case LOST -> {
-        if (self.leaveReason() != null && !services.isArmed()) {
+        if (lifecycle.leaveReason() != null && !services.isArmed()) {
           finish(reason + "; its lease was lost before");
         }
       }
@@ -95,20 +120,20 @@ public final class Leaving {
         // Leaving already, or gone.
       }
     }
-    if (self.phase() == NodeContext.Phase.LEAVING) {
+    if (lifecycle.phase() == NodeLifecycle.Phase.LEAVING) {
       leave(reason, now, given);
     }
   }
 
   /** The node has taken in its orders, and has not begun them yet. */
   public void ordersTaken() {
-    if (self.phase() == NodeContext.Phase.LEAVING) {
+    if (lifecycle.phase() == NodeLifecycle.Phase.LEAVING) {
       planned.dropOrders();
     }
   }
 
   private void begin(Moment now) {
-    self.enter(NodeContext.Phase.LEAVING);
+    lifecycle.enter(NodeLifecycle.Phase.LEAVING);
     planned.begin(now);
     told = false;
     lookAtNanos = Long.MAX_VALUE;
@@ -119,7 +144,7 @@ public final class Leaving {
   }
 
   private void leave(String reason, Moment now, LocalResources.Conditions given) {
-    HeldLease lease = self.lease();
+    HeldLease lease = lifecycle.lease();
     boolean drained = !services.isArmed() && services.isQuiet();
     if (lookAtNanos == Long.MAX_VALUE || now.nanos() - lookAtNanos >= 0) {
       lookAtNanos = Long.MAX_VALUE;
@@ -128,18 +153,18 @@ public final class Leaving {
       }
     }
     boolean stays = now.nanos() - drainUntilNanos < 0 && (isNeededAsDc() || holdsState());
-    if ((!drained || stays) && !self.isReleasing()) {
+    if ((!drained || stays) && !lifecycle.isReleasing()) {
       return;
     }
-    Stored stored = self.documents.get(self.leaseKey);
+    Stored stored = documents.get(self.leaseKey);
     LeaseDocument read = stored == null ? null : stored.as(LeaseDocument.class);
-    if (self.isReleasing() && read != null && read.state() == LeaseDocument.State.RELEASED) {
+    if (lifecycle.isReleasing() && read != null && read.state() == LeaseDocument.State.RELEASED) {
       finish(reason);
     } else if (now.nanos() - releaseUntilNanos >= 0 || isOver(lease, now)) {
       finish(reason + "; its lease could not be released and will expire");
     } else if (lease != null
-        && self.isConnected()
-        && self.hasRead()
+        && reads.isConnected()
+        && reads.hasRead()
         && !underWay
         && lease.sentNanos() == null
         && reporter.isIdle()
@@ -151,26 +176,37 @@ public final class Leaving {
 
   /** Returns whether the DC has yet to take the state of a resource from this node's report. */
   private boolean holdsState() {
-    return !services.handovers().isEmpty() && !self.isDcUnableToDecide();
+    return !services.handovers().isEmpty() && !isDcUnableToDecide();
+  }
+
+  /** Returns whether the DC says that it cannot decide, so that it moves nothing. */
+  private boolean isDcUnableToDecide() {
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
+    if (term == null || term.incarnation().equals(lifecycle.incarnation())) {
+      return notices.decisionProblem() != null;
+    }
+    MemberDocument dc = documents.get(DocumentKey.member(term.node()), MemberDocument.class);
+    return dc != null && dc.incarnation().equals(term.incarnation()) && dc.leftAlone().everything();
   }
 
   private boolean isFrozen(ResourceDefinition one) {
     return !one.constraints().tickets().isEmpty()
-        && Tickets.freezing(one, services.isPromoted(one.id()), self.effective().tickets()) != null;
+        && Tickets.freezing(one, services.isPromoted(one.id()), documents.effective().tickets())
+            != null;
   }
 
   /** Waits for what the cluster moves away, and stops the rest. */
   private void drain(Moment now, LocalResources.Conditions given) {
     Drain drain =
         services.drain(
-            self.effective().definitions().values(),
-            given.withLeftAlone(one -> self.isDcUnableToDecide() || isFrozen(one)));
+            documents.effective().definitions().values(),
+            given.withLeftAlone(one -> isDcUnableToDecide() || isFrozen(one)));
     if (drain.moves().size() > MANY) {
       lookAtNanos = now.nanos() + LOOK_EVERY;
     }
     if (!told && !drain.plan().isEmpty()) {
       told = true;
-      self.out.publish(new ClusterEvent.Leaving(self.node(), drain.plan()));
+      out.publish(new ClusterEvent.Leaving(self.node(), drain.plan()));
     }
     if (now.nanos() - drainUntilNanos >= 0) {
       services.stopAll("the node is leaving and was not drained in time");
@@ -192,7 +228,7 @@ public final class Leaving {
     Long until = exitUntilNanos;
     if (until == null) {
       exitUntilNanos = now.nanos() + services.maxStop(resources, given).toNanos();
-      self.out.publish(new ClusterEvent.Exiting(self.node(), names));
+      out.publish(new ClusterEvent.Exiting(self.node(), names));
     } else if (now.nanos() - until >= 0) {
       halt("a callback of " + names + " has called System.exit, but the JVM did not end in time");
     }
@@ -204,18 +240,18 @@ public final class Leaving {
    * not leave would take over as DC.
    */
   private boolean isNeededAsDc() {
-    if (!self.isDc()) {
+    if (!lifecycle.isDc()) {
       return false;
     }
     boolean needed = false;
-    for (Stored stored : self.documents.all(Kind.MEMBER)) {
+    for (Stored stored : documents.all(Kind.MEMBER)) {
       String node = stored.key().node();
       MemberDocument member = stored.as(MemberDocument.class);
-      ReportDocument report = self.documents.get(DocumentKey.report(node), ReportDocument.class);
+      ReportDocument report = documents.get(DocumentKey.report(node), ReportDocument.class);
       if (node.equals(self.node()) || member == null || report == null) {
         continue;
       }
-      if (!report.leaving() && self.wants(node, member)) {
+      if (!report.leaving() && documents.wants(node, member)) {
         return false;
       }
       needed |=
@@ -232,7 +268,7 @@ public final class Leaving {
    */
   private boolean isOver(@Nullable HeldLease lease, Moment now) {
     return lease != null
-        && (lease.lost() || (!self.isConnected() && !lease.isValidAt(now.nanos())));
+        && (lease.lost() || (!reads.isConnected() && !lease.isValidAt(now.nanos())));
   }
 
   /**
@@ -249,17 +285,17 @@ public final class Leaving {
   private void halt(String why) {
     if (!halting) {
       halting = true;
-      self.out.publish(new ClusterEvent.Halting(self.node(), why));
-      self.out.add(new Effect.Halt(why));
+      out.publish(new ClusterEvent.Halting(self.node(), why));
+      out.add(new Effect.Halt(why));
     }
   }
 
   private void release(HeldLease lease, Stored stored, String reason, Moment now) {
     List<Transaction.Step> steps = new ArrayList<>(planned.takeSteps());
     ReportDocument last =
-        new ReportDocument(self.incarnation(), services.consumed(), true, services.states())
+        new ReportDocument(lifecycle.incarnation(), services.consumed(), true, services.states())
             .with(services.external().probes());
-    Stored report = self.documents.get(self.reportKey);
+    Stored report = documents.get(self.reportKey);
     boolean matters = !last.locked().isEmpty() || !last.probes().results().isEmpty();
     ReportDocument read = report == null ? null : report.as(ReportDocument.class);
     RunLog log = services.runs().log(now.wall());
@@ -271,37 +307,37 @@ public final class Leaving {
       steps.add(Transaction.write(self.reportKey, report, read.withLog(log)));
     }
     steps.add(new Transaction.Set(self.leaseKey, stored.version(), lease.released()));
-    Stored member = self.documents.get(self.memberKey);
+    Stored member = documents.get(self.memberKey);
     MemberDocument shown = member == null ? null : member.as(MemberDocument.class);
-    if (member != null && shown != null && shown.incarnation().equals(self.incarnation())) {
+    if (member != null && shown != null && shown.incarnation().equals(lifecycle.incarnation())) {
       steps.add(new Transaction.Delete(DocumentKey.member(self.node()), member.version()));
     }
-    if (self.leaveReason() == null) {
+    if (lifecycle.leaveReason() == null) {
       steps.addAll(joining.showing(now));
     }
-    self.setReleasing(true);
+    lifecycle.setReleasing(true);
     underWay = true;
-    String life = self.incarnation();
-    self.out.commit(
+    String life = lifecycle.incarnation();
+    out.commit(
         steps,
         answer -> {
           underWay = false;
-          if (!life.equals(self.incarnation())) {
+          if (!life.equals(lifecycle.incarnation())) {
             return; // It was given up meanwhile.
           }
           if (answer.isCommitted()) {
             finish(reason);
           } else {
-            self.waitForRead();
+            reads.waitForRead();
           }
         });
   }
 
   private void finish(String reason) {
-    self.out.publish(new ClusterEvent.Left(self.node(), reason));
-    if (self.leaveReason() != null) {
-      self.enter(NodeContext.Phase.FINISHED);
-      self.out.add(new Effect.Finished(reason));
+    out.publish(new ClusterEvent.Left(self.node(), reason));
+    if (lifecycle.leaveReason() != null) {
+      lifecycle.enter(NodeLifecycle.Phase.FINISHED);
+      out.add(new Effect.Finished(reason));
     } else {
       unwantedReason = null;
       joining.joinAgain();
@@ -309,10 +345,10 @@ public final class Leaving {
   }
 
   public long wakeAtNanos(Moment now) {
-    if (self.phase() != NodeContext.Phase.LEAVING) {
+    if (lifecycle.phase() != NodeLifecycle.Phase.LEAVING) {
       return Long.MAX_VALUE;
     }
-    HeldLease lease = self.lease();
+    HeldLease lease = lifecycle.lease();
     long wake =
         now.nanos() - drainUntilNanos < 0
             ? drainUntilNanos

@@ -2,8 +2,11 @@ package io.pacekeeper.core.controller.membership;
 
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.LocalResources;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.CurrentPlan;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
+import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.Transaction;
 import java.util.List;
@@ -15,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  * wait anyway. After that the DC moves what has stopped.
  */
 final class PlannedLeave {
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final ReadState reads;
+  private final NodeLifecycle lifecycle;
   private final LocalResources services;
   private final Reporter reporter;
   private @Nullable CurrentPlan plan;
@@ -24,8 +30,17 @@ final class PlannedLeave {
   /** The last orders that were dropped; null if the node does not stop its resources by itself. */
   private @Nullable OrderNumber dropped;
 
-  PlannedLeave(NodeContext self, LocalResources services, Reporter reporter) {
+  PlannedLeave(
+      NodeIdentity self,
+      ClusterDocuments documents,
+      ReadState reads,
+      NodeLifecycle lifecycle,
+      LocalResources services,
+      Reporter reporter) {
     this.self = self;
+    this.documents = documents;
+    this.reads = reads;
+    this.lifecycle = lifecycle;
     this.services = services;
     this.reporter = reporter;
   }
@@ -71,7 +86,9 @@ final class PlannedLeave {
 
   private @Nullable CurrentPlan current(Moment now) {
     CurrentPlan found =
-        self.mayAct(now) ? CurrentPlan.of(self, self.node(), self.incarnation()) : null;
+        lifecycle.mayAct(now)
+            ? CurrentPlan.of(documents, reads, self.node(), lifecycle.incarnation())
+            : null;
     return found != null && found.plan().forLeave() ? found : null;
   }
 

@@ -6,9 +6,14 @@ import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.ForbiddenOperations;
 import io.pacekeeper.core.controller.resources.LocalResources;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.CurrentPlan;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
+import io.pacekeeper.core.controller.state.NodeProfile;
+import io.pacekeeper.core.controller.state.Notices;
 import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.MemberDocument.Published;
@@ -16,6 +21,7 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.HeldLease;
+import io.pacekeeper.core.node.Documents;
 import io.pacekeeper.core.runs.RunLog;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,7 +52,13 @@ public final class Reporter {
   /** How long the values of a service wait that has started or stopped. */
   private static final long PUBLISHED_WAIT = Duration.ofMillis(100).toNanos();
 
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final Documents documents;
+  private final Outbox out;
+  private final ReadState reads;
+  private final NodeLifecycle lifecycle;
+  private final NodeProfile profile;
+  private final Notices notices;
   private final LocalResources services;
   private final ForbiddenOperations forbidden;
   private final Joining joining;
@@ -81,18 +93,36 @@ public final class Reporter {
   private @Nullable String lastRefusal;
 
   public Reporter(
-      NodeContext self, LocalResources services, ForbiddenOperations forbidden, Joining joining) {
+      NodeIdentity self,
+      ClusterDocuments documents,
+      Outbox out,
+      ReadState reads,
+      NodeLifecycle lifecycle,
+      NodeProfile profile,
+      Notices notices,
+      LocalResources services,
+      ForbiddenOperations forbidden,
+      Joining joining) {
     this.self = self;
+    this.documents = documents;
+    this.out = out;
+    this.reads = reads;
+    this.lifecycle = lifecycle;
+    this.profile = profile;
+    this.notices = notices;
     this.services = services;
     this.forbidden = forbidden;
     this.joining = joining;
-    this.declarer = new Declarer(self);
+    this.declarer = new Declarer(self, documents, out, reads, lifecycle, profile, notices);
   }
 
   public void advance(Moment now) {
     noticeChanges(now);
-    burst.advance(self.declarations(), now);
-    if (!self.takesPart() || !self.isConnected() || !self.hasRead() || self.isReleasing()) {
+    burst.advance(profile.declarations(), now);
+    if (!lifecycle.takesPart()
+        || !reads.isConnected()
+        || !reads.hasRead()
+        || lifecycle.isReleasing()) {
       return;
     }
     report(now);
@@ -107,7 +137,7 @@ public final class Reporter {
     boolean quiet = services.isQuiet() && !forbidden.disagreesWithDc(now);
     boolean changed = services.takeChanged();
     if (changed) {
-      published = services.published(self::definition);
+      published = services.published(profile::definition);
     }
     if (changed && !dirty) {
       dirty = true;
@@ -124,12 +154,12 @@ public final class Reporter {
     if (reporting || held) {
       return;
     }
-    boolean leaving = self.phase() == NodeContext.Phase.LEAVING;
-    Stored stored = self.documents.get(self.reportKey);
+    boolean leaving = lifecycle.phase() == NodeLifecycle.Phase.LEAVING;
+    Stored stored = documents.get(self.reportKey);
     ReportDocument read = stored == null ? null : stored.as(ReportDocument.class);
     boolean intact =
         read != null
-            && read.incarnation().equals(self.incarnation())
+            && read.incarnation().equals(lifecycle.incarnation())
             && (written == null || written.equals(read));
     boolean asks = leaving && (written == null || !written.leaving());
     boolean due = dirty && (urgent || now.nanos() - dirtySince - wait >= 0);
@@ -139,7 +169,7 @@ public final class Reporter {
     }
     ReportDocument states =
         new ReportDocument(
-            self.incarnation(),
+            lifecycle.incarnation(),
             services.consumed(),
             leaving,
             services.states(),
@@ -160,11 +190,11 @@ public final class Reporter {
     ReportDocument report = states.withLog(log(now));
     wait = Math.min(wait * 2, MAX_WAIT);
     reporting = true;
-    self.out.commit(
+    out.commit(
         List.of(Transaction.write(self.reportKey, stored, report)),
         answer -> {
           reporting = false;
-          if (!report.incarnation().equals(self.incarnation())) {
+          if (!report.incarnation().equals(lifecycle.incarnation())) {
             return;
           }
           if (answer.isCommitted()) {
@@ -177,7 +207,7 @@ public final class Reporter {
   }
 
   private RunLog log(Moment now) {
-    HeldLease lease = self.lease();
+    HeldLease lease = lifecycle.lease();
     int version = lease == null ? Integer.MAX_VALUE : lease.version();
     return services
         .runs()
@@ -197,8 +227,8 @@ public final class Reporter {
         warn(refusal);
       }
     }
-    if (self.isConnected()) {
-      self.waitForRead();
+    if (reads.isConnected()) {
+      reads.waitForRead();
     }
   }
 
@@ -207,38 +237,38 @@ public final class Reporter {
     if (showing) {
       return;
     }
-    Stored stored = self.documents.get(self.memberKey);
+    Stored stored = documents.get(self.memberKey);
     MemberDocument shown = stored == null ? null : stored.as(MemberDocument.class);
     if (stored != null
         && shown != null
-        && shown.incarnation().equals(self.incarnation())
-        && Objects.equals(shown.obstacle(), self.obstacle())
-        && shown.devices().equals(self.devices)
-        && Objects.equals(shown.unguarded(), self.unguarded())
-        && Objects.equals(shown.notice(), self.notice())
-        && shown.leftAlone().equals(self.leftAlone())
+        && shown.incarnation().equals(lifecycle.incarnation())
+        && Objects.equals(shown.obstacle(), profile.obstacle())
+        && shown.devices().equals(profile.devices())
+        && Objects.equals(shown.unguarded(), profile.unguarded())
+        && Objects.equals(shown.notice(), notices.notice())
+        && shown.leftAlone().equals(notices.leftAlone())
         && hasAttributes(shown, now)
         && hasPublished(shown, now)
-        && stored.owner() == self.session()
+        && stored.owner() == reads.session()
         && (burst.goesOn() || names(stored, shown))) {
-      shownIn = self.session();
+      shownIn = reads.session();
       return;
     }
-    if (stored == null && shownIn == self.session()) {
-      self.out.publish(
+    if (stored == null && shownIn == reads.session()) {
+      out.publish(
           new ClusterEvent.DocumentUnreadable(
               self.memberKey.path(), "it was deleted, although its session is alive"));
     }
     shownIn = 0;
     List<Transaction.Step> steps = new ArrayList<>();
-    Stored lease = self.documents.get(self.leaseKey);
-    if (lease == null || self.lease() == null) {
+    Stored lease = documents.get(self.leaseKey);
+    if (lease == null || lifecycle.lease() == null) {
       return;
     }
     if (stored != null && shown != null && isOwn(stored, shown)) {
       steps.add(new Transaction.Set(self.memberKey, stored.version(), saying(shown, now)));
     } else {
-      steps.addAll(CurrentPlan.voidAll(self));
+      steps.addAll(CurrentPlan.voidAll(self, documents));
       if (stored != null) {
         steps.add(new Transaction.Delete(self.memberKey, stored.version()));
       }
@@ -247,19 +277,19 @@ public final class Reporter {
     }
     showing = true;
     shownAtNanos = now.nanos();
-    self.out.commit(
+    out.commit(
         steps,
         answer -> {
           showing = false;
-          if (!answer.isCommitted() && self.isConnected()) {
-            self.waitForRead();
+          if (!answer.isCommitted() && reads.isConnected()) {
+            reads.waitForRead();
           }
         });
   }
 
   /** Returns whether the member document has the current attributes, or they have to wait. */
   private boolean hasAttributes(MemberDocument shown, Moment now) {
-    return shown.attributes().equals(self.attributes.all()) || waits(ATTRIBUTES_WAIT, now);
+    return shown.attributes().equals(profile.attributes().all()) || waits(ATTRIBUTES_WAIT, now);
   }
 
   /** Returns whether the member document has what services have published, or that has to wait. */
@@ -290,7 +320,7 @@ public final class Reporter {
    * in place.
    */
   private boolean isOwn(Stored stored, MemberDocument shown) {
-    return stored.owner() == self.session() && shown.incarnation().equals(self.incarnation());
+    return stored.owner() == reads.session() && shown.incarnation().equals(lifecycle.incarnation());
   }
 
   /** Returns the current member document, with the time at which this incarnation joined. */
@@ -299,7 +329,7 @@ public final class Reporter {
   }
 
   private boolean names(Stored stored, MemberDocument shown) {
-    Compared compared = new Compared(stored.modified(), self.declarations());
+    Compared compared = new Compared(stored.modified(), profile.declarations());
     if (!compared.equals(named) && shown.agents().equals(joining.code())) {
       named = compared;
     }
@@ -307,7 +337,7 @@ public final class Reporter {
   }
 
   private void warn(String warning) {
-    self.out.publish(new ClusterEvent.Warned(self.node(), warning, Warning.Kind.STORE));
+    out.publish(new ClusterEvent.Warned(self.node(), warning, Warning.Kind.STORE));
   }
 
   /** Returns how long a report waits for the operations that are open now. */
@@ -341,12 +371,12 @@ public final class Reporter {
         dirty
             && !reporting
             && !held
-            && self.takesPart()
-            && self.isConnected()
-            && self.hasRead()
-            && !self.isReleasing();
+            && lifecycle.takesPart()
+            && reads.isConnected()
+            && reads.hasRead()
+            && !lifecycle.isReleasing();
     long wake = waits ? dirtySince + wait : Long.MAX_VALUE;
-    return self.takesPart()
+    return lifecycle.takesPart()
         ? WakeTimes.earlier(wake, WakeTimes.earlier(showAtNanos, burst.wakeAtNanos()))
         : wake;
   }

@@ -6,7 +6,10 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.resources.PublishedValues;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
+import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.FencingDocument;
@@ -39,7 +42,10 @@ public final class ServiceDirectory {
           .thenComparing(ActiveInstance::resource)
           .thenComparingInt(ActiveInstance::instance);
 
-  private final NodeContext self;
+  private final ClusterDocuments documents;
+  private final Outbox out;
+  private final ReadState reads;
+  private final NodeLifecycle lifecycle;
   private boolean changed;
 
   /** Whether the last read included the reports of all nodes. */
@@ -47,8 +53,12 @@ public final class ServiceDirectory {
 
   private Effect.Located told = new Effect.Located(List.of());
 
-  public ServiceDirectory(NodeContext self) {
-    this.self = self;
+  public ServiceDirectory(
+      ClusterDocuments documents, Outbox out, ReadState reads, NodeLifecycle lifecycle) {
+    this.documents = documents;
+    this.out = out;
+    this.reads = reads;
+    this.lifecycle = lifecycle;
   }
 
   /** A document was read that may have changed. */
@@ -56,7 +66,7 @@ public final class ServiceDirectory {
     changed |=
         key.kind() == Kind.MEMBER
             || ((key.kind() == Kind.REPORT || key.kind() == Kind.FENCING)
-                && self.documents.wantsAllReports());
+                && reads.wantsAllReports());
   }
 
   /** All documents of an interest were read. */
@@ -67,17 +77,17 @@ public final class ServiceDirectory {
 
   /** The application wants to locate services that have published nothing. */
   public void wanted() {
-    if (!self.interest().reports()) {
-      self.requestRead();
+    if (!reads.interest().reports()) {
+      reads.requestRead();
     }
-    self.documents.wantAllReports();
+    reads.wantAllReports();
     changed = true;
   }
 
   public void advance() {
     Effect.Located news = changed ? look() : null;
     changed = false;
-    boolean followed = self.hasRead();
+    boolean followed = reads.hasRead();
     // A renewal says nothing about documents that have not been read since a gap.
     Long until = followed ? rightEnds() : told.untilNanos();
     if (news != null || followed != told.followed() || !Objects.equals(until, told.untilNanos())) {
@@ -85,19 +95,19 @@ public final class ServiceDirectory {
       told =
           new Effect.Located(
               known.instances(), known.reports(), known.definitions(), followed, until);
-      self.out.add(told);
+      out.add(told);
     }
   }
 
   /** Returns when this node begins to stop its services, or null if it holds no lease. */
   private @Nullable Long rightEnds() {
-    return self.takesPart() && self.lease() != null ? self.beginUntilNanos() : null;
+    return lifecycle.takesPart() && lifecycle.lease() != null ? lifecycle.beginUntilNanos() : null;
   }
 
   /** Returns what the documents say, or null if that has been told. */
   private Effect.@Nullable Located look() {
     List<ActiveInstance> found = new ArrayList<>();
-    for (Stored stored : self.documents.all(Kind.MEMBER)) {
+    for (Stored stored : documents.all(Kind.MEMBER)) {
       MemberDocument member = living(stored);
       if (member != null) {
         member
@@ -107,8 +117,8 @@ public final class ServiceDirectory {
       }
     }
     found.sort(ORDER);
-    if (hasReports && self.documents.wantsAllReports()) {
-      return new Effect.Located(found, reports(), self.effective().definitions());
+    if (hasReports && reads.wantsAllReports()) {
+      return new Effect.Located(found, reports(), documents.effective().definitions());
     }
     return found.equals(told.instances()) ? null : new Effect.Located(found);
   }
@@ -119,7 +129,7 @@ public final class ServiceDirectory {
   private @Nullable MemberDocument living(Stored stored) {
     MemberDocument member = stored.as(MemberDocument.class);
     FencingDocument fencing =
-        self.documents.get(DocumentKey.fencing(stored.key().node()), FencingDocument.class);
+        documents.get(DocumentKey.fencing(stored.key().node()), FencingDocument.class);
     return member == null
             || fencing == null
             || fencing.confirmation(member.incarnation(), FencingDocument.Scope.PROCESS) == null
@@ -130,10 +140,10 @@ public final class ServiceDirectory {
   /** Returns the reports of the members. A report outlives its incarnation. */
   private Map<String, ReportDocument> reports() {
     ImmutableMap.Builder<String, ReportDocument> reports = ImmutableMap.builder();
-    for (Stored stored : self.documents.all(Kind.MEMBER)) {
+    for (Stored stored : documents.all(Kind.MEMBER)) {
       String node = stored.key().node();
       MemberDocument member = living(stored);
-      ReportDocument report = self.documents.get(DocumentKey.report(node), ReportDocument.class);
+      ReportDocument report = documents.get(DocumentKey.report(node), ReportDocument.class);
       if (member != null && report != null && report.incarnation().equals(member.incarnation())) {
         reports.put(node, report);
       }

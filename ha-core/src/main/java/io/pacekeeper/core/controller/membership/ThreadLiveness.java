@@ -4,7 +4,9 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
+import io.pacekeeper.core.controller.state.Outbox;
 import java.time.Duration;
 
 /**
@@ -15,15 +17,19 @@ import java.time.Duration;
  * that hangs does not delay the answer: it has a timeout of its own, and other threads go on.
  */
 final class ThreadLiveness {
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final Outbox out;
+  private final NodeLifecycle lifecycle;
   private long asked;
   private boolean waiting;
   private long sinceNanos;
   private long againNanos;
   private boolean told;
 
-  ThreadLiveness(NodeContext self) {
+  ThreadLiveness(NodeIdentity self, Outbox out, NodeLifecycle lifecycle) {
     this.self = self;
+    this.out = out;
+    this.lifecycle = lifecycle;
   }
 
   /** Asks, unless an answer is still missing. */
@@ -55,9 +61,9 @@ final class ThreadLiveness {
       return;
     }
     send(now);
-    if (!told && self.takesPart()) {
+    if (!told && lifecycle.takesPart()) {
       told = true;
-      self.out.publish(
+      out.publish(
           new ClusterEvent.Warned(
               self.node(),
               "no operation thread has responded for "
@@ -73,7 +79,7 @@ final class ThreadLiveness {
 
   private void send(Moment now) {
     againNanos = now.nanos() + timeout().toNanos();
-    self.out.add(new Effect.AskThreads(asked));
+    out.add(new Effect.AskThreads(asked));
   }
 
   private Duration timeout() {

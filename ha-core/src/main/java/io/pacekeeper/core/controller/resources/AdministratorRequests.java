@@ -5,8 +5,10 @@ import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.AnswersDocument;
 import io.pacekeeper.core.document.AnswersDocument.Answer;
@@ -16,6 +18,7 @@ import io.pacekeeper.core.document.NodeRequest;
 import io.pacekeeper.core.document.RequestsDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.node.Documents;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -45,7 +48,11 @@ public final class AdministratorRequests {
 
   private static final long RETRY = Duration.ofMillis(100).toNanos();
 
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final Documents documents;
+  private final Outbox out;
+  private final ReadState reads;
+  private final NodeLifecycle lifecycle;
   private final LocalResources services;
   private final DocumentKey requestsKey;
   private final DocumentKey answersKey;
@@ -63,8 +70,18 @@ public final class AdministratorRequests {
   private long writeAtNanos;
   private @Nullable String lastRefusal;
 
-  public AdministratorRequests(NodeContext self, LocalResources services) {
+  public AdministratorRequests(
+      NodeIdentity self,
+      Documents documents,
+      Outbox out,
+      ReadState reads,
+      NodeLifecycle lifecycle,
+      LocalResources services) {
     this.self = self;
+    this.documents = documents;
+    this.out = out;
+    this.reads = reads;
+    this.lifecycle = lifecycle;
     this.services = services;
     this.requestsKey = DocumentKey.requests(self.node());
     this.answersKey = DocumentKey.answers(self.node());
@@ -72,11 +89,11 @@ public final class AdministratorRequests {
 
   /** Takes new requests. */
   public void take(Moment now, LocalResources.Conditions given) {
-    RequestsDocument asked = self.documents.get(requestsKey, RequestsDocument.class);
-    if (asked == null || !self.isConnected() || !self.hasRead() || !speaksForNode()) {
+    RequestsDocument asked = documents.get(requestsKey, RequestsDocument.class);
+    if (asked == null || !reads.isConnected() || !reads.hasRead() || !speaksForNode()) {
       return;
     }
-    AnswersDocument answered = self.documents.get(answersKey, AnswersDocument.class);
+    AnswersDocument answered = documents.get(answersKey, AnswersDocument.class);
     Set<String> known = new HashSet<>(open.keySet());
     answers.forEach(answer -> known.add(answer.request()));
     for (NodeRequest request : asked.requests()) {
@@ -95,16 +112,17 @@ public final class AdministratorRequests {
 
   /** Returns whether this JVM is the one that answers for the node. */
   private boolean speaksForNode() {
-    if (self.takesPart()) {
-      return !self.isReleasing();
+    if (lifecycle.takesPart()) {
+      return !lifecycle.isReleasing();
     }
-    Stored stored = self.documents.get(DocumentKey.host(self.node()));
+    Stored stored = documents.get(DocumentKey.host(self.node()));
     HostDocument shown = stored == null ? null : stored.as(HostDocument.class);
     return stored != null
         && shown != null
-        && stored.owner() == self.session()
+        && stored.owner() == reads.session()
         && shown.process().equals(self.process)
-        && (self.phase() == NodeContext.Phase.JOINING || self.phase() == NodeContext.Phase.WAITING);
+        && (lifecycle.phase() == NodeLifecycle.Phase.JOINING
+            || lifecycle.phase() == NodeLifecycle.Phase.WAITING);
   }
 
   private void take(NodeRequest request, Moment now, LocalResources.Conditions given) {
@@ -130,7 +148,7 @@ public final class AdministratorRequests {
                   : manualOperations.run(
                       request.id(), request.argument(), resource, request.by(), now, given);
           case PROVE -> {
-            self.out.add(new Effect.Prove(request.id(), request.argument(), self.process));
+            out.add(new Effect.Prove(request.id(), request.argument(), self.process));
             yield null;
           }
         };
@@ -170,7 +188,7 @@ public final class AdministratorRequests {
                     "it did not finish within " + TIMEOUT.toMinutes() + " minutes",
                     now));
     open.entrySet().removeIf(late);
-    boolean may = self.isConnected() && self.hasRead() && speaksForNode();
+    boolean may = reads.isConnected() && reads.hasRead() && speaksForNode();
     if (!answers.isEmpty() && may && !writing && now.nanos() - writeAtNanos >= 0) {
       write(now);
     }
@@ -182,7 +200,7 @@ public final class AdministratorRequests {
   }
 
   private void write(Moment now) {
-    Stored stored = self.documents.get(answersKey);
+    Stored stored = documents.get(answersKey);
     AnswersDocument before = stored == null ? null : stored.as(AnswersDocument.class);
     answers.removeIf(answer -> isAnswered(answer.request(), before));
     if (answers.isEmpty()) {
@@ -192,7 +210,7 @@ public final class AdministratorRequests {
     List<Answer> all = new ArrayList<>(before == null ? List.of() : before.answers());
     all.addAll(sent);
     writing = true;
-    self.out.commit(
+    out.commit(
         List.of(Transaction.write(answersKey, stored, new AnswersDocument(self.process, all))),
         answer -> {
           writing = false;
@@ -203,8 +221,8 @@ public final class AdministratorRequests {
           } else if (answer.result() == Outbox.Answer.Result.REFUSED) {
             answers.removeAll(sent); // The same would be refused again.
             refused(answer.detail());
-          } else if (self.isConnected()) {
-            self.out.refresh(answersKey);
+          } else if (reads.isConnected()) {
+            out.refresh(answersKey);
           }
         });
   }
@@ -213,7 +231,7 @@ public final class AdministratorRequests {
     String refusal = "its answers to requests of administrators are refused: " + detail;
     if (!refusal.equals(lastRefusal)) {
       lastRefusal = refusal;
-      self.out.publish(new ClusterEvent.Warned(self.node(), refusal, Warning.Kind.STORE));
+      out.publish(new ClusterEvent.Warned(self.node(), refusal, Warning.Kind.STORE));
     }
   }
 
@@ -223,7 +241,7 @@ public final class AdministratorRequests {
     for (long until : open.values()) {
       wake = WakeTimes.earlier(wake, until);
     }
-    boolean waits = self.isConnected() && self.hasRead() && !writing && !answers.isEmpty();
+    boolean waits = reads.isConnected() && reads.hasRead() && !writing && !answers.isEmpty();
     return waits && speaksForNode() ? WakeTimes.earlier(wake, writeAtNanos) : wake;
   }
 }

@@ -4,7 +4,9 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.EffectiveResources;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.ReportDocument.Probe;
@@ -40,8 +42,10 @@ record ExternalDuties(
 
   // The resources are made anew after each change, so the same object says that nothing changed.
   @SuppressWarnings("ReferenceEquality")
-  ExternalDuties updated(NodeContext self) {
-    return self.effective() == effective && self.declarations() == declarations ? this : of(self);
+  ExternalDuties updated(NodeIdentity self, ClusterDocuments documents, NodeProfile profile) {
+    return documents.effective() == effective && profile.declarations() == declarations
+        ? this
+        : of(self, documents, profile);
   }
 
   /** Returns whether the cluster has a resource with an agent that this node does not run. */
@@ -57,14 +61,15 @@ record ExternalDuties(
     return now != null && agent != null && runs(former, agent) ? now : former;
   }
 
-  private static ExternalDuties of(NodeContext self) {
-    ConfigDocument config = self.config();
+  private static ExternalDuties of(
+      NodeIdentity self, ClusterDocuments documents, NodeProfile profile) {
+    ConfigDocument config = documents.config();
     boolean allowed = config == null || config.featureSet() >= FeatureSet.AGENTS;
     boolean everything = self.options.hostAgents();
-    SortedMap<String, ResourceDefinition> all = self.effective().definitions();
+    SortedMap<String, ResourceDefinition> all = documents.effective().definitions();
     SortedMap<String, ResourceDefinition> resources = new TreeMap<>();
     Map<String, Probe> others = new HashMap<>();
-    for (ResourceDefinition own : self.declared.values()) {
+    for (ResourceDefinition own : profile.declared().values()) {
       if (own.agent() != null && !all.containsKey(own.id())) {
         others.put(own.id(), Probe.PENDING);
       }
@@ -74,7 +79,7 @@ record ExternalDuties(
       if (agent == null) {
         continue;
       }
-      ResourceDefinition own = self.declared.get(definition.id());
+      ResourceDefinition own = profile.declared().get(definition.id());
       if (allowed && (own == null ? everything : runs(own, agent))) {
         resources.put(definition.id(), definition);
       } else if (everything) {
@@ -88,8 +93,8 @@ record ExternalDuties(
         resources,
         others,
         resources.isEmpty() ? Map.of() : StopOrder.ranks(all.values()),
-        self.effective(),
-        self.declarations());
+        documents.effective(),
+        profile.declarations());
   }
 
   /**

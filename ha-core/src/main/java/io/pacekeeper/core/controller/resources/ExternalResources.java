@@ -16,7 +16,9 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.FailedProbe.Stop;
 import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Failure;
@@ -75,14 +77,14 @@ public final class ExternalResources {
   }
 
   /** Takes in which resources this node looks after. */
-  public void follow(NodeContext self) {
+  public void follow(NodeIdentity self, ClusterDocuments documents, NodeProfile profile) {
     ExternalDuties before = duties;
-    duties = duties.updated(self);
+    duties = duties.updated(self, documents, profile);
     keepProbing(before);
     wakeAtNanos = Long.MAX_VALUE;
     table.stopRanks = duties.stopRanks();
     if (!duties.resources().isEmpty()) {
-      table.members = self.documents.all(DocumentKey.Kind.MEMBER).size();
+      table.members = documents.all(DocumentKey.Kind.MEMBER).size();
     }
     summarize();
   }

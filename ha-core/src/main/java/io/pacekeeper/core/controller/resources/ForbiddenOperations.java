@@ -5,7 +5,10 @@ import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.Prohibitions;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
@@ -26,7 +29,10 @@ public final class ForbiddenOperations {
   /** Two drops within this time mean that the DC orders what this node takes for forbidden. */
   private static final long DISAGREEMENT = Duration.ofSeconds(2).toNanos();
 
-  private final NodeContext self;
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final Outbox out;
+  private final ReadState reads;
   private final LocalResourceTable table;
   private final DocumentKey settingsKey;
 
@@ -64,8 +70,16 @@ public final class ForbiddenOperations {
     }
   }
 
-  public ForbiddenOperations(NodeContext self, LocalResources services) {
+  public ForbiddenOperations(
+      NodeIdentity self,
+      ClusterDocuments documents,
+      Outbox out,
+      ReadState reads,
+      LocalResources services) {
     this.self = self;
+    this.documents = documents;
+    this.out = out;
+    this.reads = reads;
     this.table = services.table;
     this.settingsKey = DocumentKey.node(self.node());
   }
@@ -84,9 +98,9 @@ public final class ForbiddenOperations {
       table.changed();
       droppedAgain = isRecent(droppedAtNanos, now);
       droppedAtNanos = now.nanos();
-      if (droppedAgain && self.isConnected()) {
+      if (droppedAgain && reads.isConnected()) {
         // This node may have missed the end of the prohibition.
-        self.out.add(
+        out.add(
             new Effect.Refresh(Set.of(DocumentKey.CONFIG, DocumentKey.DIRECTIVES, settingsKey)));
       }
     }
@@ -118,7 +132,7 @@ public final class ForbiddenOperations {
   }
 
   private void update(Moment now) {
-    Stored stored = self.documents.get(settingsKey);
+    Stored stored = documents.get(settingsKey);
     NodeDocument readable = stored == null ? NodeDocument.EMPTY : stored.as(NodeDocument.class);
     settings = readable == null ? settings : readable;
     read =
@@ -126,7 +140,7 @@ public final class ForbiddenOperations {
             version(DocumentKey.CONFIG, read.config()),
             version(DocumentKey.DIRECTIVES, read.directives()),
             version(settingsKey, read.settings()));
-    if (read.directives() == 0 && self.documents.has(DocumentKey.DIRECTIVES)) {
+    if (read.directives() == 0 && documents.has(DocumentKey.DIRECTIVES)) {
       // They were never readable here. The DC may still know them, so its orders hold.
       basis = null;
       prohibitions = Prohibitions.NONE;
@@ -134,8 +148,8 @@ public final class ForbiddenOperations {
     }
     Basis current =
         new Basis(
-            self.effective(),
-            self.documents.get(self.memberKey, MemberDocument.class),
+            documents.effective(),
+            documents.get(self.memberKey, MemberDocument.class),
             settings,
             settings.isStandby(now.wall()),
             settings.isMaintenance(now.wall()));
@@ -147,7 +161,7 @@ public final class ForbiddenOperations {
   }
 
   private long version(DocumentKey key, long lastReadable) {
-    Stored stored = self.documents.get(key);
+    Stored stored = documents.get(key);
     return stored == null ? 0 : stored.problem() == null ? stored.modified() : lastReadable;
   }
 
@@ -163,7 +177,7 @@ public final class ForbiddenOperations {
       confirming = read;
       for (long operation : table.runningOperations()) {
         notBegun.add(operation);
-        self.out.add(new Effect.AskBegun(operation));
+        out.add(new Effect.AskBegun(operation));
       }
     }
     Confirmed next = confirming;

@@ -2,7 +2,8 @@ package io.pacekeeper.core.controller.resources;
 
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.EffectiveResources;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.document.OrderedAction.After;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Frees what a node keeps of resources that neither it nor the cluster declares any more. */
 public final class RemovedResources {
-  private final NodeContext self;
+  private final ClusterDocuments documents;
+  private final NodeProfile profile;
   private final LocalResources services;
   private final LocalResourceTable table;
 
@@ -20,22 +22,24 @@ public final class RemovedResources {
   private @Nullable EffectiveResources seen;
   private long declarations;
 
-  public RemovedResources(NodeContext self, LocalResources services) {
-    this.self = self;
+  public RemovedResources(
+      ClusterDocuments documents, NodeProfile profile, LocalResources services) {
+    this.documents = documents;
+    this.profile = profile;
     this.services = services;
     this.table = services.table;
   }
 
   @SuppressWarnings("ReferenceEquality") // Comparing all definitions would take too long.
   public void advance() {
-    EffectiveResources effective = self.effective();
-    if (effective != seen || declarations != self.declarations()) {
+    EffectiveResources effective = documents.effective();
+    if (effective != seen || declarations != profile.declarations()) {
       seen = effective;
-      declarations = self.declarations();
+      declarations = profile.declarations();
       removed.clear();
       for (LocalResource service : table.services.values()) {
         if (!effective.definitions().containsKey(service.resource)
-            && !self.declared.containsKey(service.resource)) {
+            && !profile.declared().containsKey(service.resource)) {
           removed.add(service);
         }
       }

@@ -1,10 +1,12 @@
 package io.pacekeeper.core.controller.resources;
 
 import io.pacekeeper.core.controller.resources.LocalResources.End;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.node.Documents;
 import io.pacekeeper.core.node.OpenRuns;
 import io.pacekeeper.core.runs.RunLog;
 import io.pacekeeper.core.runs.RunLog.LeaseStop;
@@ -37,23 +39,23 @@ public final class RunRecorder {
   }
 
   /** Takes over the log of another JVM of this node, whose report is about to be replaced. */
-  public void join(NodeContext self, Instant now) {
-    ReportDocument former = self.documents.get(self.reportKey, ReportDocument.class);
-    if (former != null && self.lived.contains(former.incarnation())) {
+  public void join(NodeIdentity self, Documents documents, NodeLifecycle lifecycle, Instant now) {
+    ReportDocument former = documents.get(self.reportKey, ReportDocument.class);
+    if (former != null && lifecycle.hasLived(former.incarnation())) {
       return;
     }
-    RunLog log = OpenRuns.close(self.documents, node, true, now);
+    RunLog log = OpenRuns.close(documents, node, true, now);
     if (log != null) {
       set(log.bounded());
-    } else if (self.documents.has(self.reportKey) || hasLostItsReport(self)) {
+    } else if (documents.has(self.reportKey) || hasLostItsReport(self, documents)) {
       completeFrom = now;
     }
   }
 
   /** The report of a node that was forgotten is gone, too, but the history has its log. */
-  private static boolean hasLostItsReport(NodeContext self) {
-    LeaseDocument lease = self.documents.get(self.leaseKey, LeaseDocument.class);
-    return self.documents.has(self.leaseKey)
+  private static boolean hasLostItsReport(NodeIdentity self, Documents documents) {
+    LeaseDocument lease = documents.get(self.leaseKey, LeaseDocument.class);
+    return documents.has(self.leaseKey)
         && (lease == null || lease.host() != LeaseDocument.Host.OFF);
   }
 

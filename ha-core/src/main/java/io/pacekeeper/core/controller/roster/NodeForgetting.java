@@ -4,7 +4,7 @@ import com.google.common.collect.Lists;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.state.NodeContext;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -65,7 +65,7 @@ public final class NodeForgetting {
   /** When this DC first saw that a lease was over, and the transaction that had ended it. */
   private record Noticed(long modified, Moment at) {}
 
-  private final NodeContext self;
+  private final ClusterDocuments documents;
   private final FormerLeases formerLeases = new FormerLeases();
   private final Map<String, Noticed> noticed = new HashMap<>();
   private long wakeAtNanos = Long.MAX_VALUE;
@@ -78,20 +78,20 @@ public final class NodeForgetting {
 
   private long retryAtNanos;
 
-  public NodeForgetting(NodeContext self) {
-    this.self = self;
+  public NodeForgetting(ClusterDocuments documents) {
+    this.documents = documents;
   }
 
   /** Returns what is to be forgotten now, given the nodes that the cluster lists. */
   public Forgotten advance(SortedMap<String, NodeFacts> nodes, Moment now) {
     Forgotten forgotten = nodesToForget(nodes, now);
-    ConfigDocument config = self.config();
+    ConfigDocument config = documents.config();
     if (!forgotten.steps().isEmpty()
         || config == null
         || config.featureSet() < FeatureSet.DELETED_LEASES) {
       return forgotten;
     }
-    List<Transaction.Step> steps = formerLeases.deletions(self.documents, nodes.keySet(), now);
+    List<Transaction.Step> steps = formerLeases.deletions(documents, nodes.keySet(), now);
     wakeAtNanos = WakeTimes.earlier(wakeAtNanos, formerLeases.wakeAtNanos());
     // If the same is left to do, it has failed. To repeat it at once would keep the DC from
     // resting.
@@ -107,7 +107,7 @@ public final class NodeForgetting {
   private Forgotten nodesToForget(SortedMap<String, NodeFacts> nodes, Moment now) {
     wakeAtNanos = Long.MAX_VALUE;
     List<KnownNode> absent = absent(nodes, now);
-    ConfigDocument config = self.documents.get(DocumentKey.CONFIG, ConfigDocument.class);
+    ConfigDocument config = documents.get(DocumentKey.CONFIG, ConfigDocument.class);
     if (config == null
         || config.featureSet() < FeatureSet.UNATTENDED
         || config.nodes() != null
@@ -115,12 +115,12 @@ public final class NodeForgetting {
         || absent.stream().filter(node -> hasWaited(node, SHORT_TIMEOUT, now)).count() == 0) {
       return Forgotten.NOBODY;
     }
-    Set<String> named = NamedNodes.of(self.documents, config, self.directives(), now.wall());
+    Set<String> named = NamedNodes.of(documents, config, documents.directives(), now.wall());
     List<KnownNode> held = absent.stream().filter(node -> named.contains(node.name())).toList();
     absent.removeIf(node -> named.contains(node.name()));
     List<KnownNode> known =
         nodes.keySet().stream()
-            .map(name -> KnownNode.of(self.documents, name))
+            .map(name -> KnownNode.of(documents, name))
             .filter(Objects::nonNull)
             .toList();
     List<Object> basis = basis(absent, known);
@@ -129,7 +129,7 @@ public final class NodeForgetting {
     }
     Set<String> missed = MissedNodes.of(config, absent, known);
     Replacements newcomers =
-        new Replacements(self.documents, known, node -> node.end(noticed(node).wall()));
+        new Replacements(documents, known, node -> node.end(noticed(node).wall()));
     Map<String, String> replacements = newcomers.of(absent, missed);
     Forgotten forgotten = new Forgotten(new ArrayList<>(), new TreeMap<>());
     List<KnownNode> waiting =
@@ -160,7 +160,7 @@ public final class NodeForgetting {
     if (!forgotten.steps().isEmpty()) {
       // An administrator may be naming one of them just now.
       for (DocumentKey key : List.of(DocumentKey.CONFIG, DocumentKey.DIRECTIVES)) {
-        Stored stored = self.documents.get(key);
+        Stored stored = documents.get(key);
         if (stored != null) {
           forgotten.steps().add(new Transaction.Check(key, stored.version()));
         }
@@ -179,13 +179,13 @@ public final class NodeForgetting {
   }
 
   private long modified(DocumentKey key) {
-    Stored stored = self.documents.get(key);
+    Stored stored = documents.get(key);
     return stored == null ? -1 : stored.modified();
   }
 
   private boolean isAdministratorAtWork() {
-    Stored directives = self.documents.get(DocumentKey.DIRECTIVES);
-    return self.effective().options().maintenanceMode()
+    Stored directives = documents.get(DocumentKey.DIRECTIVES);
+    return documents.effective().options().maintenanceMode()
         || (directives != null && directives.document() == null);
   }
 
@@ -194,11 +194,11 @@ public final class NodeForgetting {
     Set<String> names = new TreeSet<>(nodes.keySet());
     // A late write may have brought back a document of a node that is forgotten.
     for (Kind kind : List.of(Kind.DECLARED, Kind.FENCING)) {
-      self.documents.all(kind).forEach(stored -> names.add(stored.key().node()));
+      documents.all(kind).forEach(stored -> names.add(stored.key().node()));
     }
     List<KnownNode> absent = new ArrayList<>();
     for (String name : names) {
-      KnownNode node = KnownNode.of(self.documents, name);
+      KnownNode node = KnownNode.of(documents, name);
       if (node != null && node.lease().state().isOver() && isSettled(name, nodes.get(name), now)) {
         long modified = node.stored().modified();
         noticed.merge(
@@ -213,18 +213,18 @@ public final class NodeForgetting {
 
   /** Returns whether nothing may run on a node's host, and nobody waits for anything there. */
   private boolean isSettled(String name, @Nullable NodeFacts facts, Moment now) {
-    Stored stored = self.documents.get(DocumentKey.fencing(name));
+    Stored stored = documents.get(DocumentKey.fencing(name));
     FencingDocument fencing = stored == null ? null : stored.as(FencingDocument.class);
     return (facts == null
             || (facts.membership() == Membership.OFFLINE
                 && facts.resources().values().stream().noneMatch(one -> isLocked(one, now))))
         && (fencing == null || fencing.request() == null)
-        && !self.documents.has(DocumentKey.member(name))
-        && !self.documents.has(DocumentKey.host(name));
+        && !documents.has(DocumentKey.member(name))
+        && !documents.has(DocumentKey.host(name));
   }
 
   private boolean isLocked(ResourceState state, Moment now) {
-    TransitionOptions options = self.effective().options().transition();
+    TransitionOptions options = documents.effective().options().transition();
     Instant since = state.lockedSince();
     Duration limit = options.shutdownLockLimit();
     return since != null
@@ -249,12 +249,12 @@ public final class NodeForgetting {
     // This fails if the node has joined again.
     forgotten.steps().add(new Transaction.Set(node.stored().key(), node.stored().version(), lease));
     for (Kind kind : Kind.TRACES) {
-      Stored trace = self.documents.get(new DocumentKey(kind, name));
+      Stored trace = documents.get(new DocumentKey(kind, name));
       if (trace != null) {
         forgotten.steps().add(new Transaction.Delete(trace.key(), trace.version()));
       }
     }
-    if (self.documents.has(DocumentKey.report(name))) {
+    if (documents.has(DocumentKey.report(name))) {
       forgotten.notes().put(name, name + " is forgotten, because " + why);
     }
   }

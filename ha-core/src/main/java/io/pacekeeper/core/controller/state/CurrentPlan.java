@@ -5,6 +5,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.node.Documents;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,21 +13,22 @@ import org.jspecify.annotations.Nullable;
 /** A succession plan that is not known to be void. The store has the last word. */
 public record CurrentPlan(Stored stored, PlanDocument plan) {
   /** Returns the plan for the end of an incarnation, or null if it has none. */
-  public static @Nullable CurrentPlan of(NodeContext self, String node, String incarnation) {
-    Stored stored = self.documents.get(DocumentKey.plan(node));
+  public static @Nullable CurrentPlan of(
+      ClusterDocuments documents, ReadState reads, String node, String incarnation) {
+    Stored stored = documents.get(DocumentKey.plan(node));
     if (stored == null
         || !(stored.document() instanceof PlanDocument plan)
-        || !plan.isFor(incarnation, self.wall())) {
+        || !plan.isFor(incarnation, documents.wall())) {
       return null;
     }
     for (Map.Entry<DocumentKey, Integer> version : plan.basis().entrySet()) {
-      Stored read = self.documents.get(version.getKey());
+      Stored read = documents.get(version.getKey());
       // Versions begin again in a document that was deleted and created.
       boolean same =
           read != null
               && read.version() == version.getValue()
               && read.modified() < stored.modified();
-      if (!same && self.interest().includes(version.getKey())) {
+      if (!same && reads.interest().includes(version.getKey())) {
         return null;
       }
     }
@@ -38,8 +40,8 @@ public record CurrentPlan(Stored stored, PlanDocument plan) {
    * document again. That document begins with version 0 each time, so no plan would notice it. All
    * plans also compare the node's report, and these steps write that again as it is.
    */
-  public static List<Transaction.Step> voidAll(NodeContext self) {
-    Stored report = self.documents.get(self.reportKey);
+  public static List<Transaction.Step> voidAll(NodeIdentity self, Documents documents) {
+    Stored report = documents.get(self.reportKey);
     Document content = report == null ? null : report.document();
     // A report that is missing or unreadable has voided them already.
     return content == null

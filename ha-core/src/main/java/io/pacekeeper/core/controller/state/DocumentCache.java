@@ -35,16 +35,6 @@ public final class DocumentCache implements Documents {
 
   private final NavigableMap<DocumentKey, Entry> entries = new TreeMap<>();
   private long clock;
-  private boolean allReports;
-
-  /** Returns whether the reports of all nodes are wanted, also while this node is no candidate. */
-  public boolean wantsAllReports() {
-    return allReports;
-  }
-
-  public void wantAllReports() {
-    allReports = true;
-  }
 
   /** Takes in a document as it was read, and returns what is new. */
   public News put(Stored stored) {
@@ -121,8 +111,7 @@ public final class DocumentCache implements Documents {
     return result;
   }
 
-  /** Returns the documents as they are now, whatever is read later. */
-  public Documents copy() {
+  Documents copy() {
     DocumentCache copy = new DocumentCache();
     copy.entries.putAll(entries);
     return copy;

@@ -1,6 +1,6 @@
 /**
- * What all parts of a node's controller share: the node's own state, the documents it has read, and
- * the effects that it asks for. It knows none of the other parts.
+ * The state that the parts of a controller share, one class for each job. A part takes only those
+ * that it needs. This package knows none of the parts.
  */
 @NullMarked
 @ToolApi

@@ -1,0 +1,66 @@
+package io.pacekeeper.core.controller.dc;
+
+import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.lease.LeaseObservation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Ends the leases of nodes that do not renew them. */
+final class Revocations {
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final LeaseObservations observations;
+  private final NodeTracker tracker;
+  private final MembershipAnnouncer announcer;
+
+  Revocations(
+      NodeIdentity self,
+      ClusterDocuments documents,
+      LeaseObservations observations,
+      NodeTracker tracker,
+      MembershipAnnouncer announcer) {
+    this.self = self;
+    this.documents = documents;
+    this.observations = observations;
+    this.tracker = tracker;
+    this.announcer = announcer;
+  }
+
+  /**
+   * Revokes leases that have not been renewed for long enough, and creates a substitute for leases
+   * that are missing, so that they can expire.
+   */
+  FencingCoordinator.Outcome revoke(SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
+    List<Transaction.Step> steps = new ArrayList<>();
+    List<ClusterEvent> events = new ArrayList<>();
+    nodes.replaceAll(
+        (node, entry) -> {
+          LeaseObservation seen = observations.get(node);
+          boolean observed = !entry.reading().ended() && !node.equals(self.node());
+          if (observed && seen != null && seen.isVacant(now.nanos())) {
+            steps.add(new Transaction.Create(DocumentKey.lease(node), seen.substitute()));
+          }
+          if (!entry.lapsed()) {
+            return entry;
+          }
+          LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
+          if (!documents.expiryProvesDeath(lease)) {
+            announcer.lapsed(node, entry);
+            return entry.unclean();
+          }
+          steps.addAll(Election.revocation(self, documents, node, now));
+          String incarnation = entry.incarnation() == null ? "unknown" : entry.incarnation();
+          events.add(new ClusterEvent.NodeFenced(node, incarnation, "its lease, which ended"));
+          return tracker.revoked(node, entry);
+        });
+    return new FencingCoordinator.Outcome(steps, List.of(), events, new TreeMap<>());
+  }
+}

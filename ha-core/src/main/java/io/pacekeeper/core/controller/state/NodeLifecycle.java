@@ -1,0 +1,147 @@
+package io.pacekeeper.core.controller.state;
+
+import io.pacekeeper.core.controller.ControllerOptions;
+import io.pacekeeper.core.controller.LeaseOptions;
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.lease.HeldLease;
+import io.pacekeeper.core.node.Documents;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Where this node is between joining and leaving, and what its lease allows it to do. */
+public final class NodeLifecycle {
+  /** Where a node is between joining and leaving. */
+  public enum Phase {
+    /** It is joining. */
+    JOINING,
+    /** It waits until an administrator lets it join. */
+    WAITING,
+    /** It takes part. */
+    JOINED,
+    /** It is leaving: its resources are moved away or stopped. */
+    LEAVING,
+    /** It has lost its lease. It stops its resources, and then joins again as a new incarnation. */
+    LOST,
+    /** It has left for good. */
+    FINISHED
+  }
+
+  private final ControllerOptions options;
+  private final Documents documents;
+  private final ReadState reads;
+  private final Set<String> lived = new HashSet<>();
+  private Phase phase = Phase.JOINING;
+  private String incarnation;
+  private @Nullable HeldLease lease;
+  private long joinedNanos;
+  private boolean releasing;
+  private @Nullable String leaveReason;
+
+  public NodeLifecycle(NodeIdentity self, Documents documents, ReadState reads) {
+    this.options = self.options;
+    this.documents = documents;
+    this.reads = reads;
+    this.incarnation = self.process;
+  }
+
+  /** Returns whether an incarnation was of this JVM, is over, and has nothing active any more. */
+  public boolean hasLived(String former) {
+    return lived.contains(former);
+  }
+
+  public Phase phase() {
+    return phase;
+  }
+
+  public void enter(Phase next) {
+    phase = next;
+  }
+
+  /**
+   * Returns the id of the node's current stay in the cluster: each time it joins it has another.
+   */
+  public String incarnation() {
+    return incarnation;
+  }
+
+  /** Begins a new incarnation; nothing of the last one may be active any more. */
+  public void beginIncarnation() {
+    lived.add(incarnation);
+    incarnation = options.incarnations().get();
+  }
+
+  public @Nullable HeldLease lease() {
+    return lease;
+  }
+
+  public void setLease(@Nullable HeldLease held) {
+    lease = held;
+  }
+
+  /** Returns when this incarnation joined. */
+  public long joinedNanos() {
+    return joinedNanos;
+  }
+
+  public void setJoinedNanos(long nanos) {
+    joinedNanos = nanos;
+  }
+
+  /** Returns whether the lease is being released or has been: nothing may be started any more. */
+  public boolean isReleasing() {
+    return releasing;
+  }
+
+  public void setReleasing(boolean releases) {
+    releasing = releases;
+  }
+
+  /** Returns why the application wants the node to leave, or null if it does not. */
+  public @Nullable String leaveReason() {
+    return leaveReason;
+  }
+
+  public void setLeaveReason(String reason) {
+    leaveReason = reason;
+  }
+
+  public boolean takesPart() {
+    return phase == Phase.JOINED || phase == Phase.LEAVING;
+  }
+
+  /** Returns whether the term names this incarnation. */
+  public boolean isDc() {
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
+    return term != null && term.incarnation().equals(incarnation);
+  }
+
+  /**
+   * Returns until when operations may begin: the end of the lease minus the time that stopping may
+   * take.
+   */
+  public long beginUntilNanos() {
+    HeldLease held = lease;
+    if (held == null) {
+      throw new IllegalStateException("no lease is held");
+    }
+    LeaseOptions terms = options.lease();
+    return held.untilNanos() - terms.stopBudget().toNanos() - terms.killBudget().toNanos();
+  }
+
+  /** Returns whether the lease allows this node to start operations and to decide. */
+  private boolean hasLease(Moment now) {
+    HeldLease held = lease;
+    return held != null && !held.lost() && now.nanos() - beginUntilNanos() < 0;
+  }
+
+  /**
+   * Returns whether this node may act on what it has read: it takes part, is connected, and has a
+   * lease.
+   */
+  public boolean mayAct(Moment now) {
+    return takesPart() && reads.isConnected() && reads.hasRead() && !releasing && hasLease(now);
+  }
+}
