@@ -16,9 +16,9 @@
   <properties>
     <module.name>io.pacekeeper.simulator</module.name>
     <skipTests>${skip.simulation}</skipTests>
+    <module.program>true</module.program>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.source.skip>true</maven.source.skip>
-    <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
   <dependencies>
