@@ -6,10 +6,13 @@ import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.admin.Claimable;
+import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.admin.SetProperties;
 import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.NodeOptions;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterHistory;
 import io.pacekeeper.core.status.ClusterView;
@@ -30,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -234,14 +238,31 @@ final class Life {
     model.changed();
   }
 
-  void disable(String id, boolean wanted) {
-    note((wanted ? "disable " : "enable ") + id);
-    administer(SimulatedAdministrator.claim(Claimable.DISABLED, id, wanted));
-    if (wanted) {
-      model.disabled.add(id);
+  /** Disables a resource by a claim, or by its target role in the configuration. */
+  void disable(String id, boolean byTargetRole) {
+    note("disable " + id + (byTargetRole ? " by its target role" : ""));
+    if (byTargetRole) {
+      override(Map.of(id, new TreeMap<>(Map.of("target-role", "Stopped"))));
     } else {
-      model.disabled.remove(id);
+      administer(SimulatedAdministrator.claim(Claimable.DISABLED, id, true));
     }
+    model.disabled.add(id);
+  }
+
+  void enable(String id) {
+    note("enable " + id);
+    if (ClusterLookup.config(view()).overrides().containsKey(id)) {
+      override(Map.of());
+    } else {
+      administer(SimulatedAdministrator.claim(Claimable.DISABLED, id, false));
+    }
+    model.disabled.remove(id);
+  }
+
+  /** Stands in for {@code pk resource meta}, which has no verb. */
+  private void override(Map<String, SortedMap<String, String>> overrides) {
+    ConfigDocument config = ClusterLookup.config(view());
+    cluster.store().write(DocumentKey.CONFIG, config.withOverrides(new TreeMap<>(overrides)));
   }
 
   void maintenance(boolean wanted) {

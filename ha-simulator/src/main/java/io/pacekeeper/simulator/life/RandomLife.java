@@ -362,9 +362,9 @@ final class RandomLife {
     String id = random.pick(model.node(random.pick(living())).release.definitions()).id();
     life.tell("an administrator");
     if (model.disabled.isEmpty()) {
-      life.disable(id, true);
+      life.disable(id, random.chance(0.5));
     } else {
-      life.disable(model.disabled.iterator().next(), false);
+      life.enable(model.disabled.iterator().next());
     }
     return true;
   }
