@@ -3,7 +3,7 @@ package io.pacekeeper.runtime;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.controller.dc.DecisionRequests;
+import io.pacekeeper.core.controller.state.DecisionRequests;
 import io.pacekeeper.core.scheduler.Transition;
 import io.pacekeeper.runtime.thread.Persistent;
 import java.time.Duration;

@@ -45,7 +45,7 @@ class ThreadsTest {
       OperationThreads     -operation-             FullHeapTest             everyThreadGoesOnOrEndsTheNode
       LeaseGuard           -halt                   ThreadFailureTest        theJvmIsHaltedWithoutAThreadThatSaysWhy
       DecisionThread       -decisions              ThreadFailureTest        aDcWithoutAThreadForItsDecisionsStillDecides
-      DecisionThread       -planning               DecisionThreadTest       aPlanWhoseThreadIsMissingOrDies
+      -                    -planning               DecisionThreadTest       aPlanWhoseThreadIsMissingOrDies
       WarmupThread         -warmup                 ThreadFailureTest        aNodeRunsItsServicesWithoutAWarmUp
       RuntimeNode          -close                  ThreadFailureTest        aNodeClosesWithoutAThreadForThat
       RuntimeNode          -shutdown               ShutdownTest             aJvmThatShutsDownWithoutThreads

@@ -3,7 +3,7 @@ package io.pacekeeper.testkit.simulation;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.controller.dc.DecisionRequests;
+import io.pacekeeper.core.controller.state.DecisionRequests;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.Transition;
 import io.pacekeeper.testkit.time.Timeline;

@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.dc;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.DecisionRequests;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.controller.state.ReadState;

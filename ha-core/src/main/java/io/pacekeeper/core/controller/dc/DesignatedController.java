@@ -10,6 +10,7 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.decisionIndex.NodeForgetting;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.DecisionRequests;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.controller.state.NodeProfile;

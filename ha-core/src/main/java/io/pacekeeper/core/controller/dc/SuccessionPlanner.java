@@ -6,6 +6,7 @@ import io.pacekeeper.core.cib.SchedulerInput;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.DecisionRequests;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.DocumentKey;

@@ -5,7 +5,7 @@ import com.google.common.collect.Interners;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.dc.DecisionRequests;
+import io.pacekeeper.core.controller.state.DecisionRequests;
 import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;

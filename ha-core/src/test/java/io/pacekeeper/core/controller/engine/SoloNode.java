@@ -9,7 +9,7 @@ import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.core.controller.TimingOptions;
-import io.pacekeeper.core.controller.dc.DecisionRequests;
+import io.pacekeeper.core.controller.state.DecisionRequests;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.Document;

@@ -14,7 +14,7 @@ import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.core.controller.TimingOptions;
-import io.pacekeeper.core.controller.dc.DecisionRequests;
+import io.pacekeeper.core.controller.state.DecisionRequests;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;

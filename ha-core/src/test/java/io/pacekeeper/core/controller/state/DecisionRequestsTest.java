@@ -1,4 +1,4 @@
-package io.pacekeeper.core.controller.dc;
+package io.pacekeeper.core.controller.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,8 +7,6 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.state.DocumentCache;
-import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.scheduler.Transition;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.pacekeeper.core.controller.dc;
+package io.pacekeeper.core.controller.state;
 
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.core.cib.Cib;
@@ -6,7 +6,6 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.scheduler.Transition;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +47,7 @@ public final class DecisionRequests {
    * Returns the decision about a cluster at a time, if it is known. Otherwise returns null, and
    * asks for it unless a decision is under way. A failure is returned once, and then tried again.
    */
-  Input.@Nullable Decided get(Cib cib, Instant at, Moment now) {
+  public Input.@Nullable Decided get(Cib cib, Instant at, Moment now) {
     Input.Decided known = last;
     if (known != null && holdsAt(known, at) && known.request().cib().equals(cib)) {
       last = known.transition() == null ? null : known;
@@ -78,20 +77,20 @@ public final class DecisionRequests {
     return true;
   }
 
-  boolean isUnderWay() {
+  public boolean isUnderWay() {
     return underWay != null;
   }
 
   /** Returns whether a decision is under way and not late yet. */
-  boolean isAwaited(Moment now) {
+  public boolean isAwaited(Moment now) {
     return underWay != null && now.nanos() - lateAtNanos < 0;
   }
 
-  long lateAtNanos() {
+  public long lateAtNanos() {
     return lateAtNanos;
   }
 
-  String whyLate() {
+  public String whyLate() {
     return "the decision takes longer than %s, as long as the lease allows: use a longer lease, or fewer constraints"
         .formatted(Durations.format(timeout));
   }
