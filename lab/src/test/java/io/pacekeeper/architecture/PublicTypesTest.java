@@ -45,6 +45,9 @@ class PublicTypesTest {
           "io.pacekeeper.testkit.ScriptedFencingDevice",
           "io.pacekeeper.zookeeper.ZooKeeperNode");
 
+  /** Shared with other modules. In a package of their own, they would make a cycle. */
+  private static final Set<String> INTERNAL_TYPES = Set.of("io.pacekeeper.api.fencing.FenceCall");
+
   private static final Set<String> NOT_PUBLISHED =
       Set.of("io.pacekeeper.benchmarks", "io.pacekeeper.examples", "io.pacekeeper.lab");
 
@@ -57,7 +60,8 @@ class PublicTypesTest {
   }
 
   static boolean isForApplications(JavaClass type) {
-    return PACKAGES_FOR_APPLICATIONS.contains(type.getPackageName())
+    return (PACKAGES_FOR_APPLICATIONS.contains(type.getPackageName())
+            && !INTERNAL_TYPES.contains(type.getName()))
         || TYPES_FOR_APPLICATIONS.contains(type.getName());
   }
 
