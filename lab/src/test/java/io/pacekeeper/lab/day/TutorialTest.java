@@ -39,10 +39,6 @@ class TutorialTest {
   private static final Pattern ONLY_SHOWS =
       Pattern.compile("(cat|tail|pk status|pk resource explain)\\b.*");
 
-  /** If the ledger's stop takes about 100 ms, the DC restarts its dependent a second time. */
-  private static final String NEEDLESS_RESTART =
-      "node2: invoices stopped\nnode2: invoices started\n";
-
   @Test
   void thePageShowsEveryFileOfTheExampleAsItIsCompiled() throws IOException {
     Map<String, String> compiled = new TreeMap<>();
@@ -108,9 +104,7 @@ class TutorialTest {
             .collect(joining());
     String printed =
         Varying.replaced(result.output()).stream().map(line -> line + "\n").collect(joining());
-    assertThat(printed.replace(NEEDLESS_RESTART, ""))
-        .as("line %s: %s", step.line(), step.command())
-        .matches(shown);
+    assertThat(printed).as("line %s: %s", step.line(), step.command()).matches(shown);
   }
 
   private static void killWhatWasStarted(Path folder) throws IOException {

@@ -35,6 +35,8 @@ import java.util.SortedMap;
  *       cannot stop that one first.
  *   <li>After an outage of the store, a resource waits until the nodes that run its prerequisites
  *       have reported again. They may have stopped them meanwhile.
+ *   <li>A restart that is under way is not ordered again. The scheduler counts a dependent that
+ *       waits for its start as started, and would stop it once more.
  * </ul>
  */
 final class DelayedActions {
@@ -105,6 +107,12 @@ final class DelayedActions {
         .filter(action -> undoes(action, relied))
         .forEach(action -> delayed.add(action.id()));
     OrderPlanner hasty = planner();
+    // Any other new action could be a reason for another restart.
+    List<ResourceAction> news = actions.stream().filter(one -> !hasty.wasOrdered(one)).toList();
+    if (!news.isEmpty() && news.stream().allMatch(one -> isRepeatedStop(one, hasty))) {
+      news.forEach(stop -> delayed.add(stop.id()));
+      return planner();
+    }
     List<String> behindHalt = behindHalt();
     List<String> dependents = unstoppable(hasty);
     dependents.addAll(behindHalt);
@@ -147,6 +155,12 @@ final class DelayedActions {
     if (state.phase().isPossiblyActive()) {
       places.put(InstanceName.resource(name), new Place(node, entry, name, state));
     }
+  }
+
+  private boolean isRepeatedStop(ResourceAction action, OrderPlanner orders) {
+    return action.operation() == Operation.STOP
+        && action.node().equals(transition.assignment().get(action.resource()))
+        && orders.startIsWaiting(action.node(), action.resource());
   }
 
   /** Delays a start if only stale reports say that what it needs is there. */

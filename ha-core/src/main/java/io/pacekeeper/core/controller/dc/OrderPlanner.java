@@ -147,6 +147,29 @@ final class OrderPlanner {
     return here.containsKey(action.id());
   }
 
+  /** Returns whether an action is in earlier orders, and is still to be done. */
+  boolean wasOrdered(ResourceAction action) {
+    NodeTracker.Entry entry = nodes.get(action.node());
+    return entry != null && known(action, entry) != null;
+  }
+
+  /** Returns whether a node reports that a start still waits for another start or a promotion. */
+  boolean startIsWaiting(String node, String resource) {
+    NodeTracker.Entry entry = nodes.get(node);
+    if (entry == null || !entry.consumed()) {
+      return false;
+    }
+    OrderedAction start = ordered(node, entry.orders(), Operation.START, resource);
+    return start != null
+        && isOpen(start, entry)
+        && start.after().stream()
+            .filter(
+                first ->
+                    first.operation() == Operation.START || first.operation() == Operation.PROMOTE)
+            .map(first -> ordered(node, entry.orders(), first.operation(), first.resource()))
+            .anyMatch(first -> first != null && isOpen(first, entry));
+  }
+
   /** Returns whether some node is going to report, after these orders or after earlier ones. */
   boolean leadsToAnotherDecision() {
     return openEverywhere > 0

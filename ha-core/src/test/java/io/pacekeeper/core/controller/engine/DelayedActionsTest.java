@@ -15,6 +15,8 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.OrderedAction;
+import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.TransitionOptions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,6 +84,60 @@ class DelayedActionsTest {
     release(node);
 
     assertThat(calls).containsExactly("start shop on n5", "stop shop on n5", "stop cache on n5");
+  }
+
+  @Test
+  void dependentsThatWaitForARestartOnTheirNodeAreNotStoppedAgain() {
+    Node node =
+        join(
+            "n4",
+            definition(resource("ledger")),
+            definition(resource("invoices").after("ledger")),
+            definition(resource("mail").after("invoices")));
+    calls.clear();
+    node.holdsOperations = true;
+    node.tell(new Input.ServiceFailed("ledger", node.active.get("ledger"), "broken"));
+    for (int millis = 0; node.held.isEmpty() && millis < 10_000; millis += 10) {
+      pass(10);
+    }
+    long first = orders("n4").number().token();
+    for (String dependent : List.of("mail", "invoices")) {
+      assertThat(node.held).extracting(RunOperation::resource).containsExactly(dependent);
+      node.finish(node.held.remove(0));
+      pass(0);
+    }
+    assertThat(node.held).extracting(RunOperation::resource).containsExactly("ledger");
+
+    pass(500);
+
+    // Another stop would restart them if it came just after their start.
+    assertThat(orders("n4").actions())
+        .filteredOn(action -> action.operation() == Operation.STOP)
+        .extracting(OrderedAction::token)
+        .containsOnly(first);
+    release(node);
+    assertThat(calls).hasSize(6);
+  }
+
+  @Test
+  void aDependentThatWaitsForItsStartIsStoppedIfItLosesWhatElseItNeeds() {
+    Node node =
+        join(
+            "n4",
+            definition(resource("ledger")),
+            definition(resource("invoices").after("ledger").after("db")));
+    node.holdsOperations = true;
+    fail("n4", "ledger");
+    node.finish(node.held.remove(0));
+    pass(500);
+    assertThat(node.held).extracting(RunOperation::resource).containsExactly("ledger");
+    calls.clear();
+
+    crash("n1");
+    assertThat(calls).contains("start db on n2");
+    release(node);
+
+    assertThat(calls).containsOnlyOnce("start invoices on n4");
   }
 
   @Test
@@ -221,6 +277,10 @@ class DelayedActionsTest {
 
   private static ResourceDefinition definition(Resource.Builder builder) {
     return builder.build().definition();
+  }
+
+  private OrdersDocument orders(String node) {
+    return cluster.read(DocumentKey.orders(node), OrdersDocument.class);
   }
 
   private void standby(String name, boolean standby) {
