@@ -97,10 +97,7 @@ class CalmHistoriesTest {
     }
   }
 
-  /**
-   * Takes the next step with the ticket. The verb refuses to revoke it before its address has
-   * stopped.
-   */
+  /** Takes the next step with the ticket, and revokes it only when its address has stopped. */
   private static void handOver(SimulatedCluster cluster) {
     TicketStatus status = config(cluster).tickets().get(TICKET);
     if (status == TicketStatus.GRANTED) {
@@ -110,9 +107,21 @@ class CalmHistoriesTest {
       assertThat(cluster.hosts().hosts(ADDRESS)).as("hosts that run without the ticket").isEmpty();
     } else if (status == TicketStatus.REVOKED && cluster.random().chance(0.5)) {
       ticket(cluster, TicketStatus.GRANTED);
-    } else {
-      ticket(cluster, TicketStatus.REVOKED);
+    } else if (hasStopped(cluster)) {
+      // With force, because the verb would ask the code under test whether a node is fenced.
+      cluster.administrator().attempt(new SetTicket(TICKET, TicketStatus.REVOKED, true));
     }
+  }
+
+  private static boolean hasStopped(SimulatedCluster cluster) {
+    return ClusterView.of(cluster.store().log().documents().values(), cluster.wall())
+        .cib()
+        .nodes()
+        .values()
+        .stream()
+        .map(node -> node.resources().get(ADDRESS))
+        .allMatch(
+            state -> state == null || state.isUnprobed() || !state.phase().isPossiblyActive());
   }
 
   private static void ticket(SimulatedCluster cluster, TicketStatus status) {
