@@ -99,7 +99,7 @@ class CalmHistoriesTest {
 
   /** Takes the next step with the ticket, and revokes it only when its address has stopped. */
   private static void handOver(SimulatedCluster cluster) {
-    TicketStatus status = config(cluster).tickets().get(TICKET);
+    TicketStatus status = config(cluster).tickets().getOrDefault(TICKET, TicketStatus.REVOKED);
     if (status == TicketStatus.GRANTED) {
       ticket(cluster, TicketStatus.STANDBY);
       cluster.runFor(Duration.ofSeconds(2));
