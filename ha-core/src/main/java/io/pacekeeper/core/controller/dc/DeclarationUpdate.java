@@ -7,7 +7,7 @@ import io.pacekeeper.core.cib.Agreement;
 import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.decisionIndex.AbandonedReleases;
+import io.pacekeeper.core.controller.roster.AbandonedReleases;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ChangeNote;

@@ -8,7 +8,7 @@ import io.pacekeeper.core.cib.IneffectiveSettings;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.decisionIndex.NodeForgetting;
+import io.pacekeeper.core.controller.roster.NodeForgetting;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.DecisionRequests;
 import io.pacekeeper.core.controller.state.NodeIdentity;

@@ -1,4 +1,4 @@
-package io.pacekeeper.core.controller.decisionIndex;
+package io.pacekeeper.core.controller.roster;
 
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.document.DocumentKey;

@@ -1,4 +1,4 @@
-package io.pacekeeper.core.controller.decisionIndex;
+package io.pacekeeper.core.controller.roster;
 
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.Rule;

@@ -1,4 +1,4 @@
-package io.pacekeeper.core.controller.decisionIndex;
+package io.pacekeeper.core.controller.roster;
 
 import com.google.common.collect.Lists;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
