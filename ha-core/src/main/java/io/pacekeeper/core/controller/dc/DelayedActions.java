@@ -160,7 +160,24 @@ final class DelayedActions {
   private boolean isRepeatedStop(ResourceAction action, OrderPlanner orders) {
     return action.operation() == Operation.STOP
         && action.node().equals(transition.assignment().get(action.resource()))
-        && orders.startIsWaiting(action.node(), action.resource());
+        && orders.startIsWaiting(action.node(), action.resource())
+        && (startsAgain(action) || needsOnlyItsNode(action));
+  }
+
+  private boolean startsAgain(ResourceAction stop) {
+    return actions.stream()
+        .filter(one -> one.operation() == Operation.START)
+        .anyMatch(one -> one.resource().equals(stop.resource()) && one.node().equals(stop.node()));
+  }
+
+  /**
+   * The scheduler holds back a start behind another waiting one. It also leaves out a start whose
+   * prerequisite is lost, and then the stop is needed.
+   */
+  private boolean needsOnlyItsNode(ResourceAction stop) {
+    return prerequisites.of(stop.resource()).stream()
+        .map(need -> places.get(need.resource()))
+        .allMatch(all -> all.size() == 1 && all.get(0).node().equals(stop.node()));
   }
 
   /** Delays a start if only stale reports say that what it needs is there. */

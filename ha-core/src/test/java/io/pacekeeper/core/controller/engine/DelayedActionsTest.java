@@ -25,6 +25,8 @@ import java.util.Locale;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The app starts after the db. The db runs on n1 and can run on n2; the app runs on n3. */
 class DelayedActionsTest {
@@ -119,13 +121,19 @@ class DelayedActionsTest {
     assertThat(calls).hasSize(6);
   }
 
-  @Test
-  void aDependentThatWaitsForItsStartIsStoppedIfItLosesWhatElseItNeeds() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aDependentThatWaitsForItsStartIsStoppedIfItLosesWhatElseItNeeds(boolean comesBack) {
+    ResourceDefinition queue = definition(resource("queue").prefers("n5", 100));
+    join("n5", queue);
+    if (comesBack) {
+      join("n6", queue);
+    }
     Node node =
         join(
             "n4",
             definition(resource("ledger")),
-            definition(resource("invoices").after("ledger").after("db")));
+            definition(resource("invoices").after("ledger").after("queue")));
     node.holdsOperations = true;
     fail("n4", "ledger");
     node.finish(node.held.remove(0));
@@ -133,11 +141,11 @@ class DelayedActionsTest {
     assertThat(node.held).extracting(RunOperation::resource).containsExactly("ledger");
     calls.clear();
 
-    crash("n1");
-    assertThat(calls).contains("start db on n2");
+    crash("n5");
+    assertThat(calls.contains("start queue on n6")).isEqualTo(comesBack);
     release(node);
 
-    assertThat(calls).containsOnlyOnce("start invoices on n4");
+    assertThat(calls).filteredOn("start invoices on n4"::equals).hasSize(comesBack ? 1 : 0);
   }
 
   @Test
