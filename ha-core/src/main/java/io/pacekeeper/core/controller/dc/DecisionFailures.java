@@ -48,6 +48,11 @@ final class DecisionFailures {
     failed = false;
   }
 
+  /** The scheduler was not asked this time, so an earlier problem stays. */
+  void putOff() {
+    failed = true;
+  }
+
   void failed(Throwable cause) {
     if (cause instanceof OutOfMemoryError e) {
       throw e; // Nothing works any more, on this node only.

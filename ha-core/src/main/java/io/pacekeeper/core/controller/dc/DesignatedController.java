@@ -5,6 +5,7 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.IneffectiveSettings;
+import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
@@ -85,8 +86,8 @@ public final class DesignatedController {
   /** The draft that waits for the scheduler. The DC writes nothing else meanwhile. */
   private @Nullable Draft waiting;
 
-  /** Whether the last draft had nothing to write, but was too old to tidy up from. */
-  private boolean mustTidy;
+  /** The members for which a change put off the tidying, or null. A death does not wait for it. */
+  private @Nullable Map<String, Membership> mustTidy;
 
   private boolean changed = true;
   private long dueAtNanos = Long.MAX_VALUE;
@@ -175,6 +176,10 @@ public final class DesignatedController {
     return waiting == null && !decisions.isAwaited(now) && !writer.isUnderWay() && isInformed(now);
   }
 
+  public boolean awaitsDecision() {
+    return waiting != null;
+  }
+
   /** Returns whether there is something to decide now. */
   public boolean isDue(Moment now) {
     boolean due = dueAtNanos != Long.MAX_VALUE && now.nanos() - dueAtNanos >= 0;
@@ -198,7 +203,7 @@ public final class DesignatedController {
     }
     if (mayWrite(now)) {
       silentLeases.advance(now);
-      List<Transaction.Step> plans = succession.advance(now);
+      List<Transaction.Step> plans = changed ? List.of() : succession.advance(now);
       if (!plans.isEmpty() || history.isDue(now)) {
         writer.commit(plans, () -> {}, succession::pause);
       }
@@ -278,9 +283,10 @@ public final class DesignatedController {
     number = Math.max(number, tracker.highestNumber(term));
     Draft draft =
         new Draft(documents, config, nodes, fenced, new OrderNumber(term.term(), number + 1), now);
-    boolean tidies = mustTidy && fenced.steps().isEmpty();
-    mustTidy = false;
+    boolean tidies = draft.members().equals(mustTidy) && fenced.steps().isEmpty();
+    mustTidy = null;
     if (tidies && tidy(draft, now)) {
+      failures.putOff();
       return;
     }
     if (awaitsOthers(draft.input().nodes().values(), now)) {
@@ -310,7 +316,7 @@ public final class DesignatedController {
     if (!draft.orders.isEmpty() || !draft.fenced.steps().isEmpty()) {
       write(draft, draft.fenced.steps(), now);
     } else if (changed) {
-      mustTidy = true;
+      mustTidy = draft.members();
       dueAtNanos = now.nanos();
     } else if (!tidy(draft, now) && resting) {
       succession.rests(draft.nodes, draft.number, now);

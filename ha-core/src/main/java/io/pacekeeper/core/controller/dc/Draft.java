@@ -6,6 +6,7 @@ import com.google.common.collect.Sets;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.CibAssembly;
 import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.cib.SchedulerInput;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
@@ -18,6 +19,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.node.Documents;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -126,5 +128,9 @@ final class Draft {
 
   Transaction.Step write(DocumentKey key, Document document) {
     return Transaction.write(key, documents.get(key), document);
+  }
+
+  Map<String, Membership> members() {
+    return Map.copyOf(Maps.transformValues(nodes, entry -> entry.facts().membership()));
   }
 }

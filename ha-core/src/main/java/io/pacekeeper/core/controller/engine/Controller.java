@@ -357,7 +357,8 @@ public final class Controller {
     if (keeper.takeExpired()) {
       observations.restart(now);
     }
-    leaving.advance(now, conditions(now));
+    boolean deciding = duties != null && duties.awaitsDecision();
+    leaving.advance(now, conditions(now), deciding);
     joining.advance(now);
     if (before != lifecycle.phase() && lifecycle.phase() == NodeLifecycle.Phase.JOINING) {
       reporter.reset();
@@ -395,8 +396,10 @@ public final class Controller {
       reader.read(now);
     }
     keeper.arm();
-    // The DC comes last, so the report and the drain see its problems only in another step.
+    // The DC comes last, so the report and the drain see what it did only in another step.
+    boolean decided = deciding && (duties == null || !duties.awaitsDecision());
     boolean again = duties != null && !Objects.equals(notice, notices.notice());
+    again |= decided && lifecycle.phase() == NodeLifecycle.Phase.LEAVING;
     wakeAtNanos = again ? now.nanos() : nextWake(now);
   }
 

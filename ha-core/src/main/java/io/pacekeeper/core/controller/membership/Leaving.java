@@ -63,6 +63,7 @@ public final class Leaving {
   private long lookAtNanos = Long.MAX_VALUE;
   private long releaseUntilNanos;
   private boolean underWay;
+  private boolean deciding;
   private boolean halting;
   private boolean told;
 
@@ -94,7 +95,14 @@ public final class Leaving {
     this.planned = new PlannedLeave(self, documents, reads, lifecycle, services, reporter);
   }
 
-  public void advance(Moment now, LocalResources.Conditions given) {
+  /**
+   * Goes on with leaving.
+   *
+   * @param deciding whether this node is the DC and waits for a decision, which the next DC would
+   *     have to make again
+   */
+  public void advance(Moment now, LocalResources.Conditions given, boolean deciding) {
+    this.deciding = deciding;
     planned.advance(now);
     if (lifecycle.phase() == NodeLifecycle.Phase.JOINED) {
       Admission admission = Admission.of(self, documents, lifecycle);
@@ -237,11 +245,13 @@ public final class Leaving {
   /**
    * Returns whether this node has to stay because it is the DC, all other nodes are leaving, too,
    * and one of them has not stopped everything. Nobody else would order the stops. A node that does
-   * not leave would take over as DC.
+   * not leave would take over as DC. It also stays for the decision that it is waiting for.
    */
   private boolean isNeededAsDc() {
     if (!lifecycle.isDc()) {
       return false;
+    } else if (deciding) {
+      return true;
     }
     boolean needed = false;
     for (Stored stored : documents.all(Kind.MEMBER)) {

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.LeaseDocument.State;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
@@ -130,17 +132,69 @@ class SlowDecisionTest {
   @Test
   void theDcTidiesUpThoughDocumentsChangeDuringEveryDecision() {
     changeSomething();
-    Claim ended = new Claim("ops", "a test", cluster.start, cluster.start.plusSeconds(1));
-    ChangeNote note = new ChangeNote("ops", "a test", cluster.start);
-    cluster.write(
-        DocumentKey.DIRECTIVES, DirectivesDocument.EMPTY.withStopped("a", List.of(ended), note));
-
+    storeAnEndedClaim();
     for (int round = 0; round < 3; round++) {
       changeSomething();
       answer();
     }
 
-    assertThat(cluster.read(DocumentKey.DIRECTIVES, DirectivesDocument.class).stopped()).isEmpty();
+    assertThat(hasClaims()).isFalse();
+  }
+
+  private void storeAnEndedClaim() {
+    Claim ended = new Claim("ops", "a test", cluster.start, cluster.start.plusSeconds(1));
+    ChangeNote note = new ChangeNote("ops", "a test", cluster.start);
+    cluster.write(
+        DocumentKey.DIRECTIVES, DirectivesDocument.EMPTY.withStopped("a", List.of(ended), note));
+    cluster.settle();
+  }
+
+  private boolean hasClaims() {
+    return !cluster.read(DocumentKey.DIRECTIVES, DirectivesDocument.class).stopped().isEmpty();
+  }
+
+  @Test
+  void tidyingUpDoesNotDelayAFailover() {
+    changeSomething();
+    storeAnEndedClaim();
+    cluster.node("n2").kill();
+    cluster.write(DocumentKey.lease("n2"), cluster.lease("n2").with(State.DEAD));
+    cluster.settle();
+
+    answer();
+    answer();
+
+    assertThat(cluster.home("a").name).isEqualTo("n3");
+    assertThat(hasClaims()).as("the claim waits for the failover").isTrue();
+  }
+
+  @Test
+  void tidyingUpDoesNotSayThatTheDcCanDecideAgain() {
+    changeSomething();
+    pass(8000);
+    assertThat(notice()).contains("cannot decide");
+    changeSomething();
+    answer(); // Too late and outdated, so the DC asks again.
+    storeAnEndedClaim();
+
+    pass(70_000);
+
+    assertThat(hasClaims()).isFalse();
+    assertThat(notice()).contains("cannot decide");
+    assertThat(cluster.read(DocumentKey.HISTORY, HistoryDocument.class).entries())
+        .noneMatch(entry -> entry.text().contains("can decide again"));
+  }
+
+  @Test
+  void aDcThatLeavesWritesTheDecisionThatItWaitsFor() {
+    standby("n2", true);
+    dc.tell(new Input.LeaveRequested("a test"));
+    pass(100);
+    assertThat(cluster.lease("n1").state()).isEqualTo(State.HELD);
+
+    answerEverything();
+
+    assertThat(cluster.lease("n1").state()).isEqualTo(State.RELEASED);
   }
 
   @Test
