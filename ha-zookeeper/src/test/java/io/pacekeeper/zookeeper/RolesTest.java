@@ -407,7 +407,8 @@ class RolesTest {
                 new LeaseDocument(
                     LeaseDocument.State.HELD, "i9", Duration.ofSeconds(9), Duration.ofSeconds(1))));
         assertThatThrownBy(() -> operator.setStandby("node9", true, NOTE))
-            .hasMessage("nodes/node9 does not exist yet: creating it needs the role admin");
+            .hasMessage(
+                "nodes/node9 does not exist yet, or is too large for one znode: this needs the role admin");
       }
     }
   }

@@ -182,7 +182,9 @@ public final class AccessLists {
       }
       default ->
           throw new IllegalStateException(
-              what + " does not exist yet: creating it needs the role " + word(creators(kind)));
+              what
+                  + " does not exist yet, or is too large for one znode: this needs the role "
+                  + word(creators(kind)));
     }
   }
 

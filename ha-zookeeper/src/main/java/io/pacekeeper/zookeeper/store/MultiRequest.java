@@ -1,6 +1,7 @@
 package io.pacekeeper.zookeeper.store;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.pacekeeper.core.document.AccessDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
@@ -43,6 +44,12 @@ import org.jspecify.annotations.Nullable;
 public final class MultiRequest {
   /** What precedes the operations on the wire. */
   private static final int HEADER = 2 * Integer.BYTES;
+
+  /**
+   * What operators write stays in one znode up to this size. They cannot create a chunk, because
+   * they may not read the access list that it needs.
+   */
+  private static final int MAX_BYTES_OF_OPERATORS = 512 * 1024;
 
   private final ZnodePaths paths;
   private final LastReadings lastReadings;
@@ -278,9 +285,13 @@ public final class MultiRequest {
     if (withPlan && (document instanceof PlanDocument || document instanceof OrdersDocument)) {
       return new StoredForm(whole, Map.of(), null, document);
     }
-    return compresses && whole.length > DocumentChunks.THRESHOLD
+    if (!compresses) {
+      return StoredForm.inParts(document, DocumentParts.split(json, whole));
+    }
+    boolean ofOperators = AccessLists.writers(key.kind()) == AccessDocument.Role.OPERATOR;
+    return whole.length > (ofOperators ? MAX_BYTES_OF_OPERATORS : DocumentChunks.THRESHOLD)
         ? StoredForm.inChunks(document, whole, before)
-        : StoredForm.inParts(document, DocumentParts.split(json, whole));
+        : new StoredForm(whole, Map.of(), null, document);
   }
 
   private String addCodeList(DocumentKey key, ObjectNode member, @Nullable StoredForm before) {

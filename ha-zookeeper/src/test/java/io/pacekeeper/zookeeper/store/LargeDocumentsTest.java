@@ -9,8 +9,12 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.document.AccessDocument;
+import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DeclaredDocument;
+import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
@@ -19,6 +23,7 @@ import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.document.Transaction.Create;
 import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.store.Credentials;
+import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import io.pacekeeper.zookeeper.fixture.LayerUser;
@@ -44,6 +49,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Documents of many megabytes, at a server with ZooKeeper's default limits. */
 class LargeDocumentsTest {
   private static final DocumentKey MEMBER = DocumentKey.member("node1");
+
+  private static final ChangeNote NOTE = new ChangeNote("ann", "a test", Instant.EPOCH);
 
   @AutoClose private static EmbeddedZooKeeper server;
 
@@ -110,6 +117,39 @@ class LargeDocumentsTest {
       split.add(!children().isEmpty());
     }
     assertThat(split).contains(false, true);
+  }
+
+  @Test
+  void anOperatorChangesLargeDirectives() {
+    writer.committed(new Create(DocumentKey.CONFIG, config(ids(1))));
+    try (ZooKeeperClusterClient admin = client("ann")) {
+      admin.access().grant(AccessDocument.Role.OPERATOR, "olga", "secret".toCharArray(), NOTE);
+      admin.change(DocumentKey.DIRECTIVES, DirectivesDocument.EMPTY, all -> disable(all, 0, 600));
+    }
+
+    try (ZooKeeperClusterClient operator = client("olga")) {
+      assertThat(
+              operator.change(
+                  DocumentKey.DIRECTIVES, DirectivesDocument.EMPTY, all -> disable(all, 600, 1000)))
+          .isTrue();
+    }
+  }
+
+  private ZooKeeperClusterClient client(String user) {
+    return ZooKeeperClusterClient.builder(server.connectString())
+        .cluster(options.cluster())
+        .credentials(user, "secret".toCharArray())
+        .connect();
+  }
+
+  /** Adds about 270 bytes for each resource. */
+  private static DirectivesDocument disable(DirectivesDocument before, int from, int to) {
+    DirectivesDocument after = before;
+    for (int i = from; i < to; i++) {
+      Claim claim = new Claim("ann", "x".repeat(200), NOTE.at(), null);
+      after = after.withStopped("resource" + i, List.of(claim), NOTE);
+    }
+    return after;
   }
 
   @Test
