@@ -137,6 +137,12 @@ class AdminEndpointTest {
         .contains("does not take the parameter author");
   }
 
+  @Test
+  void aUserWithALongNameCanMakeAChange() throws Exception {
+    assertThat(send(post("{'verb':'cleanupAll'}").header(USER_HEADER, "CN=" + "a".repeat(99))))
+        .startsWith("200 ");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -206,11 +212,13 @@ class AdminEndpointTest {
   }
 
   @Test
-  void exposingAllEndpointsDoesNotTurnItOn() {
+  void openingAllEndpointsDoesNotTurnItOn() {
     new WebApplicationContextRunner()
         .withUserConfiguration(PacekeeperAutoConfiguration.Actuator.class)
         .withBean(HaNode.class, () -> node, bean -> bean.setDestroyMethodName(""))
-        .withPropertyValues("management.endpoints.web.exposure.include=*")
+        .withPropertyValues(
+            "management.endpoints.web.exposure.include=*",
+            "management.endpoints.access.default=unrestricted")
         .run(
             all ->
                 assertThat(all)

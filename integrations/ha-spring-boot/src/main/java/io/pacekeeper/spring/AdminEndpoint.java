@@ -32,6 +32,8 @@ final class AdminEndpoint {
   /** Each request has a session, and a ZooKeeper server allows 60 for a host by default. */
   private static final int MAX_REQUESTS = 8;
 
+  private static final int MAX_AUTHOR = 64;
+
   private final HaNode node;
   private final Semaphore requests = new Semaphore(MAX_REQUESTS);
 
@@ -76,7 +78,12 @@ final class AdminEndpoint {
 
   private Change change(AdminRequest request, SecurityContext caller) {
     Principal user = caller.getPrincipal();
-    return request.change(node.admin(), user == null ? null : user.getName());
+    return request.change(node.admin(), user == null ? null : shortened(user.getName()));
+  }
+
+  /** The subject of a certificate may be too long for an author. */
+  private static String shortened(String name) {
+    return name.substring(0, Math.min(name.length(), MAX_AUTHOR));
   }
 
   private WebEndpointResponse<Object> answer(Supplier<Object> work) {

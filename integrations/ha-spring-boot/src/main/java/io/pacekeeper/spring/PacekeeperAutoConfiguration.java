@@ -99,7 +99,9 @@ class PacekeeperAutoConfiguration {
       return new PacekeeperEndpoint.Web(endpoint);
     }
 
+    /** A default for all endpoints must not turn it on. */
     @Bean
+    @ConditionalOnProperty("management.endpoint." + AdminEndpoint.ID + ".access")
     @ConditionalOnAvailableEndpoint
     AdminEndpoint pacekeeperAdminEndpoint(HaNode node) {
       return new AdminEndpoint(node);
