@@ -6,7 +6,9 @@ import static io.pacekeeper.cli.verify.Finding.ok;
 import static io.pacekeeper.cli.verify.Finding.problem;
 import static io.pacekeeper.cli.verify.Finding.unchecked;
 
+import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.OperationDefinition;
+import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.NodeState;
@@ -117,7 +119,7 @@ final class ClusterChecks {
             "credentials",
             "everybody who can reach the store may change the cluster",
             "restart each JVM with credentials, then run pk access protect")
-        : ok("credentials", "only known identities may change the cluster");
+        : ok("credentials", "the cluster is protected");
   }
 
   private List<Finding> absentNodes() {
@@ -165,22 +167,28 @@ final class ClusterChecks {
           "start a node that has it");
     }
     Duration budget = LeaseOptions.ofLength(lease).stopBudget();
-    Duration timeout = resource.stop().timeout();
+    // A promoted instance is demoted first, within the same time.
+    ClonePolicy cloning = resource.cloning();
+    PromotionPolicy promotion = cloning == null ? null : cloning.promotion();
+    Duration demote = promotion == null ? Duration.ZERO : promotion.demote().timeout();
+    Duration timeout = resource.stop().timeout().plus(demote);
+    String stop = promotion == null ? "the stop" : "the demotion with the stop";
     String limit =
         "when a lease of %s runs out, all stops of the node together get %s"
             .formatted(format(lease), format(budget));
     if (timeout.compareTo(budget) <= 0) {
       return ok("stop-timeouts", "the timeout fits: " + limit);
-    } else if (timeout.equals(OperationDefinition.DEFAULT_TIMEOUT)) {
+    } else if (List.of(resource.stop().timeout(), demote)
+        .contains(OperationDefinition.DEFAULT_TIMEOUT)) {
       return unchecked(
           "stop-timeouts",
-          "the default timeout does not tell how long the stop takes; " + limit,
+          "the default timeout does not tell how long " + stop + " takes; " + limit,
           "measure the stop, and declare a timeout of %s or less, or a longer lease"
               .formatted(format(budget)));
     }
     return problem(
         "stop-timeouts",
-        "the stop may take %s, but %s; then the JVM is halted".formatted(format(timeout), limit),
+        "%s may take %s, but %s; then the JVM is halted".formatted(stop, format(timeout), limit),
         "make the stop and its timeout shorter, or the lease %s or longer"
             .formatted(format(timeout.multipliedBy(4))));
   }

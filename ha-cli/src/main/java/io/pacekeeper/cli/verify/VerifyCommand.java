@@ -41,6 +41,7 @@ public final class VerifyCommand implements Callable<Integer> {
       cluster = client.cluster();
       checks = new ClusterChecks(client.view());
       findings.addAll(checks.findings(client.isOpen()));
+      findings.addAll(ZooKeeperChecks.accessLists(client));
     }
     findings.addAll(0, ZooKeeperChecks.ask(settings, checks.members(), checks.hasDevices()));
 

@@ -8,6 +8,8 @@ import static io.pacekeeper.cli.verify.Finding.unchecked;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.StoreSettings;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import io.pacekeeper.zookeeper.connection.EnsembleAnswers;
@@ -83,6 +85,26 @@ final class ZooKeeperChecks {
     List<String> words = hasDevices ? List.of("srvr", "conf", "cons") : List.of("srvr", "conf");
     return new ZooKeeperChecks(EnsembleAnswers.ask(settings, words, timeout), members)
         .findings(hasDevices);
+  }
+
+  /** Checks that no znode of a protected cluster is open, as after an interrupted protection. */
+  static List<Finding> accessLists(ClusterClient client) {
+    if (!(client instanceof ZooKeeperClusterClient zooKeeper) || client.isOpen()) {
+      return List.of();
+    }
+    try {
+      int differing = zooKeeper.access().differing().size();
+      return List.of(
+          differing == 0
+              ? ok("access-lists", "every znode has the access list of the roles")
+              : problem(
+                  "access-lists",
+                  "znodes whose access list does not match the roles: " + differing,
+                  "run pk access protect"));
+    } catch (HaException e) {
+      return List.of(
+          unchecked("access-lists", String.valueOf(e.getMessage()), "run pk verify as an admin"));
+    }
   }
 
   /**

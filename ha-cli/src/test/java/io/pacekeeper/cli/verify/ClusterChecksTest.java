@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.OnFail;
+import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
@@ -110,6 +111,18 @@ class ClusterChecksTest {
     assertResults("stop-timeouts")
         .containsExactly(tuple("default", UNCHECKED), tuple("fits", OK), tuple("slow", PROBLEM));
     assertThat(findings("stop-timeouts").get(2).remedy()).endsWith("the lease 32s or longer");
+  }
+
+  @Test
+  void aDemotionCountsTowardsTheStop() {
+    declare(
+        service("store")
+            .stop(ofSeconds(3), OnFail.FENCE)
+            .promotable(
+                clone -> clone.demote(new OperationDefinition(ofSeconds(60), OnFail.RESTART))));
+    node("node1", "store");
+
+    assertResults("stop-timeouts").containsExactly(tuple("store", PROBLEM));
   }
 
   @Test

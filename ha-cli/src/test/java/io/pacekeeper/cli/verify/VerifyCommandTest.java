@@ -12,12 +12,15 @@ import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.cli.Run;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +47,9 @@ class VerifyCommandTest {
         environment.put("PACEKEEPER_CREDENTIALS", "shop:a");
         environment.put("PACEKEEPER_NEW_PASSWORD", "a-password-for-ann");
         assertThat(pk("access", "grant", "observer", "ann").err()).isEmpty();
+        assertThat(pk("verify").out()).contains("every znode has the access list");
+        openTheConfiguration(zooKeeper);
+        assertThat(pk("verify").out()).contains("does not match the roles: 1");
         environment.put("PACEKEEPER_CREDENTIALS", "ann:a-password-for-ann");
 
         List<String> results = new ArrayList<>();
@@ -62,10 +68,21 @@ class VerifyCommandTest {
                 "session-timeout unchecked",
                 "tls manual",
                 "credentials ok",
+                "access-lists unchecked",
                 "fencing-devices ok");
         assertThat(json.out())
             .contains("does not allow the command conf", "does not allow the command cons");
       }
+    }
+  }
+
+  private static void openTheConfiguration(EmbeddedZooKeeper server) throws Exception {
+    ZooKeeper client = new ZooKeeper(server.connectString(), 30_000, event -> {});
+    try {
+      client.addAuthInfo("digest", "shop:a".getBytes(StandardCharsets.UTF_8));
+      client.setACL("/pacekeeper/shop/config", ZooDefs.Ids.OPEN_ACL_UNSAFE, -1);
+    } finally {
+      client.close();
     }
   }
 
