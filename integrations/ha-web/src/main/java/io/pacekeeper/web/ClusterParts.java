@@ -33,12 +33,37 @@ final class ClusterParts {
           @JsonIgnoreProperties({"lastUpdated", "nodes", "resources", "instances", "failures"})
           ClusterStatus status) {}
 
+  /** Only what the page shows of a node. Whoever knows its session's id can end that session. */
+  record Node(
+      String name,
+      ClusterStatus.Membership membership,
+      boolean standby,
+      @Nullable String standbyBy,
+      boolean maintenance,
+      boolean leaving,
+      List<ClusterStatus.Claim> standbyClaims,
+      List<ClusterStatus.Claim> maintenanceClaims) {
+    static Node of(ClusterStatus.NodeStatus node) {
+      return new Node(
+          node.name(),
+          node.membership(),
+          node.standby(),
+          node.standbyBy(),
+          node.maintenance(),
+          node.leaving(),
+          node.details().standbyClaims(),
+          node.details().maintenanceClaims());
+    }
+  }
+
   record Past(
       Instant beginning, List<ClusterHistory.Event> events, Map<Instant, Integer> restarts) {}
 
-  /** All that the status has about a resource, and what only the page shows of it. */
+  /** What the page shows of a resource. */
   record Row(
-      @JsonUnwrapped ClusterStatus.ResourceStatus status,
+      @JsonUnwrapped @JsonIgnoreProperties({"active", "failcounts"})
+          ClusterStatus.ResourceStatus status,
+      @JsonIgnoreProperties({"reason", "fencingToken"}) List<ClusterStatus.Activity> active,
       List<InstanceCount> instances,
       List<ClusterStatus.FailedOperation> failures,
       @Nullable GroupMembership group,
@@ -59,7 +84,7 @@ final class ClusterParts {
             .toList();
     Map<String, String> parts = new HashMap<>();
     parts.put("head", StatusJson.line(new Head(cluster, status)));
-    parts.put("nodes", StatusJson.line(status.nodes()));
+    parts.put("nodes", StatusJson.line(status.nodes().stream().map(Node::of).toList()));
     parts.put("past", StatusJson.line(new Past(timeline.beginning(), events, timeline.restarts())));
     var instances = Multimaps.index(status.instances(), InstanceCount::resource);
     var failures =
@@ -71,6 +96,7 @@ final class ClusterParts {
       Row row =
           new Row(
               resource,
+              resource.active(),
               instances.get(InstanceName.resource(id)),
               failures.get(id),
               definition == null ? null : definition.group(),

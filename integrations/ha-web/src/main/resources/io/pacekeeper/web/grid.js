@@ -4,7 +4,7 @@ import { showNode, showResource } from './dialogs.js';
 import { resources, rests, state } from './state.js';
 
 const PAGE = 30;
-const MOST_WIDE_COLUMNS = 8;
+const MAX_WIDE_COLUMNS = 8;
 
 let limit = PAGE;
 
@@ -37,7 +37,7 @@ function cell(row, node) {
 
 /** With many nodes, empty cells in a row become one, which makes the page much quicker. */
 function cells(row, nodes) {
-  if (nodes.length <= MOST_WIDE_COLUMNS) return nodes.map(node => cell(row, node));
+  if (nodes.length <= MAX_WIDE_COLUMNS) return nodes.map(node => cell(row, node));
   const used = new Set([row.active, row.failures, row.pins].flat().map(one => one.node));
   const spans = [];
   nodes.forEach((node, index) => {
@@ -70,7 +70,7 @@ export function drawGrid(redraw) {
   const shown = all.slice(0, limit);
   const column = (...content) => having(el('th', content), { scope: 'col' });
   const columns = nodes.map(node => column(button('button.link', node.name, () => showNode(node.name)), nodeStates(node)));
-  byId('grid').classList.toggle('dense', nodes.length > MOST_WIDE_COLUMNS);
+  byId('grid').classList.toggle('dense', nodes.length > MAX_WIDE_COLUMNS);
   fill(byId('grid'), el('thead', el('tr', column(text('resource')), columns)), shown.map(block => body(block, nodes)));
   const rows = shown.flatMap(block => block.rows);
   const total = all.reduce((sum, block) => sum + block.rows.length, 0);

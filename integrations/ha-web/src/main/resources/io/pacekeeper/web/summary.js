@@ -3,11 +3,11 @@ import { badge, button, byId, claims, el, failureText, fill, having, isDown, tex
 import { showResource } from './dialogs.js';
 import { resources, state } from './state.js';
 
-const MOST_PROBLEMS = 5;
+const MAX_PROBLEMS = 5;
 
 const since = (sentence, at) => at ? text('problemSince', sentence, time(at)) : sentence;
 const some = (all, line) =>
-  [all.slice(0, MOST_PROBLEMS).map(line), all.length > MOST_PROBLEMS && el('li.quiet', text('andMore', all.length - MOST_PROBLEMS))];
+  [all.slice(0, MAX_PROBLEMS).map(line), all.length > MAX_PROBLEMS && el('li.quiet', text('andMore', all.length - MAX_PROBLEMS))];
 
 function resourceProblem(row) {
   const gap = row.spans.findLast(span => !span.node && !span.until);

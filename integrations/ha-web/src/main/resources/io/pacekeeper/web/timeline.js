@@ -4,7 +4,7 @@ import { state } from './state.js';
 
 const MINUTE_MS = 60_000;
 const COLOURS = 6;
-const MOST_LANES = 8;
+const MAX_LANES = 8;
 
 export function drawTimeline(rows) {
   const { events, restarts } = state.parts.get('past');
@@ -29,8 +29,8 @@ export function drawTimeline(rows) {
   function lanes({ kind, spans }) {
     const nodes = [...new Set(spans.map(one => one.node).filter(Boolean))].sort();
     if (!kind || !nodes.length) return el('div.lane', spans.map(span));
-    return [nodes.slice(0, MOST_LANES).map(node => el('div.lane', spans.filter(one => !one.node || one.node === node).map(span))),
-      nodes.length > MOST_LANES && el('small', text('andMore', nodes.length - MOST_LANES))];
+    return [nodes.slice(0, MAX_LANES).map(node => el('div.lane', spans.filter(one => !one.node || one.node === node).map(span))),
+      nodes.length > MAX_LANES && el('small', text('andMore', nodes.length - MAX_LANES))];
   }
 
   const track = (name, ...content) => el('div.track', el('div', name), el('div', content));

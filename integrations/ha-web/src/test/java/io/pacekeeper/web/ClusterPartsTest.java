@@ -6,6 +6,8 @@ import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Instant;
 import java.util.List;
@@ -33,6 +35,15 @@ class ClusterPartsTest {
         .containsOnlyKeys("/ledger");
     assertThat(parts.get("/ledger"))
         .contains("\"targetRole\":\"started\"", "\"wanted\":1", "the disk is full");
+  }
+
+  @Test
+  void thePageIsNotToldTheSessionOfANode() {
+    ClusterView view = VIEW.with(DocumentKey.node("node1"), NodeDocument.EMPTY);
+
+    assertThat(ClusterParts.of("shop", view, view.status()).get("nodes"))
+        .contains("node1")
+        .doesNotContain("session");
   }
 
   private static Map<String, String> parts(ClusterStatus status) {
