@@ -10,6 +10,7 @@ import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Inspection;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.status.ClusterView;
@@ -18,6 +19,7 @@ import io.pacekeeper.core.whatif.ClusterSimulation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +97,11 @@ public final class MoveConstraints {
   /** Throws if the cluster leaves a resource alone, such as in maintenance. */
   static void requireManaged(ClusterView view, ResourceTarget target, String verb) {
     Inspection.Held held =
-        Scheduler.inspect(view.cib(), view.now()).held().get(target.first().id());
+        Scheduler.inspect(view.cib(), view.now()).held().entrySet().stream()
+            .filter(one -> target.ids().contains(InstanceName.resource(one.getKey())))
+            .map(Map.Entry::getValue)
+            .findFirst()
+            .orElse(null);
     if (held != null) {
       throw Refusals.notPossible(
           "nothing changed: %s cannot %s: it %s; see pk resource explain %1$s"

@@ -205,7 +205,11 @@ class ClusterAdminTest {
   @Test
   void whatIsInMaintenanceIsNeitherRestartedNorMoved() {
     admin.resourceMaintenance("mailer").apply();
+    admin.resourceMaintenance("billing").apply();
+    admin.resourceMaintenance("shard").apply();
 
+    assertRefused(admin.restart("payments")::apply, Reason.NOT_POSSIBLE, "maintenance");
+    assertRefused(admin.restart("shard")::apply, Reason.NOT_POSSIBLE, "maintenance");
     assertRefused(admin.restart("mailer")::apply, Reason.NOT_POSSIBLE, "maintenance");
     assertRefused(admin.move("mailer")::apply, Reason.NOT_POSSIBLE, "maintenance");
   }
