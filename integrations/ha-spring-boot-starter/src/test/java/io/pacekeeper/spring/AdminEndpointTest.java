@@ -218,7 +218,7 @@ class AdminEndpointTest {
         .withBean(HaNode.class, () -> node, bean -> bean.setDestroyMethodName(""))
         .withPropertyValues(
             "management.endpoints.web.exposure.include=*",
-            "management.endpoints.access.default=unrestricted")
+            "management.endpoints.access.default=UNRESTRICTED")
         .run(
             all ->
                 assertThat(all)
