@@ -11,14 +11,14 @@ import io.pacekeeper.runtime.admin.Waiting;
 import io.pacekeeper.runtime.companion.CompanionLaunch;
 import io.pacekeeper.runtime.external.AgentSettings;
 import io.pacekeeper.runtime.fencing.FencingSettings;
+import io.pacekeeper.runtime.file.LocalHost;
 import io.pacekeeper.runtime.lease.Halter;
 import io.pacekeeper.runtime.log.LogContext;
 import java.lang.module.ModuleDescriptor;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +62,7 @@ record RuntimeSettings(
     int supported = layer.comparesLeases() ? FeatureSet.NEWEST : FeatureSet.DELETED_LEASES - 1;
     return new ControllerOptions(
         node,
-        host(),
+        Objects.requireNonNullElse(LocalHost.name(), "localhost"),
         ProcessHandle.current().pid(),
         version(),
         () -> UUID.randomUUID().toString(),
@@ -90,18 +90,6 @@ record RuntimeSettings(
   ClusterAdmin admin(Supplier<ClusterLayer> connections) {
     return new LayerConnections(connections, readTimeout, Waiting.inRealTime(clock::now))
         .admin(cluster, node, options);
-  }
-
-  private static String host() {
-    String named = System.getenv("HOSTNAME");
-    if (named != null && !named.isBlank()) {
-      return named;
-    }
-    try {
-      return InetAddress.getLocalHost().getHostName();
-    } catch (UnknownHostException e) {
-      return "localhost";
-    }
   }
 
   static String version() {

@@ -114,11 +114,7 @@ public interface ClusterClient extends AutoCloseable {
       if (after.equals(before)) {
         return uncertain;
       }
-      Transaction.Step step =
-          stored == null
-              ? new Transaction.Create(key, after)
-              : new Transaction.Set(key, stored.version(), after);
-      WriteResult result = write(Transaction.of(step));
+      WriteResult result = write(Transaction.of(Transaction.write(key, stored, after)));
       if (result == WriteResult.WRITTEN) {
         return true;
       }

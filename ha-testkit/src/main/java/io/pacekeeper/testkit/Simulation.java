@@ -33,8 +33,6 @@ public final class Simulation {
   private static final Duration RESTS_WITHIN = Duration.ofSeconds(150);
 
   private final long seed;
-  private long servedAfterNanos;
-  private int excused;
   private boolean anything;
   private boolean allFeatures;
   private boolean external;
@@ -143,11 +141,8 @@ public final class Simulation {
     cluster.hosts().behave();
     cluster.scheduler().fail(0);
     cluster.scheduler().stall(0);
-    long healed = cluster.queue().nanos();
     await(cluster, SERVES_WITHIN, Duration.ZERO);
-    servedAfterNanos = cluster.queue().nanos() - healed;
     await(cluster, RESTS_WITHIN, REST);
-    excused = cluster.excused();
   }
 
   private static void race(SimulatedCluster cluster, SeededRandom random) {
@@ -175,16 +170,6 @@ public final class Simulation {
               + " s after all faults were taken away: "
               + cluster.unrest(rest));
     }
-  }
-
-  /** Returns how often a resource was active twice because a fencing device had lied. */
-  int excused() {
-    return excused;
-  }
-
-  /** Returns how long after the last fault every resource was running again. */
-  Duration servedAfter() {
-    return Duration.ofNanos(servedAfterNanos);
   }
 
   private String describe(SimulatedCluster cluster, Throwable failure) {

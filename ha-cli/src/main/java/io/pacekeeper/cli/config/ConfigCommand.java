@@ -199,11 +199,7 @@ public final class ConfigCommand extends CommandGroup {
       ConfigDocument noted = changed.with(note);
       Stored stored = current.stored();
       WriteResult result =
-          client.write(
-              Transaction.of(
-                  stored == null
-                      ? new Transaction.Create(DocumentKey.CONFIG, noted)
-                      : new Transaction.Set(DocumentKey.CONFIG, stored.version(), noted)));
+          client.write(Transaction.of(Transaction.write(DocumentKey.CONFIG, stored, noted)));
       if (result == WriteResult.WRITTEN) {
         return;
       }

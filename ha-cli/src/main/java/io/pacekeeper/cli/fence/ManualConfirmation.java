@@ -95,9 +95,7 @@ public final class ManualConfirmation {
     FencingDocument next =
         (known == null ? FencingDocument.EMPTY : known)
             .with(new Confirmation(incarnation, Means.HAND, by, Instant.now()));
-    return stored == null
-        ? new Transaction.Create(key, next)
-        : new Transaction.Set(key, stored.version(), next);
+    return Transaction.write(key, stored, next);
   }
 
   private void requireUnmoved(Held seen) {

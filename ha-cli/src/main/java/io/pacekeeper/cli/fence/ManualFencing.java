@@ -68,7 +68,7 @@ final class ManualFencing {
       FencingDocument read = stored == null ? null : stored.as(FencingDocument.class);
       FencingDocument known = read == null ? FencingDocument.EMPTY : read;
       Request request = request(known.request(), lease, device, setup, wanted, by);
-      Transaction.Step step = write(key, stored, known.requesting(request));
+      Transaction.Step step = Transaction.write(key, stored, known.requesting(request));
       if (request.equals(known.request())
           || client.write(Transaction.of(step)) == WriteResult.WRITTEN) {
         out.println(
@@ -91,7 +91,7 @@ final class ManualFencing {
       if (stored == null || known == null || known.request() == null) {
         throw new HaException("there is no request to fence " + node);
       }
-      Transaction.Step step = write(stored.key(), stored, known.withdrawn());
+      Transaction.Step step = Transaction.write(stored.key(), stored, known.withdrawn());
       if (client.write(Transaction.of(step)) == WriteResult.WRITTEN) {
         out.println(node + " will not be fenced; if its lease was already ended, it stays so");
         return;
@@ -249,12 +249,5 @@ final class ManualFencing {
       List<Stored> documents, DocumentKey key, Class<D> type) {
     Stored stored = ManualConfirmation.find(documents, key);
     return stored == null ? null : stored.as(type);
-  }
-
-  private static Transaction.Step write(
-      DocumentKey key, @Nullable Stored stored, FencingDocument document) {
-    return stored == null
-        ? new Transaction.Create(key, document)
-        : new Transaction.Set(key, stored.version(), document);
   }
 }

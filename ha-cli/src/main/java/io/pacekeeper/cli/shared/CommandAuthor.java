@@ -1,6 +1,7 @@
 package io.pacekeeper.cli.shared;
 
 import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.runtime.file.LocalHost;
 import java.time.Instant;
 import picocli.CommandLine.Model.CommandSpec;
 

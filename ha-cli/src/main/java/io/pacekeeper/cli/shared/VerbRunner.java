@@ -3,6 +3,7 @@ package io.pacekeeper.cli.shared;
 import io.pacekeeper.core.admin.Requester;
 import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.runtime.admin.ChangeRun;
+import io.pacekeeper.runtime.file.LocalHost;
 import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.time.Duration;

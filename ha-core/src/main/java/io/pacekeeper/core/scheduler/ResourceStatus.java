@@ -124,11 +124,6 @@ record ResourceStatus(
     return hold != null && hold.unsure();
   }
 
-  /** Returns whether an instance is left alone because its stop failed. */
-  boolean isBlockedSomewhere() {
-    return active.stream().anyMatch(place -> place.phase() == Phase.BLOCKED);
-  }
-
   /** Returns the state of an instance on a node, or null if it is not active there. */
   @Nullable Place place(String name, int node) {
     for (Place place : active) {

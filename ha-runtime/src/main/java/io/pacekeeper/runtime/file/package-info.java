@@ -1,4 +1,6 @@
-/** The files that a node writes for people to look at: their names, and the folders for them. */
+/**
+ * What nodes and tools need of their host: its name, text files, and the names of their own files.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.runtime.file;

@@ -350,11 +350,6 @@ public final class SimulatedCluster implements World {
     return companions.stream().filter(SimulatedCompanion::isAlive).toList();
   }
 
-  /** Returns how often two were active because a fencing device had lied. */
-  public int excused() {
-    return alone.excused();
-  }
-
   public void happen(Happening happening) {
     if (happening instanceof Happening.DeviceLies lie) {
       liedAbout.add(lie.incarnation());

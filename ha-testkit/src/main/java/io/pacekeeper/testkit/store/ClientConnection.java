@@ -55,14 +55,6 @@ final class ClientConnection {
     return session;
   }
 
-  Replica replica() {
-    return replica;
-  }
-
-  boolean isOpen() {
-    return open;
-  }
-
   /** Sends a request, from the client. */
   void send(Effect.ToLayer request) {
     toServer.send(conditions.requestNanos(client.name()), () -> receive(request));

@@ -101,14 +101,6 @@ public final class StoreClient implements ClusterLayer {
     return timeline;
   }
 
-  boolean isConnected() {
-    return connection != null;
-  }
-
-  @Nullable ClientConnection connection() {
-    return connection;
-  }
-
   /**
    * Breaks the connection.
    *

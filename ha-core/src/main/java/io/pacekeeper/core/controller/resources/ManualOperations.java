@@ -44,10 +44,6 @@ final class ManualOperations {
     return taken;
   }
 
-  boolean hasResults() {
-    return !results.isEmpty();
-  }
-
   /**
    * Forgets the failures and the release of one resource, or of all. Resources that could not be
    * stopped may be stopped again, and count as possibly active until that succeeds.

@@ -1,10 +1,10 @@
-package io.pacekeeper.cli.shared;
+package io.pacekeeper.runtime.file;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the name of this host, in the way that nodes do. */
+/** Finds the name of this host. */
 public final class LocalHost {
   private LocalHost() {}
 
