@@ -1,5 +1,8 @@
 package io.pacekeeper.runtime;
 
+import static io.pacekeeper.runtime.RuntimeSettings.positive;
+import static io.pacekeeper.runtime.RuntimeSettings.requireNamed;
+
 import io.pacekeeper.api.AlertScript;
 import io.pacekeeper.api.ClusterListener;
 import io.pacekeeper.api.Companion;
@@ -57,6 +60,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   private Duration joinTimeout = DEFAULT_JOIN_TIMEOUT;
   private Duration readTimeout = DEFAULT_READ_TIMEOUT;
   private boolean shutdownHook = true;
+  private boolean warmup = true;
   private Clock clock = Clock.system();
   private Companion companion = Companion.PREFERRED;
   private Halter halter = Halter.jvm();
@@ -253,6 +257,15 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   }
 
   /**
+   * Sets whether the node rehearses failovers in memory after it has joined. That takes a processor
+   * for up to 5 seconds, and makes the JVM's first real failover faster. Default true.
+   */
+  public B warmup(boolean wanted) {
+    warmup = wanted;
+    return self();
+  }
+
+  /**
    * Sets whether the node waits until an administrator has set up the cluster with {@code pk
    * cluster setup}. Otherwise the first node creates an open cluster, which every node may join.
    * Default false.
@@ -421,6 +434,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
             joinTimeout,
             readTimeout,
             shutdownHook,
+            warmup,
             declared.fencing(fencingThreads),
             agents,
             clock,
@@ -477,20 +491,5 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
       built.close();
       throw e;
     }
-  }
-
-  private static String requireNamed(String what, @Nullable String name) {
-    if (name == null) {
-      throw new IllegalArgumentException(
-          "the " + what + " has no name: call " + what + "(name) on the builder");
-    }
-    return name;
-  }
-
-  private static int positive(String setting, int count) {
-    if (count < 1) {
-      throw new IllegalArgumentException(setting + " must be 1 or more, but it is " + count);
-    }
-    return count;
   }
 }

@@ -109,7 +109,8 @@ final class NodeRun {
     ControllerOptions options = settings.controllerOptions(resources, layer);
     String cluster = settings.cluster();
     this.decisions = new DecisionThread(cluster, Scheduler::schedule);
-    Controller controller = new Controller(options);
+    Controller controller =
+        settings.warmup() ? new Controller(options) : new Controller(options, 0);
     this.settings = settings;
     this.callbacks = callbacks;
     this.warmup = new WarmupThread(cluster, options, layer);
@@ -348,7 +349,7 @@ final class NodeRun {
   private void heard(ClusterEvent event) {
     if (event instanceof ClusterEvent.Joined) {
       joinProblem = null;
-      if (joined.complete(null)) {
+      if (joined.complete(null) && settings.warmup()) {
         warmup.begin();
       }
     } else if (event instanceof ClusterEvent.JoinDelayed delayed) {

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param joinTimeout how long {@code join} waits
  * @param readTimeout how long the application waits for the cluster's documents
  * @param shutdownHook whether the node is closed when the JVM shuts down
+ * @param warmup whether the node rehearses failovers after it has joined
  * @param fencing the fencing devices that the node has code for
  * @param agents how the node runs external agents
  * @param clock the clock
@@ -48,6 +49,7 @@ record RuntimeSettings(
     Duration joinTimeout,
     Duration readTimeout,
     boolean shutdownHook,
+    boolean warmup,
     FencingSettings fencing,
     AgentSettings agents,
     Clock clock,
@@ -90,6 +92,21 @@ record RuntimeSettings(
   ClusterAdmin admin(Supplier<ClusterLayer> connections) {
     return new LayerConnections(connections, readTimeout, Waiting.inRealTime(clock::now))
         .admin(cluster, node, options);
+  }
+
+  static String requireNamed(String what, @Nullable String name) {
+    if (name == null) {
+      throw new IllegalArgumentException(
+          "the " + what + " has no name: call " + what + "(name) on the builder");
+    }
+    return name;
+  }
+
+  static int positive(String setting, int count) {
+    if (count < 1) {
+      throw new IllegalArgumentException(setting + " must be 1 or more, but it is " + count);
+    }
+    return count;
   }
 
   static String version() {

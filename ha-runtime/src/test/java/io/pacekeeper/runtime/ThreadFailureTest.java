@@ -71,6 +71,16 @@ class ThreadFailureTest {
   }
 
   @Test
+  void aWarmUpThatIsTurnedOffAsksForNoThread() throws Exception {
+    try (var shortage = new ThreadShortage(WarmupThread.class)) {
+      HaNode node = start(builder().warmup(false).resource(ledger()));
+
+      assertThat(node.awaitActive("ledger", TIMEOUT)).isTrue();
+      assertThat(shortage.refusals()).isZero();
+    }
+  }
+
+  @Test
   void aNodeClosesWithoutAThreadForThat() throws Exception {
     try (var shortage = new ThreadShortage(RuntimeNode.class)) {
       HaNode node = start(builder().resource(ledger()));

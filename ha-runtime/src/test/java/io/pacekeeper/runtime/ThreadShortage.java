@@ -52,6 +52,11 @@ public final class ThreadShortage implements AutoCloseable {
     lasts = value;
   }
 
+  /** Returns how many threads were refused. */
+  public int refusals() {
+    return refused.get();
+  }
+
   /** Waits until a thread was refused. */
   public void awaitRefusal() {
     await().pollDelay(Duration.ZERO).until(() -> refused.get() > 0);

@@ -9,6 +9,9 @@ enum Contender {
   PACEKEEPER("Pacekeeper"),
   /** The same with the meters of ha-micrometer, which are read every second. */
   METERED("Pacekeeper with meters"),
+  /** Pacekeeper with {@code warmup(false)}. */
+  COLD("Pacekeeper without warm-up"),
+
   /** Curator's LeaderLatch: a latch in each JVM for each service. */
   LATCH("LeaderLatch"),
   /** Apache Helix: one resource with a partition for each service, which is its faster form. */
@@ -51,7 +54,7 @@ enum Contender {
   }
 
   boolean isPacekeeper() {
-    return this == PACEKEEPER || this == METERED;
+    return this == PACEKEEPER || this == METERED || this == COLD;
   }
 
   List<Step> steps() {
@@ -67,7 +70,7 @@ enum Contender {
       }
     }
     throw new IllegalArgumentException(
-        "the contenders are pacekeeper, metered, latch, helix and floor, but one is called '"
+        "the contenders are pacekeeper, metered, cold, latch, helix and floor, but one is called '"
             + word
             + "'");
   }

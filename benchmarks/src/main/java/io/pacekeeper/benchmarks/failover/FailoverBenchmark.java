@@ -24,7 +24,8 @@ import java.util.Locale;
  *   <li>{@code --resources}: how many services there are, several numbers with commas in between
  *       (1,100,1000)
  *   <li>{@code --repetitions}: how many are counted (5)
- *   <li>{@code --contenders}: out of pacekeeper, metered, latch, helix and floor (all but metered)
+ *   <li>{@code --contenders}: out of pacekeeper, metered, cold, latch, helix and floor (all but
+ *       metered and cold)
  *   <li>{@code --steps}: out of deploy, crash, crash_dc and leave (all)
  *   <li>{@code --lease}: Pacekeeper's lease (2s)
  *   <li>{@code --session-timeout}: ZooKeeper's (2s)

@@ -34,6 +34,7 @@ final class PacekeeperParticipant implements Participant {
             .sessionTimeout(options.sessionTimeout())
             .lease(options.lease())
             .companion(options.companion())
+            .warmup(options.contender() != Contender.COLD)
             .shutdownHook(false);
     Consumer<Resource> declare = options.joinsFirst() ? later::add : builder::resource;
     for (int i = 0; i < options.resources(); i++) {
