@@ -12,10 +12,12 @@ import java.util.TreeMap;
  * or its process is gone. A failed start counts as active, too, since it may have opened something.
  * The same holds for promotions. {@link World#canAct} says when a paused process counts.
  *
- * <p>Only one case is excused: a fencing device reported that a host was off, and it was not.
+ * <p>Only one case is excused, and counted: a fencing device reported that a host was off, and it
+ * was not.
  */
 public final class AtMostOneActive implements Invariant {
   private final Map<String, Map<String, Long>> active = new TreeMap<>();
+  private int excused;
 
   @Override
   public void check(Happening happening, World world) {
@@ -30,6 +32,11 @@ public final class AtMostOneActive implements Invariant {
     } else if (happening instanceof Happening.ProcessResumed resumed) {
       goesOn(resumed.process(), world);
     }
+  }
+
+  /** Returns how often two were active because a fencing device had lied. */
+  public int excused() {
+    return excused;
   }
 
   /** Returns how many processes have a resource active. */
@@ -60,7 +67,9 @@ public final class AtMostOneActive implements Invariant {
       if (other.getKey().equals(process) || !world.canAct(other.getKey())) {
         continue;
       }
-      if (!isExcused(process, world) && !isExcused(other.getKey(), world)) {
+      if (isExcused(process, world) || isExcused(other.getKey(), world)) {
+        excused++;
+      } else {
         throw new InvariantViolation(
             AtMostOneActive.class,
             process
