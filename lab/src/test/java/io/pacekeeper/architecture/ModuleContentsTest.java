@@ -63,7 +63,11 @@ class ModuleContentsTest {
   void theExamplesAndTheirTestsUseOnlyWhatIsForApplications() {
     List<String> allowed =
         ProductClasses.ALL.stream()
-            .filter(PublicTypesTest::isForApplications)
+            // The manual offers the client to tools that administer a cluster without joining it.
+            .filter(
+                type ->
+                    PublicTypesTest.isForApplications(type)
+                        || type.getSimpleName().equals("ZooKeeperClusterClient"))
             .map(type -> type.getName() + ".")
             .toList();
 
