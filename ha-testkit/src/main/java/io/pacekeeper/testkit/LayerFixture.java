@@ -58,6 +58,7 @@ abstract class LayerFixture {
    * @deprecated Override {@link #timeout}.
    */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // Subclasses override it.
   protected Duration patience() {
     return Duration.ofSeconds(20);
   }
