@@ -109,8 +109,7 @@ final class NodeRun {
     ControllerOptions options = settings.controllerOptions(resources, layer);
     String cluster = settings.cluster();
     this.decisions = new DecisionThread(cluster, Scheduler::schedule);
-    Controller controller =
-        settings.warmup() ? new Controller(options) : new Controller(options, 0);
+    Controller controller = new Controller(options);
     this.settings = settings;
     this.callbacks = callbacks;
     this.warmup = new WarmupThread(cluster, options, layer);

@@ -146,7 +146,6 @@ public final class Simulation {
   }
 
   private static void race(SimulatedCluster cluster, SeededRandom random) {
-    cluster.skipWarmup();
     cluster.configure();
     cluster.startAll();
     cluster.runUntil(

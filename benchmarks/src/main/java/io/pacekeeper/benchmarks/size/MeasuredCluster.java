@@ -56,7 +56,7 @@ final class MeasuredCluster {
               definitions,
               FencingDefinition.NONE,
               NodeOptions.DEFAULTS);
-      controllers.add(new Controller(options, 0));
+      controllers.add(new Controller(options));
       cluster.add(node(n), controllers.get(n));
       if (n == 0) {
         pass(Duration.ofMillis(100));

@@ -87,7 +87,6 @@ final class Life {
       cluster.history().omit(DecisionsCanBeRepeated.class);
     }
     cluster.supervise(false);
-    cluster.skipWarmup();
     cluster.history().keep(witness);
     cluster.history().keep(new NobodyIsFencedWithoutCause());
     cluster

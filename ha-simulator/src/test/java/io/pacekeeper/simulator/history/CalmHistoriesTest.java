@@ -52,7 +52,6 @@ class CalmHistoriesTest {
         .hosts()
         .declare(ADDRESS, address -> address.ticket(TICKET, LossPolicy.FENCE).group("site", 0));
     cluster.hosts().declare(FOLLOWER, address -> address.group("site", 1));
-    cluster.skipWarmup();
     try {
       cluster.configure();
       cluster.startAll();

@@ -107,7 +107,6 @@ class CommandHistoriesTest {
       cluster.hosts().declare("address1", address -> address.ticket(RandomCommands.TICKET, policy));
     }
     RandomCommands commands = new RandomCommands(cluster);
-    cluster.skipWarmup();
     cluster.configure();
     commands.grantTicket();
     cluster.startAll();

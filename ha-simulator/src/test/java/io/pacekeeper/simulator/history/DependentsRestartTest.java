@@ -126,7 +126,6 @@ class DependentsRestartTest {
         new SimulatedCluster(
             SimulationOptions.small(random).with(4, new SimulatedResources(0, services)), random);
     cluster.history().keep(this::note);
-    cluster.skipWarmup();
     cluster.configure();
     cluster.startAll();
     comeToRest(cluster);

@@ -40,7 +40,6 @@ class HangingDeviceTest {
     SimulatedCluster cluster = new SimulatedCluster(SimulationOptions.draw(random), random);
     List<String> lines = new ArrayList<>();
     cluster.history().listen(lines::add);
-    cluster.skipWarmup();
     cluster.configure();
     cluster.startAll();
     cluster.runFor(Duration.ofSeconds(10));

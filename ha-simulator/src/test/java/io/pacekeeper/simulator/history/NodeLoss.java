@@ -89,8 +89,7 @@ final class NodeLoss {
                   () -> node + "-1",
                   setup.resources(),
                   FencingDefinition.NONE,
-                  options),
-              0));
+                  options)));
       pass(STEP);
     }
     pass(Duration.ofSeconds(5));

@@ -31,7 +31,6 @@ class OutdatedPlansTest {
   private static boolean repeatsAVersion(long seed) {
     SeededRandom random = new SeededRandom(seed);
     SimulatedCluster cluster = new SimulatedCluster(SimulationOptions.small(random), random);
-    cluster.skipWarmup();
     cluster.configure();
     cluster.startAll();
     cluster.runFor(Duration.ofSeconds(6));

@@ -50,7 +50,6 @@ class TimelineHistoriesTest {
       cluster.history().listen(System.out::println);
     }
     ServiceRecording recording = new ServiceRecording(cluster);
-    cluster.skipWarmup();
     cluster.configure();
     cluster.startAll();
     cluster.runFor(Duration.ofSeconds(5));

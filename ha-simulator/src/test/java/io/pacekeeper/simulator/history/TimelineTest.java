@@ -367,7 +367,6 @@ class TimelineTest {
   private void start() {
     recording = new ServiceRecording(cluster);
     cluster.supervise(false);
-    cluster.skipWarmup();
     cluster.configure();
     cluster.startAll();
     cluster.runFor(ofSeconds(4));

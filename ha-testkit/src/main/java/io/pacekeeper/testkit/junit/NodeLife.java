@@ -124,7 +124,7 @@ final class NodeLife {
             setup.options());
     this.loop =
         new NodeLoop(
-            new Controller(options, 0),
+            new Controller(options),
             new NodeLoop.Handlers(
                 link.layer(),
                 new WaitingRunner(),

@@ -3,7 +3,6 @@ package io.pacekeeper.testkit.simulation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.NodeOptions;
-import io.pacekeeper.core.controller.dc.DecisionWarmup;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -64,7 +63,6 @@ public final class SimulatedCluster implements World {
   private final ServiceBehaviour behaviour;
   private final DeviceBehaviour deviceBehaviour;
   private final FailingScheduler scheduler;
-  private int warmupDecisions = DecisionWarmup.TIMES;
   private final SimulatedHosts hosts = new SimulatedHosts(this);
   private final SimulatedAdministrator administrator = new SimulatedAdministrator(this);
   private final FencedDatabase ledger = new FencedDatabase();
@@ -160,15 +158,6 @@ public final class SimulatedCluster implements World {
   /** Returns what decides on every DC. */
   public FailingScheduler scheduler() {
     return scheduler;
-  }
-
-  /** Has candidates make no decisions to warm up, which would be most of a short history. */
-  public void skipWarmup() {
-    warmupDecisions = 0;
-  }
-
-  int warmupDecisions() {
-    return warmupDecisions;
   }
 
   /** Has a node run an application of its own from its next start on, with these resources. */

@@ -67,7 +67,7 @@ public final class SimulatedProcess {
             cluster::happen);
     this.loop =
         new NodeLoop(
-            new Controller(options, cluster.warmupDecisions()),
+            new Controller(options),
             new NodeLoop.Handlers(
                 layer,
                 operations,

@@ -135,8 +135,7 @@ class LargeClusterTest {
                   () -> node,
                   resources,
                   FencingDefinition.NONE,
-                  NodeOptions.DEFAULTS),
-              0));
+                  NodeOptions.DEFAULTS)));
     }
     cluster.pass(Duration.ofSeconds(5), () -> true);
     for (Stored stored : cluster.documents()) {

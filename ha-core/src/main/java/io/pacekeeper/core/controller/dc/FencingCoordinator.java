@@ -36,7 +36,6 @@ import io.pacekeeper.core.fencing.PriorityFencingDelay;
 import io.pacekeeper.core.node.ExternalStates;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -73,10 +72,6 @@ final class FencingCoordinator {
       List<Transaction.Step> withdrawals,
       List<ClusterEvent> committed,
       SortedMap<String, String> ended) {}
-
-  /** Nothing to write. */
-  static final Outcome NOTHING =
-      new Outcome(List.of(), List.of(), List.of(), Collections.emptySortedMap());
 
   private final NodeIdentity self;
   private final ClusterDocuments documents;

@@ -5,7 +5,6 @@ import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.dc.DecisionWarmup;
 import io.pacekeeper.core.controller.dc.DesignatedController;
 import io.pacekeeper.core.controller.dc.Election;
 import io.pacekeeper.core.controller.dc.LeaseObservations;
@@ -85,7 +84,6 @@ public final class Controller {
   private final Election election;
   private final DecisionRequests decisions;
   private final DecisionRequests plans;
-  private final DecisionWarmup decisionWarmup;
   private final DecisionDelay delay = new DecisionDelay();
   private final HealthMonitor healthMonitor;
   private final AgentDevices agentDevices;
@@ -95,14 +93,6 @@ public final class Controller {
 
   /** Creates the controller of a node, which joins as soon as its cluster layer is connected. */
   public Controller(ControllerOptions options) {
-    this(options, DecisionWarmup.TIMES);
-  }
-
-  /**
-   * Creates the same with another number of decisions that are made to warm up the JVM. Tests with
-   * many short clusters make none.
-   */
-  public Controller(ControllerOptions options, int warmupDecisions) {
     out = new Outbox(options.node(), documents);
     self = new NodeIdentity(options);
     reads = new ReadState(options.node(), cache);
@@ -133,9 +123,6 @@ public final class Controller {
     election = new Election(self, documents, out, reads, lifecycle, observations);
     decisions = new DecisionRequests(out, options.lease(), false);
     plans = new DecisionRequests(out, options.lease(), true);
-    decisionWarmup =
-        new DecisionWarmup(
-            self, documents, reads, lifecycle, observations, decisions, warmupDecisions);
     healthMonitor = new HealthMonitor(documents, out, profile);
     agentDevices = new AgentDevices(self, documents, out, profile);
   }
@@ -379,9 +366,7 @@ public final class Controller {
       boolean queued = services.hasMoreOutstanding(self.options.settings().operationThreads());
       boolean waits =
           delay.delays(duties != null && duties.isDue(now), out.beginsOperations(), queued, now);
-      if (duties == null && services.isQuiet()) {
-        decisionWarmup.advance(now);
-      } else if (duties != null && !waits) {
+      if (duties != null && !waits) {
         duties.advance(now);
       }
     } else {
@@ -487,9 +472,6 @@ public final class Controller {
     }
     wake = WakeTimes.earlier(wake, leaving.wakeAtNanos(now));
     wake = WakeTimes.earlier(wake, election.wakeAtNanos(now));
-    if (duties == null && services.isQuiet()) {
-      wake = WakeTimes.earlier(wake, decisionWarmup.wakeAtNanos(now));
-    }
     if (duties != null) {
       wake = WakeTimes.earlier(wake, delay.wakeAtNanos(duties.wakeAtNanos(now)));
     }

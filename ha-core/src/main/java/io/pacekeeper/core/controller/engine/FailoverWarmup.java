@@ -117,7 +117,7 @@ public final class FailoverWarmup {
   }
 
   private void enter(String name, Duration stays) {
-    cluster.add(name, new Controller(optionsOf(name), 0));
+    cluster.add(name, new Controller(optionsOf(name)));
     cluster.pass(stays, goesOn);
   }
 

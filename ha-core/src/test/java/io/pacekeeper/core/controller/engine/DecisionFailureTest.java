@@ -146,7 +146,6 @@ class DecisionFailureTest {
   @Test
   void theNextDcDoesNotEndEitherAndStillConfirmsTheDead() {
     breakDeciding(new StackOverflowError());
-    standby("n1", false); // What the candidates decided to warm up does not hold any more.
     cluster.node("n1").kill();
     cluster.node("n1").expireSession();
     pass(20_000);
@@ -161,7 +160,7 @@ class DecisionFailureTest {
     pass(20_000);
     assertThat(cluster.activeTimes()).isEmpty();
     cluster.scheduler = Scheduler::schedule;
-    standby("n1", true);
+    standby("n1", false);
     pass(1000);
     assertThat(cluster.home("a").name).isEqualTo("n3");
   }

@@ -90,7 +90,6 @@ final class TinyCluster {
     Effect.@Nullable Known known;
     @Nullable String finished;
     @Nullable String halted;
-    int reads;
     boolean connected;
     boolean dead;
     boolean paused;
@@ -204,7 +203,6 @@ final class TinyCluster {
           tell(new Input.Uncertain(commit.request()));
         }
       } else if (effect instanceof Effect.Read read) {
-        reads++;
         arrive();
         tell(
             connected
