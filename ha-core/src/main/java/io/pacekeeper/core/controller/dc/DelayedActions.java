@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * Plans the orders of a transition without the actions that would break an order constraint if they
@@ -172,12 +173,23 @@ final class DelayedActions {
 
   /**
    * The scheduler holds back a start behind another waiting one. It also leaves out a start whose
-   * prerequisite is lost, and then the stop is needed.
+   * prerequisite is lost, and then the stop is needed. That may be an indirect one, or a clone that
+   * has lost its promoted instance or its minimum.
    */
   private boolean needsOnlyItsNode(ResourceAction stop) {
-    return prerequisites.of(stop.resource()).stream()
-        .map(need -> places.get(need.resource()))
-        .allMatch(all -> all.size() == 1 && all.get(0).node().equals(stop.node()));
+    return Stream.concat(
+            prerequisites.of(stop.resource()).stream(),
+            prerequisites.restarting(List.of(stop.resource())).stream())
+        .allMatch(need -> isOnlyOn(stop.node(), need.resource()));
+  }
+
+  private boolean isOnlyOn(String node, String resource) {
+    ResourceDefinition definition = effective.definitions().get(resource);
+    List<Place> all = places.get(resource);
+    return definition != null
+        && definition.cloning() == null
+        && all.size() == 1
+        && all.get(0).node().equals(node);
   }
 
   /** Delays a start if only stale reports say that what it needs is there. */

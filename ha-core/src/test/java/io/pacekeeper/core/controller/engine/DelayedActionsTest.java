@@ -149,6 +149,27 @@ class DelayedActionsTest {
   }
 
   @Test
+  void aDependentThatWaitsForItsStartIsStoppedIfItLosesWhatItNeedsIndirectly() {
+    join("n5", definition(resource("queue")));
+    Node node =
+        join(
+            "n4",
+            definition(resource("ledger").after("queue")),
+            definition(resource("invoices").after("ledger")));
+    node.holdsOperations = true;
+    fail("n4", "ledger");
+    node.finish(node.held.remove(0));
+    pass(500);
+    assertThat(node.held).extracting(RunOperation::resource).containsExactly("ledger");
+    calls.clear();
+
+    crash("n5");
+    release(node);
+
+    assertThat(calls).doesNotContain("start invoices on n4");
+  }
+
+  @Test
   void aBatchLimitDoesNotCutOffTheRestartOfTheApp() {
     ConfigDocument config = cluster.read(DocumentKey.CONFIG, ConfigDocument.class);
     TransitionOptions oneByOne = new TransitionOptions(1, 0, false, Duration.ZERO, 0);
