@@ -20,6 +20,7 @@ final class DecisionFailures {
   private final Notices notices;
   private final HistoryWriter history;
   private boolean failed;
+  private boolean answered;
 
   DecisionFailures(NodeIdentity self, Outbox out, Notices notices, HistoryWriter history) {
     this.self = self;
@@ -39,18 +40,20 @@ final class DecisionFailures {
     }
   }
 
-  /** A decision is over. If nothing in it has failed, so is the problem. */
+  /**
+   * A decision is over. So is the problem, if the scheduler has answered and nothing has failed.
+   */
   void concluded() {
-    if (!failed && notices.decisionProblem() != null) {
+    if (answered && !failed && notices.decisionProblem() != null) {
       notices.setDecisionProblem(null);
       history.decision("the DC can decide again");
     }
     failed = false;
+    answered = false;
   }
 
-  /** The scheduler was not asked this time, so an earlier problem stays. */
-  void putOff() {
-    failed = true;
+  void schedulerAnswered() {
+    answered = true;
   }
 
   void failed(Throwable cause) {

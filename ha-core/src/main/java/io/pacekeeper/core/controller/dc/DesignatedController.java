@@ -286,7 +286,6 @@ public final class DesignatedController {
     boolean tidies = draft.members().equals(mustTidy) && fenced.steps().isEmpty();
     mustTidy = null;
     if (tidies && tidy(draft, now)) {
-      failures.putOff();
       return;
     }
     if (awaitsOthers(draft.input().nodes().values(), now)) {
@@ -401,6 +400,7 @@ public final class DesignatedController {
       addOrders(draft, now);
       return;
     }
+    failures.schedulerAnswered();
     restless.leave(draft.input().restless());
     OrderNumber next = draft.number;
     OrderPlanner planner =

@@ -134,6 +134,19 @@ class DecisionFailureTest {
   }
 
   @Test
+  void aWriteWithoutADecisionDoesNotEndTheProblem() {
+    breakDeciding(new IllegalStateException("poison"));
+    standby("n2", true);
+    pass(1000);
+
+    cluster.delete(DocumentKey.CONFIG);
+    pass(5000);
+
+    assertThat(cluster.store.get(DocumentKey.CONFIG)).isNotNull();
+    assertThat(refusals(cluster.node("n1"))).hasSize(1);
+  }
+
+  @Test
   void aClusterThatCannotDecideIsAtRest() {
     breakDeciding(new IllegalStateException("poison"));
     standby("n2", true);
