@@ -2,6 +2,7 @@ package io.pacekeeper.core.admin;
 
 import com.google.common.base.Ascii;
 import io.pacekeeper.api.ChangeRefusedException.Reason;
+import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.Operation;
@@ -13,6 +14,7 @@ import io.pacekeeper.core.status.Forecast;
 import io.pacekeeper.core.whatif.ClusterSimulation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -49,6 +51,7 @@ public record RestartResource(String resource) implements Verb {
       throw Refusals.notPossible(resource + " is not active, so it cannot be restarted");
     }
     MoveConstraints.requireManaged(view, target, "restart");
+    requireNoNodeInMaintenance(view, active);
     Duration timeout = caller.timeoutOr(Goal.DEFAULT_TIMEOUT);
     Duration length = timeout.plus(Goal.GRACE);
     Claim claim = new Claim(owner(caller), "", view.now(), view.now().plus(length));
@@ -81,6 +84,18 @@ public record RestartResource(String resource) implements Verb {
     List<String> lines = new ArrayList<>(stop.transition());
     lines.addAll(Verb.transition(view.cib().withNodes(stop.revised().nodes()), view.now()));
     return lines;
+  }
+
+  /** An instance of a clone on such a node would never stop, and all others would wait for it. */
+  private void requireNoNodeInMaintenance(ClusterView view, List<String> active) {
+    for (NodeStatus node : view.status().nodes()) {
+      if (node.maintenance()
+          && !Collections.disjoint(active, Activities.on(view, List.of(node.name())))) {
+        throw Refusals.notPossible(
+            "nothing changed: %s cannot restart: it is active on %s, which is in maintenance; end that first"
+                .formatted(resource, node.name()));
+      }
+    }
   }
 
   private static String owner(Requester caller) {

@@ -203,6 +203,13 @@ class ClusterAdminTest {
   }
 
   @Test
+  void aCloneWithAnInstanceOnANodeInMaintenanceIsNotRestarted() {
+    admin.nodeMaintenance("node1").apply();
+
+    assertRefused(admin.restart("shard")::apply, Reason.NOT_POSSIBLE, "node1, which is in");
+  }
+
+  @Test
   void whatIsInMaintenanceIsNeitherRestartedNorMoved() {
     admin.resourceMaintenance("mailer").apply();
     admin.resourceMaintenance("billing").apply();
