@@ -178,8 +178,7 @@ final class ClusterChecks {
             .formatted(format(lease), format(budget));
     if (timeout.compareTo(budget) <= 0) {
       return ok("stop-timeouts", "the timeout fits: " + limit);
-    } else if (List.of(resource.stop().timeout(), demote)
-        .contains(OperationDefinition.DEFAULT_TIMEOUT)) {
+    } else if (declared(resource.stop().timeout()).plus(declared(demote)).compareTo(budget) <= 0) {
       return unchecked(
           "stop-timeouts",
           "the default timeout does not tell how long " + stop + " takes; " + limit,
@@ -191,6 +190,11 @@ final class ClusterChecks {
         "%s may take %s, but %s; then the JVM is halted".formatted(stop, format(timeout), limit),
         "make the stop and its timeout shorter, or the lease %s or longer"
             .formatted(format(timeout.multipliedBy(4))));
+  }
+
+  /** The default timeout says nothing about how long an operation takes. */
+  private static Duration declared(Duration timeout) {
+    return timeout.equals(OperationDefinition.DEFAULT_TIMEOUT) ? Duration.ZERO : timeout;
   }
 
   private List<Member> membersWith(ResourceDefinition resource) {

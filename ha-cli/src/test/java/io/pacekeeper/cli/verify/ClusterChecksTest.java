@@ -126,6 +126,14 @@ class ClusterChecksTest {
   }
 
   @Test
+  void aLongStopIsAProblemWhateverTheDemotionTakes() {
+    declare(service("store").stop(ofSeconds(60), OnFail.FENCE).promotable(clone -> {}));
+    node("node1", "store");
+
+    assertResults("stop-timeouts").containsExactly(tuple("store", PROBLEM));
+  }
+
+  @Test
   void theShortestLeaseOfTheNodesWithTheCodeCounts() {
     declare(service("everywhere").stop(ofSeconds(8), OnFail.FENCE));
     declare(service("nowhere").stop(ofSeconds(1), OnFail.FENCE));
