@@ -138,8 +138,15 @@ class AdminEndpointTest {
   }
 
   @Test
-  void aUserWithALongNameCanMakeAChange() throws Exception {
-    assertThat(send(post("{'verb':'cleanupAll'}").header(USER_HEADER, "CN=" + "a".repeat(99))))
+  void usersWithLongNamesThatBeginAlikeAreDifferentOwners() throws Exception {
+    String unit = "OU=" + "a".repeat(99);
+    String disable = "{'verb':'disable','resource':'ledger'}";
+
+    assertThat(send(post(disable).header(USER_HEADER, unit + ",CN=ann"))).startsWith("200 ");
+    assertThat(send(post(disable).header(USER_HEADER, unit + ",CN=bob"))).startsWith("200 ");
+
+    assertThat(node.status().resources().get(0).stoppedClaims()).hasSize(2);
+    assertThat(send(post("{'verb':'enable','resource':'ledger','everybody':true,'wait':'30s'}")))
         .startsWith("200 ");
   }
 

@@ -9,6 +9,7 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.admin.Change;
 import java.security.Principal;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
@@ -81,9 +82,15 @@ final class AdminEndpoint {
     return request.change(node.admin(), user == null ? null : shortened(user.getName()));
   }
 
-  /** The subject of a certificate may be too long for an author. */
+  /**
+   * The subject of a certificate may be too long for an author. The author owns what it disables,
+   * so a hash keeps subjects apart that begin alike.
+   */
   private static String shortened(String name) {
-    return name.substring(0, Math.min(name.length(), MAX_AUTHOR));
+    String hash = "~" + HexFormat.of().toHexDigits(name.hashCode());
+    return name.length() <= MAX_AUTHOR
+        ? name
+        : name.substring(0, MAX_AUTHOR - hash.length()) + hash;
   }
 
   private WebEndpointResponse<Object> answer(Supplier<Object> work) {
