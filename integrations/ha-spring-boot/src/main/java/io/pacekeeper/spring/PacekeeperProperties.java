@@ -30,6 +30,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param readTimeout how long a status waits for ZooKeeper
  * @param startupDelay how long the first node waits for others before it starts anything
  * @param awaitSetup whether the node waits until an administrator has set up the cluster
+ * @param warmup whether the node rehearses failovers in memory after it has joined
  * @param chroot the path in ZooKeeper below which clusters are
  * @param sessionTimeout how long ZooKeeper keeps the session of a silent node
  * @param user the name by which the node authenticates
@@ -55,6 +56,7 @@ record PacekeeperProperties(
     @Nullable Duration readTimeout,
     @Nullable Duration startupDelay,
     @Nullable Boolean awaitSetup,
+    @Nullable Boolean warmup,
     @Nullable String chroot,
     @Nullable Duration sessionTimeout,
     @Nullable String user,
@@ -86,6 +88,7 @@ record PacekeeperProperties(
     set(readTimeout, builder::readTimeout);
     set(startupDelay, builder::startupDelay);
     set(awaitSetup, builder::awaitSetup);
+    set(warmup, builder::warmup);
     set(chroot, builder::chroot);
     set(sessionTimeout, builder::sessionTimeout);
     attributes.forEach(builder::attribute);
