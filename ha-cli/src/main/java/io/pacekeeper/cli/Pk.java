@@ -46,29 +46,6 @@ import picocli.CommandLine.ScopeType;
 @Command(
     name = "pk",
     description = "Shows and manages a Pacekeeper cluster.",
-    subcommands = {
-      DemoCommand.class,
-      ZooKeeperCommand.class,
-      StatusCommand.class,
-      HistoryCommand.class,
-      VerifyCommand.class,
-      WebCommand.class,
-      ClusterCommand.class,
-      NodeCommand.class,
-      ResourceCommand.class,
-      PropertyCommand.class,
-      ConstraintCommand.class,
-      TicketCommand.class,
-      RebalanceCommand.class,
-      MaintenanceCommand.class,
-      ConfigCommand.class,
-      FenceCommand.class,
-      TokenCommand.class,
-      HostCommand.class,
-      AccessCommand.class,
-      CompletionCommand.class,
-      SimulateCommand.class
-    },
     synopsisSubcommandLabel = "COMMAND",
     sortOptions = false,
     versionProvider = Pk.Version.class,
@@ -79,6 +56,30 @@ import picocli.CommandLine.ScopeType;
       "Set options of the ZooKeeper client, such as TLS, in PACEKEEPER_JAVA_OPTS: -Dname=value"
     })
 public final class Pk extends RootCommand {
+  private static final List<Class<?>> COMMANDS =
+      List.of(
+          DemoCommand.class,
+          ZooKeeperCommand.class,
+          StatusCommand.class,
+          HistoryCommand.class,
+          VerifyCommand.class,
+          WebCommand.class,
+          ClusterCommand.class,
+          NodeCommand.class,
+          ResourceCommand.class,
+          PropertyCommand.class,
+          ConstraintCommand.class,
+          TicketCommand.class,
+          RebalanceCommand.class,
+          MaintenanceCommand.class,
+          ConfigCommand.class,
+          FenceCommand.class,
+          TokenCommand.class,
+          HostCommand.class,
+          AccessCommand.class,
+          CompletionCommand.class,
+          SimulateCommand.class);
+
   private static final int HELP_WIDTH = 100;
 
   /** The character that Java substitutes for bytes that the locale's charset cannot decode. */
@@ -139,7 +140,7 @@ public final class Pk extends RootCommand {
       return ExitStatus.NOT_UNDERSTOOD;
     }
     Pk pk = new Pk(environment, prompt);
-    return new CommandLine(pk)
+    return pk.parser(List.of(args))
         .setOut(out)
         .setErr(err)
         .setUsageHelpWidth(HELP_WIDTH)
@@ -148,6 +149,24 @@ public final class Pk extends RootCommand {
             (failure, commandLine, parsed) ->
                 ErrorMessages.failed(failure, commandLine, pk.isDebug()))
         .execute(args);
+  }
+
+  /**
+   * Returns a parser for these arguments. If they begin with a command, it knows only that one,
+   * because Picocli takes longer to read all commands than most of them take to run.
+   */
+  private CommandLine parser(List<String> args) {
+    List<Class<?>> named =
+        COMMANDS.stream()
+            .filter(command -> command != CompletionCommand.class) // It lists all others.
+            .filter(command -> args.indexOf(command.getAnnotation(Command.class).name()) == 0)
+            .toList();
+    CommandLine parser = new CommandLine(this);
+    for (Class<?> command : named.isEmpty() ? COMMANDS : named) {
+      // Given only the class, Picocli would not apply the model transformers.
+      parser.addSubcommand(new CommandLine(command));
+    }
+    return parser;
   }
 
   static final class Version implements CommandLine.IVersionProvider {

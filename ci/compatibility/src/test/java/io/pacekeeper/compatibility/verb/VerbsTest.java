@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.compatibility.Release;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -62,8 +64,10 @@ class VerbsTest {
     Constructor<?> constructor = Class.forName("io.pacekeeper.cli.Pk").getDeclaredConstructors()[0];
     constructor.setAccessible(true);
     Object pk = constructor.newInstance(new Object[constructor.getParameterCount()]);
+    Method parser = pk.getClass().getDeclaredMethod("parser", List.class);
+    parser.setAccessible(true);
     SortedSet<String> lines = new TreeSet<>();
-    addTo(lines, "pk", CommandSpec.forAnnotatedObject(pk));
+    addTo(lines, "pk", ((CommandLine) parser.invoke(pk, List.of())).getCommandSpec());
     return lines;
   }
 
