@@ -115,6 +115,10 @@ public final class HostProofs {
         collectAnswers(waiting, open, results);
       }
     }
+    // Checking a proof takes long, and more answers may have come in time meanwhile.
+    if (!waiting.isEmpty()) {
+      collectAnswers(waiting, open, results);
+    }
     waiting.forEach(
         (node, asked) -> {
           withdraw(node, asked.request());
