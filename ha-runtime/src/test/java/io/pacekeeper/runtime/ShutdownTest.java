@@ -121,6 +121,7 @@ class ShutdownTest {
       HaNode node =
           (guarded ? builder.withCompanion() : builder)
               .node("node1")
+              .warmup(false)
               .shutdownHook(!how.equals("none"))
               .listener(event -> exitIf(how.equals("exit in listener"), event))
               .resource(ledger(active, how).stop(Duration.ofMillis(500), OnFail.FENCE).build())

@@ -82,6 +82,7 @@ class CompanionMainTest {
   }
 
   @Test
+  @Tag("thorough")
   void nothingBeginsBeforeACompanionGuardsWhereOneIsRequired() throws Exception {
     try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
       server.start();

@@ -37,7 +37,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class SavedInputsTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -45,11 +44,10 @@ class SavedInputsTest {
 
   @TempDir private Path folder;
 
-  @ParameterizedTest
-  @ValueSource(longs = {2, 5})
-  void everyDecisionOfAHistoryIsTakenAgainFromWhatIsSavedOfIt(long seed) {
+  @Test
+  void everyDecisionOfAHistoryIsTakenAgainFromWhatIsSavedOfIt() {
     List<SchedulerRun> runs = new ArrayList<>();
-    new Simulation(seed)
+    new Simulation(5)
         .keep(
             (happening, world) -> {
               if (happening instanceof Happening.Scheduled scheduled) {

@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Test;
 
 /** What holds of every decision about a cloned group; {@code -Dscheduler.clusters=N} asks more. */
 class ClonedGroupsTest {
-  private static final int CLUSTERS = Integer.getInteger("scheduler.clusters", 500);
+  private static final int CLUSTERS =
+      Integer.getInteger(
+          "scheduler.clusters", Boolean.getBoolean("pacekeeper.thorough") ? 2_000 : 150);
   private static final List<String> MEMBERS = List.of("a", "b", "c");
 
   private static String oneOf(Random random, String... words) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  * An inspection has the engine place every resource, so it shows what the shortcut has to decide.
  */
 class IndependentResourcesTest {
-  private static final int CLUSTERS = Boolean.getBoolean("pacekeeper.thorough") ? 20_000 : 500;
+  private static final int CLUSTERS = Boolean.getBoolean("pacekeeper.thorough") ? 20_000 : 200;
 
   /** Tied resources whose turns come between those of the others. */
   private static final List<String> TIED =

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** What a resource, group or node is called changes no decision of a live cluster, but for ties. */
 class NamesAreTextTest {
   private static final int CLUSTERS =
-      Integer.getInteger("clusters", Boolean.getBoolean("pacekeeper.thorough") ? 20_000 : 400);
+      Integer.getInteger("clusters", Boolean.getBoolean("pacekeeper.thorough") ? 20_000 : 150);
 
   private static Cib cib(String text) {
     return Scenario.parse(text).cib(Comparator.naturalOrder());

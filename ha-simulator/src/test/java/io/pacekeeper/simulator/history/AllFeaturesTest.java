@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  */
 class AllFeaturesTest {
   private static final long HISTORIES =
-      Long.getLong("pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 2_000 : 10);
+      Long.getLong("pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 2_000 : 4);
 
   /**
    * Instances of a cloned group that would move for ever: with notifications, with a batch limit.

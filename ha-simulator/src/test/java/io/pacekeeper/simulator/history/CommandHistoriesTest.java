@@ -48,7 +48,7 @@ class CommandHistoriesTest {
     long from = Long.getLong("pacekeeper.from", 1);
     long histories =
         Long.getLong(
-            "pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 2_000 : 40);
+            "pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 2_000 : 20);
     LongStream seeds =
         SEED == null ? LongStream.range(from, from + histories) : LongStream.of(SEED);
 

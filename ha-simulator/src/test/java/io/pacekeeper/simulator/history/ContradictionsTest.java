@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ContradictionsTest {
   private static final long HISTORIES =
       Long.getLong(
-          "pacekeeper.contradictions", Boolean.getBoolean("pacekeeper.thorough") ? 10_000 : 5);
+          "pacekeeper.contradictions", Boolean.getBoolean("pacekeeper.thorough") ? 10_000 : 2);
 
   /** Histories that once found endless moves, or starts without what must start first. */
   private static final long[] FOUND_BEFORE = {

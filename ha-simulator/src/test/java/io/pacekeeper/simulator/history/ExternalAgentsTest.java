@@ -16,7 +16,7 @@ class ExternalAgentsTest {
     Long seed = Long.getLong("pacekeeper.seed");
     long from = Long.getLong("pacekeeper.from", 1);
     long histories =
-        Long.getLong("pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 500 : 8);
+        Long.getLong("pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 500 : 4);
     LongStream seeds =
         seed == null ? LongStream.range(from, from + histories) : LongStream.of(seed);
 

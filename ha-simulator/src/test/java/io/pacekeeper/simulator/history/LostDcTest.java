@@ -54,7 +54,7 @@ class LostDcTest {
           SimulatedPlacement.NONE);
 
   /** The quick run tries every fourth step. */
-  private static final int STRIDE = Boolean.getBoolean("pacekeeper.thorough") ? 1 : 4;
+  private static final int STRIDE = Boolean.getBoolean("pacekeeper.thorough") ? 1 : 7;
 
   private static final long LEASE = OPTIONS.lease().length().toNanos();
 

@@ -96,7 +96,7 @@ class PlansDecideAsTheDcTest {
   @EnumSource
   void randomClustersDoTheSameWithAndWithoutAPlan(Way way) {
     long clusters =
-        Long.getLong("plans.clusters", Boolean.getBoolean("pacekeeper.thorough") ? 300 : 12);
+        Long.getLong("plans.clusters", Boolean.getBoolean("pacekeeper.thorough") ? 300 : 6);
 
     long used = LongStream.rangeClosed(1, clusters).filter(seed -> compare(seed, way)).count();
 

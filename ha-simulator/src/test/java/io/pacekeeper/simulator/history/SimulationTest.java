@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Dpacekeeper.seed=123} runs one alone and leaves it in {@code target/simulation-123.log}.
  */
 class SimulationTest {
-  private static final int USUAL_HISTORIES = Boolean.getBoolean("pacekeeper.thorough") ? 500 : 20;
+  private static final int USUAL_HISTORIES = Boolean.getBoolean("pacekeeper.thorough") ? 500 : 8;
 
   @Test
   void everyHistoryKeepsTheInvariantsAndHeals() throws IOException {

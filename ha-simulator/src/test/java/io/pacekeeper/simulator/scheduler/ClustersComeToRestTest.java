@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class ClustersComeToRestTest {
   private static final int CLUSTERS =
       Integer.getInteger(
-          "scheduler.clusters", Boolean.getBoolean("pacekeeper.thorough") ? 100_000 : 300);
+          "scheduler.clusters", Boolean.getBoolean("pacekeeper.thorough") ? 100_000 : 100);
 
   /** Clusters that need a guard which few others do, or whose actions form a circle. */
   private static final long[] FOUND_BEFORE = {

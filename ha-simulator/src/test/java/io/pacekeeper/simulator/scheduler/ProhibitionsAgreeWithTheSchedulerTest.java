@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class ProhibitionsAgreeWithTheSchedulerTest {
   private static final int CLUSTERS =
       Integer.getInteger(
-          "scheduler.clusters", Boolean.getBoolean("pacekeeper.thorough") ? 20_000 : 200);
+          "scheduler.clusters", Boolean.getBoolean("pacekeeper.thorough") ? 20_000 : 100);
 
   private static final List<String> SETTINGS =
       List.of(

@@ -43,6 +43,7 @@ import java.util.stream.IntStream;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +69,7 @@ class LargeDocumentsTest {
   }
 
   @Test
+  @Tag("thorough")
   void oneMoreResourceAmongFiftyThousandWritesFewChunks() throws Exception {
     SortedSet<String> ids = ids(50_000);
     writer.committed(new Create(DocumentKey.CONFIG, config(ids)));

@@ -97,6 +97,7 @@ class ExamplesTest {
   }
 
   @Test
+  @Tag("thorough")
   void theOlderOfTwoLedgersIsRefused() throws Exception {
     ChildJvm both = start(FencedLedger.class, "node1");
 

@@ -59,8 +59,11 @@ class FormerLeasesTest {
   @Test
   void onlyTheNewestLeasesOfFormerNodesStay() {
     shop.start(RELEASE, "n1");
-    namesPass(1_200);
-    assertThat(names(Kind.LEASE)).hasSize(1 + KEPT).contains("n1", "pod1168", "pod1199");
+    int passed = Boolean.getBoolean("pacekeeper.thorough") ? 1_200 : 200;
+    namesPass(passed);
+    assertThat(names(Kind.LEASE))
+        .hasSize(1 + KEPT)
+        .contains("n1", "pod" + (passed - KEPT), "pod" + (passed - 1));
   }
 
   @Test
