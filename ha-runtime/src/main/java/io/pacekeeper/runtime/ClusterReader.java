@@ -5,6 +5,7 @@ import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.runtime.admin.TornReads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,12 +47,17 @@ public final class ClusterReader {
    * @throws HaException if they cannot be read
    */
   public List<Stored> read(Duration timeout) {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    return TornReads.repeat(() -> readOnce(timeout, deadline));
+  }
+
+  private List<Stored> readOnce(Duration timeout, long deadline) {
     long request = lastRequest.decrementAndGet();
     CompletableFuture<Answer> answer = new CompletableFuture<>();
     pending.put(request, answer);
     layer.accept(new Effect.Read(request, new Effect.Interest(node, true)));
     try {
-      Answer read = answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      Answer read = answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
       if (read.problem() != null) {
         throw unreadable(read.problem());
       }

@@ -71,6 +71,10 @@ public final class StoreConnection implements Consumer<Input.FromLayer> {
 
   /** Reads all documents, again if the connection broke meanwhile. */
   public List<Stored> read() {
+    return TornReads.repeat(this::readOnce);
+  }
+
+  private List<Stored> readOnce() {
     Input.FromLayer answer = ask(request -> new Effect.Read(request, EVERYTHING));
     if (!(answer instanceof Input.ReadDone)) {
       awaitConnected();
