@@ -83,6 +83,9 @@ public final class Rebalancing {
     if (from == null || definition.cloning() != null || !cib.manages(definition) || !mayMove(id)) {
       return null;
     }
+    if (followsItsGroup(definition)) {
+      return null;
+    }
     Set<String> tied = withFollowers(id);
     Decision scores =
         tied.size() == 1
@@ -111,6 +114,19 @@ public final class Rebalancing {
       }
     }
     return null;
+  }
+
+  /** The scores of a later member only repeat where the first one was placed. */
+  private boolean followsItsGroup(ResourceDefinition member) {
+    GroupMembership own = member.group();
+    return own != null
+        && cib.resources().values().stream()
+            .map(ResourceDefinition::group)
+            .anyMatch(
+                other ->
+                    other != null
+                        && other.name().equals(own.name())
+                        && other.position() < own.position());
   }
 
   private boolean mayMove(String id) {

@@ -53,6 +53,20 @@ class RebalancingTest {
   }
 
   @Test
+  void theNamesOfItsMembersDoNotMakeAGroupPreferANode() {
+    // When the group is placed, n1 has nothing yet. So its second member can only be on n1.
+    assertThat(
+            moves(
+                "",
+                "n2 a stickiness=INFINITY",
+                "n2 store group=g:0",
+                "n2 b group=g:1",
+                "n1 y stickiness=INFINITY",
+                "n1 z stickiness=INFINITY"))
+        .isEmpty();
+  }
+
+  @Test
   void whatIsBannedUnmanagedOrInfinitelyStickyStays() {
     assertThat(
             moves("location a n2 -INFINITY", "n1 a", "n1 b unmanaged", "n1 c stickiness=INFINITY"))
