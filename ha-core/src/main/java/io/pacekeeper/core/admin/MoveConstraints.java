@@ -185,13 +185,14 @@ public final class MoveConstraints {
     String back = Forecast.of(there, view.now()).nodeOf(resource);
     if (!node.equals(back)) {
       Explanation why = Scheduler.explain(there, resource, view.now());
+      String preferences = back == null ? "" : terms(why, back);
       throw Refusals.notPossible(
           "nothing changed: %s would not stay on %s after the move, but go to %s%s; to keep it there with a constraint, make the move sticky (in pk: --sticky)"
               .formatted(
                   resource,
                   node,
                   back == null ? "nowhere" : back,
-                  inBrackets(back == null ? sentence(why, node) : terms(why, back))));
+                  inBrackets(preferences.isEmpty() ? sentence(why, node) : preferences)));
     }
   }
 

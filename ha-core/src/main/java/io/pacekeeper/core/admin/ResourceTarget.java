@@ -2,6 +2,7 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +34,12 @@ public record ResourceTarget(String name, boolean isGroup, List<ResourceDefiniti
     // What cannot be read would show no resource at all.
     ClusterLookup.config(view);
     ResourceTarget found = orNull(view, name);
+    ResourceTarget clone = found == null ? find(view, InstanceName.resource(name)) : null;
+    if (clone != null && clone.first().cloning() != null) {
+      throw Refusals.invalid(
+          "%s is one instance, and this works only for a whole resource: name %s"
+              .formatted(name, clone.name()));
+    }
     if (found == null) {
       TreeSet<String> known = new TreeSet<>(view.cib().resources().keySet());
       view.cib().resources().values().stream()
