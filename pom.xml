@@ -335,6 +335,8 @@
             <excludedGroups>${tests.excluded}</excludedGroups>
             <systemPropertyVariables>
               <pacekeeper.thorough>${tests.thorough}</pacekeeper.thorough>
+              <!-- The warm-up would cost each test JVM several seconds. -->
+              <pacekeeper.warmup>${tests.thorough}</pacekeeper.warmup>
             </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
             <argLine>${tests.jvm}</argLine>

@@ -60,7 +60,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   private Duration joinTimeout = DEFAULT_JOIN_TIMEOUT;
   private Duration readTimeout = DEFAULT_READ_TIMEOUT;
   private boolean shutdownHook = true;
-  private boolean warmup = true;
+  private boolean warmup = WarmupThread.isOnByDefault();
   private Clock clock = Clock.system();
   private Companion companion = Companion.PREFERRED;
   private Halter halter = Halter.jvm();
@@ -258,7 +258,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
   /**
    * Sets whether the node rehearses failovers in memory after it has joined. That takes a processor
-   * for up to 5 seconds, and makes the JVM's first real failover faster. Default true.
+   * for up to 5 seconds, and makes the JVM's first real failover faster. Default true, unless the
+   * system property {@code pacekeeper.warmup} is false.
    */
   public B warmup(boolean wanted) {
     warmup = wanted;

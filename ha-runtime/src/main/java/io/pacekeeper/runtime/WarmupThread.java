@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
  */
 final class WarmupThread {
   private static final SafeLog LOG = new SafeLog(WarmupThread.class);
+  private static final String PROPERTY = "pacekeeper.warmup";
   private static final int TIMES = 15;
 
   /** The rounds of all nodes of this JVM, which share its compiled code. */
@@ -32,6 +33,15 @@ final class WarmupThread {
     this.options = options;
     this.layer = layer;
     this.log = new LogContext(cluster, options.node());
+  }
+
+  static boolean isOnByDefault() {
+    String value = System.getProperty(PROPERTY, "true");
+    if (!value.equals("true") && !value.equals("false")) {
+      throw new IllegalArgumentException(
+          "the system property %s must be true or false, not '%s'".formatted(PROPERTY, value));
+    }
+    return value.equals("true");
   }
 
   void begin() {

@@ -63,7 +63,7 @@ class ThreadFailureTest {
   @Test
   void aNodeRunsItsServicesWithoutAWarmUp() throws Exception {
     try (var shortage = new ThreadShortage(WarmupThread.class)) {
-      HaNode node = start(builder().resource(ledger()));
+      HaNode node = start(builder().warmup(true).resource(ledger()));
 
       shortage.awaitRefusal();
       assertThat(node.awaitActive("ledger", TIMEOUT)).isTrue();

@@ -68,7 +68,9 @@ public final class LocalZooKeeper implements LocalStore {
     if (former != null) {
       former.close();
     }
-    return ZooKeeperNode.builder(network.connectString()).sessionTimeout(SESSION_TIMEOUT);
+    return ZooKeeperNode.builder(network.connectString())
+        .sessionTimeout(SESSION_TIMEOUT)
+        .warmup(false);
   }
 
   @Override
