@@ -68,10 +68,10 @@ class ConstraintsPageTest {
   @Colocate(with = "ledger", score = -Score.INFINITY)
   class Reports extends Service {}
 
-  @HaResource(value = "store", group = "shop", groupPosition = 1)
+  @HaResource(value = "store", group = "catalog", groupPosition = 1)
   class Store extends Service {}
 
-  @HaResource(value = "api", group = "shop", groupPosition = 2)
+  @HaResource(value = "api", group = "catalog", groupPosition = 2)
   class Api extends Service {}
 
   @HaResource("cache")
@@ -198,6 +198,21 @@ class ConstraintsPageTest {
     assertThat(shards()).hasSize(4);
     cluster.await(() -> shards().size() == 6);
     assertThat(shards()).containsExactlyInAnyOrder(0, 1, 2, 3, 4, 5);
+  }
+
+  @Test
+  void aNodeThatReturnsGetsShardsOnlyWhenTheyAreRestarted() {
+    cluster.start(node -> node.resource(new Shard()));
+    cluster.await(() -> shards().size() == 6);
+    cluster.crash("node1");
+    cluster.advance(Duration.ofMinutes(1));
+    cluster.restart("node1");
+    cluster.advance(Duration.ofMinutes(1));
+    assertThat(cluster.activeOn("shard")).containsOnly("node2", "node3");
+
+    cluster.admin().restart("shard").apply();
+
+    assertThat(cluster.activeOn("shard")).containsOnly("node1", "node2", "node3");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.pacekeeper.examples.testing;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
@@ -7,6 +8,7 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.examples.Ledger;
 import io.pacekeeper.testkit.junit.HaCluster;
 import io.pacekeeper.testkit.junit.TestCluster;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 @HaCluster(nodes = 3)
@@ -28,5 +30,13 @@ class LedgerFailoverTest {
     cluster.cutOff(node.name());
     cluster.awaitMove("ledger", node.name());
     assertFalse(node.isActive("ledger"));
+  }
+
+  @Test
+  void anAdministratorMovesIt(TestCluster cluster) {
+    cluster.start(node -> node.resource(new Ledger()));
+    cluster.awaitActive("ledger");
+    cluster.admin().move("ledger", "node2").sticky().applyAndWait(Duration.ofMinutes(1));
+    assertEquals("node2", cluster.awaitActive("ledger"));
   }
 }
