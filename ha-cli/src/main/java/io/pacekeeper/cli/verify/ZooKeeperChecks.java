@@ -21,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
@@ -63,15 +62,35 @@ final class ZooKeeperChecks {
   private final List<Member> members;
 
   /** The hosts of the servers that vote, by their ids. */
-  private final SortedMap<Long, String> voters = new TreeMap<>();
+  private final SortedMap<Long, String> voters;
+
+  /** The different lists of voters that the servers have in their settings. */
+  private final List<SortedMap<Long, String>> memberships;
 
   ZooKeeperChecks(EnsembleAnswers answers, List<Member> members) {
     this.answers = answers;
     this.members = members;
-    for (MatchResult voter : VOTER.matcher(answers.membership().text()).results().toList()) {
-      String host = LOOPBACK.matcher(voter.group(2)).matches() ? "localhost" : voter.group(2);
-      voters.put(Long.valueOf(voter.group(1)), host);
-    }
+    // After a restart of all servers, one may still serve the old /zookeeper/config.
+    this.memberships =
+        answers.servers().stream()
+            .map(server -> voters(server.answer("conf").text()))
+            .filter(named -> !named.isEmpty())
+            .distinct()
+            .toList();
+    this.voters = memberships.isEmpty() ? voters(answers.membership().text()) : memberships.get(0);
+  }
+
+  private static SortedMap<Long, String> voters(String text) {
+    SortedMap<Long, String> hosts = new TreeMap<>();
+    VOTER
+        .matcher(text)
+        .results()
+        .forEach(one -> hosts.put(Long.valueOf(one.group(1)), one.group(2)));
+    return hosts;
+  }
+
+  private static String machine(String host) {
+    return LOOPBACK.matcher(host).matches() ? "localhost" : host;
   }
 
   /** Asks the servers in the settings and checks their answers. Finds nothing of another store. */
@@ -135,6 +154,12 @@ final class ZooKeeperChecks {
     if (answers.servers().stream().anyMatch(ZooKeeperChecks::isAlone)
         || (failure == null && answers.membership().text().isBlank())) {
       return problem("servers", "ZooKeeper is a single server, and all stops with it", remedy);
+    } else if (memberships.size() > 1) {
+      return problem(
+          "servers",
+          "the servers disagree about who votes: %s, or %s"
+              .formatted(memberships.get(0).values(), memberships.get(1).values()),
+          "put the same server lines into each zoo.cfg, and restart the servers one at a time");
     } else if (voters.isEmpty()) {
       return unchecked(
           "servers",
@@ -147,7 +172,8 @@ final class ZooKeeperChecks {
           "the number of servers that vote is %s, and only %s of them may fail"
               .formatted(voters.size(), (voters.size() - 1) / 2),
           remedy);
-    } else if (Set.copyOf(voters.values()).size() < voters.size()) {
+    } else if (voters.values().stream().map(ZooKeeperChecks::machine).distinct().count()
+        < voters.size()) {
       return problem(
           "servers", "servers share a host: " + String.join(", ", voters.values()), remedy);
     }

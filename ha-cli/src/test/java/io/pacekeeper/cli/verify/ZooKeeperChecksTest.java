@@ -65,6 +65,18 @@ class ZooKeeperChecksTest {
   }
 
   @Test
+  void theSettingsOfTheServersCountMoreThanAnOldList() {
+    membership = membership("zk1 zk1 zk1");
+    for (int i = 0; i < 3; i++) {
+      answer(i, "conf", CONF.formatted(i + 1) + membership("zk1 zk2 zk3").text());
+    }
+    assertThat(results("servers")).containsExactly(OK);
+
+    answer(2, "conf", CONF.formatted(3) + membership("zk1 zk2 zk4").text());
+    assertThat(results("servers")).containsExactly(PROBLEM);
+  }
+
+  @Test
   void aSingleServerIsAProblemEvenWithTheDataOfAnEnsemble() {
     servers.subList(1, 3).clear();
     answer(0, "srvr", "Zookeeper version: 3.9.5\nMode: standalone\n");
