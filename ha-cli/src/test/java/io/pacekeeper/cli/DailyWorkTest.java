@@ -312,6 +312,18 @@ class DailyWorkTest {
   }
 
   @Test
+  void aTargetRoleDoesNotEndADisableAndSaysSo() {
+    shop.done("resource", "disable", "search");
+
+    assertThat(shop.done("resource", "meta", "search", "target-role=Started"))
+        .endsWith(
+            "search stays disabled whatever its target-role: run pk resource enable search\n");
+
+    shop.done("resource", "enable", "search", "--wait");
+    shop.done("resource", "meta", "search", "target-role=");
+  }
+
+  @Test
   void aConstraintIsAddedOnceAndRemoved() {
     assertThat(shop.done("constraint", "location", "add", "loc-1", "search", "node3", "INFINITY"))
         .isEqualTo("resource 'search' prefers node 'node3' with score INFINITY\n");

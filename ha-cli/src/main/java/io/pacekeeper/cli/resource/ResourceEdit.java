@@ -11,11 +11,14 @@ import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.admin.ConfigChecks;
+import io.pacekeeper.core.admin.MoveConstraints;
 import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterClient;
@@ -67,8 +70,12 @@ public final class ResourceEdit {
                         ? before
                         : ConfigChecks.features(before.withOverrides(all)).with(note);
                   });
-      ConfigDocument config = ClusterLookup.config(client.view());
+      ClusterView after = client.view();
+      ConfigDocument config = ClusterLookup.config(after);
       members.forEach(member -> show(command, member.id(), config.overrides().get(member.id())));
+      if (wanted.containsKey("target-role")) {
+        members.forEach(member -> warnIfDisabled(command, after, member.id()));
+      }
       if (!changed && !wanted.isEmpty()) {
         command.commandLine().getOut().println("already set; nothing changed");
       }
@@ -77,6 +84,16 @@ public final class ResourceEdit {
       }
     }
     return ExitStatus.DONE;
+  }
+
+  private static void warnIfDisabled(CommandSpec command, ClusterView view, String id) {
+    if (Claim.anyHolds(
+        DirectivesDocument.of(MoveConstraints.directives(view).stopped(), id), view.now())) {
+      command
+          .commandLine()
+          .getOut()
+          .println(id + " stays disabled whatever its target-role: run pk resource enable " + id);
+    }
   }
 
   /** Throws if a resource cannot have these meta attributes and limits. */

@@ -106,7 +106,8 @@ final class LivePhrases implements Phrases {
           "on-fail=stop after " + History.describe(stopped.failure()) + " on " + node,
           "clean up " + definition.id() + " on " + node);
     }
-    return new Cause("target-role is Stopped", "set target-role to Started");
+    // It may be an administrator's request, too, which no target-role would end.
+    return new Cause("target-role is Stopped", "pk resource enable " + definition.id());
   }
 
   @Override
