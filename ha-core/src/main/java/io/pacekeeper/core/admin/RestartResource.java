@@ -21,8 +21,6 @@ import java.util.function.UnaryOperator;
 
 /** Stops a resource or group and starts it again, in order with what depends on it. */
 public record RestartResource(String resource) implements Verb {
-  private static final String OWNER = "restart by ";
-
   public RestartResource {
     Objects.requireNonNull(resource, "resource");
   }
@@ -34,7 +32,7 @@ public record RestartResource(String resource) implements Verb {
     List<Claim> others =
         target.ids().stream()
             .flatMap(id -> holding(view, id).stream())
-            .filter(RestartResource::isOfRestart)
+            .filter(Claim::isOfRestart)
             .toList();
     if (!others.isEmpty()) {
       throw Refusals.notPossible(
@@ -99,15 +97,11 @@ public record RestartResource(String resource) implements Verb {
   }
 
   private static String owner(Requester caller) {
-    return Ascii.truncate(OWNER + caller.name(), Refusals.MAX_OWNER, "");
+    return Ascii.truncate(Claim.RESTART + caller.name(), Refusals.MAX_OWNER, "");
   }
 
   private static List<Claim> holding(ClusterView view, String id) {
     return Claim.holding(Claimable.DISABLED.read(new Edits(view), id), view.now());
-  }
-
-  private static boolean isOfRestart(Claim claim) {
-    return claim.owner().startsWith(OWNER);
   }
 
   private Edits release(ClusterView view, Requester caller, String id, String how) {
@@ -144,7 +138,7 @@ public record RestartResource(String resource) implements Verb {
 
   private void requirePlace(ClusterView view, String id) {
     List<Claim> claims = holding(view, id);
-    if (!Activities.isStopped(view, id) || claims.stream().anyMatch(RestartResource::isOfRestart)) {
+    if (!Activities.isStopped(view, id) || claims.stream().anyMatch(Claim::isOfRestart)) {
       return;
     } else if (!claims.isEmpty()) {
       throw new HaException(

@@ -21,12 +21,19 @@ public record Claim(String owner, String reason, Instant since, @Nullable Instan
   /** The owner of a claim that an older version wrote without an owner. */
   public static final String UNNAMED = "administrator";
 
+  /** How the owner begins of the claim by which a restart stops its resource. */
+  public static final String RESTART = "restart by ";
+
   /** How many claims there may be on one thing. */
   public static final int LIMIT = 20;
 
   /** Returns whether it holds at this time. */
   public boolean holds(Instant now) {
     return until == null || now.isBefore(until);
+  }
+
+  public boolean isOfRestart() {
+    return owner.startsWith(RESTART);
   }
 
   /** Returns whether any of these holds at this time. */

@@ -368,6 +368,7 @@ record StatusAssembly(
         Kind.FENCING_DEVICE, new DeviceWarnings(documents, cib.nodes().values()).of(config));
     LeaseWarnings.addTo(warnings, documents, now);
     LeftoverWarnings.addTo(warnings, documents, cib.nodes().values());
+    RestartWarnings.addTo(warnings, directives, now);
     new NodeNotices(documents, config).addTo(warnings);
     addLackingCapacity(warnings);
     addHeldBack(warnings);

@@ -1,0 +1,29 @@
+package io.pacekeeper.core.status;
+
+import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.core.document.DirectivesDocument;
+import java.time.Instant;
+
+/**
+ * Names the resources that a restart has disabled. Nobody wants them to be stopped, and they stay
+ * so for minutes if the caller dies.
+ */
+final class RestartWarnings {
+  private RestartWarnings() {}
+
+  static void addTo(Warnings warnings, DirectivesDocument directives, Instant now) {
+    directives
+        .stopped()
+        .forEach(
+            (id, claims) ->
+                Claim.holding(claims, now).stream()
+                    .filter(Claim::isOfRestart)
+                    .forEach(claim -> warnings.add(Warning.Kind.RESOURCE, null, text(id, claim))));
+  }
+
+  private static String text(String id, Claim claim) {
+    return "%s is being stopped for a %s; if that command has died, run pk resource enable %1$s --everybody"
+        .formatted(id, claim.owner());
+  }
+}
