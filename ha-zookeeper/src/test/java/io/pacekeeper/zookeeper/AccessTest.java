@@ -93,8 +93,7 @@ class AccessTest {
                               + chroot
                               + "/shop in "
                               + server.connectString()
-                              + "): it was created with other credentials than the ones"
-                              + " given"));
+                              + "): the credentials have no role in it: check the user and the password"));
       assertThat(none.commit(new Create(DocumentKey.node("node2"), NodeDocument.EMPTY)))
           .isInstanceOfSatisfying(
               Input.Refused.class,

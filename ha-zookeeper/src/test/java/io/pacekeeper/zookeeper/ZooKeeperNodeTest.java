@@ -81,7 +81,7 @@ class ZooKeeperNodeTest {
                       .join())
           .isInstanceOf(JoinException.class)
           .hasMessageContaining("permission denied for cluster shop")
-          .hasMessageContaining("other credentials");
+          .hasMessageContaining("check the user and the password");
       assertThatThrownBy(() -> node("node2").joinTimeout(Duration.ofSeconds(3)).join())
           .isInstanceOf(JoinException.class)
           .hasMessageContaining("no credentials were given");

@@ -148,7 +148,8 @@ class AccessCommandTest {
         assertRefused(pk(command), "credentials");
       }
       assertRefused(
-          as(wrong, command), "it was created with other credentials than the ones given");
+          as(wrong, command),
+          "the credentials have no role in it: check the user and the password");
     }
     assertThat(as(shop, "access", "list").out()).contains("node      digest:shop\n");
     assertThat(as(shop, "status").out()).doesNotContain("online, standby");
@@ -278,7 +279,8 @@ class AccessCommandTest {
             .credentials("shop", "guess".toCharArray());
     assertThat(catchThrowable(wrong::join))
         .hasMessageStartingWith("node3 could not join: permission denied for cluster shop")
-        .hasMessageEndingWith("it was created with other credentials than the ones given");
+        .hasMessageEndingWith(
+            "the credentials have no role in it: check the user and the password");
     ZooKeeperNode.Builder none = builder("shop", "node3").joinTimeout(Duration.ofSeconds(3));
     assertThat(catchThrowable(none::join))
         .hasMessageEndingWith("it is protected, and no credentials were given");

@@ -85,7 +85,7 @@ public final class ZooKeeperErrors {
 
   private String whyDenied() {
     if (options.credentials() != null) {
-      return "it was created with other credentials than the ones given";
+      return "the credentials have no role in it: check the user and the password";
     }
     return options.hasLogin()
         ? "it is protected, and this certificate or login has no role in it"
