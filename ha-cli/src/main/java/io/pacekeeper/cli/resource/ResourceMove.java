@@ -46,7 +46,7 @@ final class ResourceMove {
     @Option(
         names = "--sticky",
         description =
-            "Keeps the constraint, so that the resource stays there until pk resource clear.")
+            "Keeps the constraint, so that the resource stays there until pk resource clear or the next move.")
     private boolean sticky;
 
     @Option(

@@ -99,16 +99,19 @@ public final class Activities {
               "%s: %s on %s".formatted(status.id(), word(activity.phase()), activity.node()));
         }
       }
-      for (FailedOperation failure : failures(view, resource)) {
-        lines.put(
-            failure,
-            "%s: %s failed on %s: %s"
-                .formatted(
-                    failure.resource(),
-                    word(failure.operation()),
-                    failure.node(),
-                    failure.reason()));
-      }
+      lines.putAll(lines(failures(view, resource)));
+    }
+    return lines;
+  }
+
+  static Map<Object, String> lines(List<FailedOperation> failures) {
+    Map<Object, String> lines = new LinkedHashMap<>();
+    for (FailedOperation failure : failures) {
+      lines.put(
+          failure,
+          "%s: %s failed on %s: %s"
+              .formatted(
+                  failure.resource(), word(failure.operation()), failure.node(), failure.reason()));
     }
     return lines;
   }

@@ -55,6 +55,9 @@ public record AddClaim(
         state.write(edits, subject, after, caller.note(view, state.deed(subject, true)));
       }
       messages.add(outcome(subject, before, after, caller));
+      if (state == Claimable.DISABLED && isLeftRunning(view, subject)) {
+        messages.add(subject + " keeps running while it is in maintenance or unmanaged");
+      }
     }
     Plan plan =
         edits.plan(messages).confirmedBy(node -> !state.isOfNodes() || subjects.contains(node));
@@ -71,6 +74,10 @@ public record AddClaim(
               "no resource is active on " + String.join(", ", subjects));
       default -> plan; // Maintenance is in force once the nodes have confirmed it.
     };
+  }
+
+  private static boolean isLeftRunning(ClusterView view, String id) {
+    return !view.cib().manages(ClusterLookup.resource(view, id)) && !Activities.isStopped(view, id);
   }
 
   /** Returns a verb that is refused if other resources would stop, move or be demoted. */

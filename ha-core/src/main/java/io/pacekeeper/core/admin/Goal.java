@@ -4,7 +4,6 @@ import io.pacekeeper.api.Durations;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -43,11 +42,14 @@ public record Goal(
         late);
   }
 
-  /** Returns the goal of a change that can affect anything: nothing is left to do. */
+  /**
+   * Returns the goal of a change that can affect anything: nothing is left to do. It reports what
+   * fails meanwhile.
+   */
   static Goal rest(Duration timeout) {
-    return of(
-        List.of(),
+    return new Goal(
         timeout,
+        view -> Activities.lines(view.status().failures()),
         Activities::isAtRest,
         view ->
             "the cluster is still busy after %s; the change stays in force; see pk status"

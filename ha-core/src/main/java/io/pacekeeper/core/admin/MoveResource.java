@@ -57,6 +57,14 @@ public record MoveResource(
     active.stream()
         .filter(id -> !moving.contains(id))
         .forEach(id -> messages.add(id + " cannot run on " + to + ", and stops"));
+    MoveConstraints.directives(view).locations().stream()
+        .filter(other -> other.id().equals(location.id()) && other.holds(view.now()))
+        .filter(other -> !sticky || !other.location().equals(location.location()))
+        .forEach(
+            other ->
+                messages.add(
+                    "this ends the earlier move of %s to %s: %s"
+                        .formatted(resource, other.location().node(), other.id())));
     messages.add(
         "moving %s to %s%s%s"
             .formatted(

@@ -19,6 +19,10 @@ public record Rebalance(int maxMoves) implements Verb {
   public List<Rebalancing.Move> moves(ClusterView view) {
     ConfigChecks.requireDirectives(view);
     ClusterLookup.config(view);
+    if (view.cib().options().maintenanceMode()) {
+      throw Refusals.notPossible(
+          "nothing changed: the cluster is in maintenance; try again when that has ended");
+    }
     List<String> open = view.forecast().actions();
     if (!open.isEmpty()) {
       throw Refusals.notPossible(

@@ -91,6 +91,7 @@ public final class Administration implements ClusterAdmin {
 
   @Override
   public ClusterAdmin as(String other) {
+    Objects.requireNonNull(other, "author");
     return new Administration(connections, cluster, Refusals.requireName("author", other), host);
   }
 

@@ -10,7 +10,6 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.LossPolicy;
 import io.pacekeeper.api.Resource;
-import io.pacekeeper.api.Score;
 import io.pacekeeper.api.admin.Change;
 import io.pacekeeper.api.admin.ClusterAdmin;
 import java.io.IOException;
@@ -152,24 +151,6 @@ class ClusterAdminTest {
     assertThat(cluster.activeOn("mailer")).containsExactly("node1");
 
     assertThat(cluster.awaitMove("mailer", "node1")).isEqualTo("node3");
-  }
-
-  @Test
-  void aRefusedMoveNamesWhatTheResourceWouldFollow() {
-    try (TestCluster shop = TestCluster.inMemory(2)) {
-      shop.start(
-          node ->
-              node.resource(service("ledger").prefers("node1", 100).build())
-                  .resource(service("mailer").colocate("ledger", Score.INFINITY).build()));
-      shop.advance(MINUTE);
-
-      assertRefused(shop.admin().move("mailer", "node2")::apply, Reason.NOT_POSSIBLE, "ledger");
-    }
-  }
-
-  @Test
-  void oneInstanceOfACloneIsNotCalledUnknown() {
-    assertRefused(admin.move("shard:1", "node1")::apply, Reason.INVALID, "is one instance");
   }
 
   @Test

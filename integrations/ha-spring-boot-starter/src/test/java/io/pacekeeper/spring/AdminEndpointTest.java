@@ -134,7 +134,7 @@ class AdminEndpointTest {
   void aUserCannotNameAnotherAuthor() throws Exception {
     assertThat(send(post("{'verb':'cleanupAll','author':'bob'}").header(USER_HEADER, "ann")))
         .startsWith("400 ")
-        .contains("does not take the parameter author");
+        .contains("leave out the parameter author");
   }
 
   @Test

@@ -41,6 +41,9 @@ final class AdminRequest {
    */
   Change change(ClusterAdmin admin, @Nullable String user) {
     String verb = required("verb");
+    if (user != null && parameters.containsKey("author")) {
+      throw invalid("the history names the user who is logged in: leave out the parameter author");
+    }
     String author = user == null ? optional("author") : user;
     Change change = withOptions(ofVerb(author == null ? admin : admin.as(author), verb));
     if (!parameters.isEmpty()) {
