@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import javax.security.auth.login.Configuration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -123,6 +124,7 @@ class LoginTest {
   }
 
   @Test
+  @Tag("thorough")
   void whoeverLogsInWronglyOrNotAtAllIsToldSo() {
     assertThatThrownBy(() -> client("Wrong").connect())
         .hasMessage(

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,7 @@ class TlsTest {
   }
 
   @Test
+  @Tag("thorough")
   void withoutTlsOrWithoutACertificateTheServerIsNotReached() {
     ZooKeeperClusterClient.Builder plain = client();
     // A busy server may take longer than a second to close the connection, which is the hint.

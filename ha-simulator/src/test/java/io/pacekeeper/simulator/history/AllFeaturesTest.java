@@ -10,13 +10,13 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Histories with live migration, notifications, and promotable or globally unique groups: 10 in the
+ * Histories with live migration, notifications, and promotable or globally unique groups: 4 in the
  * quick run, 2,000 in the thorough one, and as many as {@code -Dpacekeeper.histories=N} says.
  * {@code -Dpacekeeper.seed=123} runs one alone.
  */
 class AllFeaturesTest {
-  private static final long HISTORIES =
-      Long.getLong("pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 2_000 : 4);
+  private static final boolean THOROUGH = Boolean.getBoolean("pacekeeper.thorough");
+  private static final long HISTORIES = Long.getLong("pacekeeper.histories", THOROUGH ? 2_000 : 4);
 
   /**
    * Instances of a cloned group that would move for ever: with notifications, with a batch limit.
@@ -34,7 +34,9 @@ class AllFeaturesTest {
     Invariant counting =
         (happening, world) ->
             migrations.addAndGet(happening instanceof Happening.StateReceived ? 1 : 0);
-    LongStream.concat(LongStream.of(FOUND_BEFORE), LongStream.rangeClosed(1, HISTORIES))
+    LongStream.concat(
+            LongStream.of(FOUND_BEFORE).filter(seed -> THOROUGH),
+            LongStream.rangeClosed(1, HISTORIES))
         .parallel()
         .forEach(seed -> history(seed).keep(counting).run());
     assertThat(migrations).hasPositiveValue();

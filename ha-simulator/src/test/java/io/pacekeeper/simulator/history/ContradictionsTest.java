@@ -8,14 +8,14 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Histories in which resources are declared anyhow and decisions fail at random: 5 in the quick
+ * Histories in which resources are declared anyhow and decisions fail at random: 2 in the quick
  * run, 10,000 in the thorough one, and as many as {@code -Dpacekeeper.contradictions=N} says.
  * {@code -Dpacekeeper.seed=123} runs one alone.
  */
 class ContradictionsTest {
+  private static final boolean THOROUGH = Boolean.getBoolean("pacekeeper.thorough");
   private static final long HISTORIES =
-      Long.getLong(
-          "pacekeeper.contradictions", Boolean.getBoolean("pacekeeper.thorough") ? 10_000 : 2);
+      Long.getLong("pacekeeper.contradictions", THOROUGH ? 10_000 : 2);
 
   /** Histories that once found endless moves, or starts without what must start first. */
   private static final long[] FOUND_BEFORE = {
@@ -27,7 +27,9 @@ class ContradictionsTest {
     Long only = Long.getLong("pacekeeper.seed");
     LongStream seeds =
         only == null
-            ? LongStream.concat(LongStream.of(FOUND_BEFORE), LongStream.rangeClosed(1, HISTORIES))
+            ? LongStream.concat(
+                LongStream.of(FOUND_BEFORE).filter(seed -> THOROUGH),
+                LongStream.rangeClosed(1, HISTORIES))
             : LongStream.of(only);
     AtomicReference<AssertionError> failure = new AtomicReference<>();
     seeds

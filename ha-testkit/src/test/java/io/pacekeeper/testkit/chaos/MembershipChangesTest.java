@@ -12,6 +12,7 @@ import io.pacekeeper.testkit.simulation.SimulationOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -59,6 +60,7 @@ class MembershipChangesTest {
   }
 
   @Test
+  @Tag("thorough")
   void eachNodeIsStoppedAndStartedAndServesAgain() {
     LongStream.range(0, 20)
         .forEach(
