@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ class CharsetTest {
   private static final String CITY = "Z\u00fcrich";
 
   @Test
+  @Tag("thorough")
   void jsonIsUtf8InAJvmThatKnowsOnlyAscii(@TempDir Path folder) throws Exception {
     Path output = folder.resolve("status.json");
     try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {

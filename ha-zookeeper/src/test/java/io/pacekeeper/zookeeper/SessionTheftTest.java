@@ -215,7 +215,6 @@ class SessionTheftTest {
 
   /** The level that is recommended: whoever has no certificate that is trusted gets nowhere. */
   @Test
-  @Tag("thorough")
   void whereClientsNeedACertificateNobodyElseComesNearASession() throws Exception {
     try (TlsServer server =
         TlsServer.start(folder, List.of("node1", "trusted"), List.of("stranger"))) {

@@ -53,7 +53,7 @@ class LostDcTest {
           TransitionOptions.DEFAULTS,
           SimulatedPlacement.NONE);
 
-  /** The quick run tries every fourth step. */
+  /** The quick run tries every seventh step. */
   private static final int STRIDE = Boolean.getBoolean("pacekeeper.thorough") ? 1 : 7;
 
   private static final long LEASE = OPTIONS.lease().length().toNanos();

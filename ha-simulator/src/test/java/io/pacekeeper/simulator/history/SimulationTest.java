@@ -14,7 +14,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Histories at random: 20 in the quick run, 500 in the thorough one, and as many as {@code
+ * Histories at random: 8 in the quick run, 500 in the thorough one, and as many as {@code
  * -Dpacekeeper.histories=10000} says. {@code -Dpacekeeper.from=501} begins at another seed, and
  * {@code -Dpacekeeper.seed=123} runs one alone and leaves it in {@code target/simulation-123.log}.
  */

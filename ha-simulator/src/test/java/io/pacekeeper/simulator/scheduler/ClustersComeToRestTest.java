@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Whatever happens to a cluster, carrying out a decision and deciding again soon ends with nothing
- * to do, and no guard against endless moves keeps anything stopped. The quick run tries 300 random
+ * to do, and no guard against endless moves keeps anything stopped. The quick run tries 100 random
  * clusters, the thorough one 100,000, each of them between several changes. {@code
  * -Dscheduler.clusters=N} tries as many as it says, and {@code -Dscheduler.seed=N} one alone.
  */

@@ -57,6 +57,7 @@ final class ChildJvm implements AutoCloseable {
             "-Xmx64m",
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
+            "-Dpacekeeper.warmup=" + System.getProperty("pacekeeper.warmup", "true"),
             "-cp",
             classPath,
             main.getName()));

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A cluster whose documents a released version wrote is shown, administered and joined. */
 @Execution(ExecutionMode.CONCURRENT) // Each has a cluster of its own, and some wait for leases.
+@Order(1) // It takes longest.
 @ParameterizedClass
 @EnumSource
 class StoredClusterTest {
