@@ -101,10 +101,11 @@
     <module.tested>true</module.tested>
 
     <!--
-      The quick run leaves out what is tagged "thorough" and takes small sizes; the profile "thorough"
-      runs everything. Modules belong to parts, so that each part can run alone: -Dskip.core and so on.
+      The quick run takes small sizes, and leaves out what is tagged "slow" or "thorough". .ci/run adds
+      the slow tests, and the profile "thorough" runs everything.
+      Modules belong to parts, so that each part can run alone: -Dskip.core and so on.
     -->
-    <tests.excluded>thorough</tests.excluded>
+    <tests.excluded>slow,thorough</tests.excluded>
     <tests.thorough>false</tests.thorough>
     <!-- Short runs end before the optimizing compiler pays off. -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm>

@@ -36,6 +36,7 @@ import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,6 +87,7 @@ class ForbiddingCommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void everyCommandThatCanForbidSomethingNamesTheNodeThatDoesNotConfirm() throws IOException {
     firstStartMayEnd.countDown();
     addSilentNode(Duration.ofMinutes(1), Confirmed.NOTHING);

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * System#nanoTime}, so the test can tell when the JVM did something.
  */
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 class PausedJvmTest {
   private static final Duration LEASE = Duration.ofSeconds(4);
 

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Node n2 has a class loader of its own, with its own Logback and Curator, which then breaks. */
 @Timeout(120)
 @Isolated("Awaitility in other tests would catch what the broken threads throw")
+@Tag("slow")
 class OverwrittenJarTest {
   /** Shorter than the lease, whose end would have similar results. */
   private static final Duration SOON = Duration.ofSeconds(10);

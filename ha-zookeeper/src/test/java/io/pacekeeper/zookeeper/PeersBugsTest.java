@@ -171,6 +171,7 @@ class PeersBugsTest {
    * clients reconnected at once, deleted what the others relied on, and two of them led.
    */
   @Test
+  @Tag("slow")
   void whenEverybodyReconnectsAtOnceTheDcAndWhatRunsStayWhereTheyAre() throws Exception {
     try (NodesInOneJvm nodes = cluster(Duration.ofSeconds(6), LONG_SESSION)) {
       nodes.join("node1", "node2");

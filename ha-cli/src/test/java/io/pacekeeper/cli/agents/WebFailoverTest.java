@@ -36,6 +36,7 @@ class WebFailoverTest {
   }
 
   @Test
+  @Tag("slow")
   void theCompanionOfAKilledJvmRemovesTheAddressBeforeItMoves() throws Exception {
     try (HostLab lab = new HostLab(folder)) {
       start(lab, List.of("host1", "host2"));

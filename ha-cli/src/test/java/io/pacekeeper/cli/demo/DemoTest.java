@@ -49,6 +49,7 @@ class DemoTest {
   }
 
   @Test
+  @Tag("slow")
   void itShowsEachStepAndLeavesNothingBehind() throws Exception {
     start("--lease", LONG_LEASE.toSeconds() + "s");
     awaitNodes();

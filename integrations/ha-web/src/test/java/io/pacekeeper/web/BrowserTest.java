@@ -45,6 +45,7 @@ class BrowserTest {
   }
 
   @Test
+  @Tag("slow")
   void aFailoverIsSeenAsItHappens() {
     browser.logIn(server, "bob");
     browser.sees(ledgerOn(1), "Started");

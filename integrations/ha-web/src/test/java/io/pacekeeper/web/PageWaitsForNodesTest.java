@@ -9,6 +9,7 @@ import io.pacekeeper.core.document.Transaction;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ class PageWaitsForNodesTest {
   private static final Duration LEASE = Duration.ofSeconds(3);
 
   @Test
+  @Tag("slow")
   void aDisableReturnsOnlyWhenASilentNodeHasLostItsLease(@TempDir Path folder) throws IOException {
     try (Shop shop = new Shop(folder)) {
       Visitor ann = new Visitor(shop.serve(shop.page().allowChanges(true), 0)).as("ann");

@@ -19,6 +19,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -121,6 +122,7 @@ class JavadocExamplesTest {
   }
 
   @Test
+  @Tag("slow")
   void everyExampleCompiles() throws IOException {
     List<Example> examples = examples();
     assertThat(examples).hasSizeGreaterThan(25);

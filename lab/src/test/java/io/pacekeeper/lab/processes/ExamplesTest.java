@@ -86,6 +86,7 @@ class ExamplesTest {
   }
 
   @Test
+  @Tag("slow")
   void anExampleLeavesWhenItIsAskedTo() throws Exception {
     ChildJvm node = start(Ledger.class, "node1");
     await().atMost(TIMEOUT).until(() -> node.output().contains("ledger is open"));

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -125,6 +126,7 @@ class StoredClusterTest {
 
   /** The nodes that wrote the documents end; their leases have to be waited out. */
   @Test
+  @Tag("slow")
   void newNodesJoinItAndRunItsServices() throws Exception {
     cluster.close();
     Pk pk = cluster.pk();
