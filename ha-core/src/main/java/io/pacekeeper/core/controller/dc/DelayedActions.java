@@ -162,7 +162,7 @@ final class DelayedActions {
     return action.operation() == Operation.STOP
         && action.node().equals(transition.assignment().get(action.resource()))
         && orders.startIsWaiting(action.node(), action.resource())
-        && (startsAgain(action) || needsOnlyItsNode(action));
+        && (startsAgain(action) || hasLostNothing(action));
   }
 
   private boolean startsAgain(ResourceAction stop) {
@@ -176,20 +176,29 @@ final class DelayedActions {
    * prerequisite is lost, and then the stop is needed. That may be an indirect one, or a clone that
    * has lost its promoted instance or its minimum.
    */
-  private boolean needsOnlyItsNode(ResourceAction stop) {
+  private boolean hasLostNothing(ResourceAction stop) {
     return Stream.concat(
             prerequisites.of(stop.resource()).stream(),
             prerequisites.restarting(List.of(stop.resource())).stream())
-        .allMatch(need -> isOnlyOn(stop.node(), need.resource()));
+        .allMatch(need -> isOnlyOn(stop.node(), need.resource()) || isKept(need));
   }
 
   private boolean isOnlyOn(String node, String resource) {
+    return onlyPlace(resource).anyMatch(place -> place.node().equals(node));
+  }
+
+  private boolean isKept(Need need) {
+    return onlyPlace(need.resource())
+        .anyMatch(place -> place.has(need.operation()) && stays(place));
+  }
+
+  /** Returns where a resource is, unless it is a clone or may be in several places. */
+  private Stream<Place> onlyPlace(String resource) {
     ResourceDefinition definition = effective.definitions().get(resource);
     List<Place> all = places.get(resource);
-    return definition != null
-        && definition.cloning() == null
-        && all.size() == 1
-        && all.get(0).node().equals(node);
+    return definition != null && definition.cloning() == null && all.size() == 1
+        ? all.stream()
+        : Stream.empty();
   }
 
   /** Delays a start if only stale reports say that what it needs is there. */

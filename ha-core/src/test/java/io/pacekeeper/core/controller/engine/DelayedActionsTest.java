@@ -90,10 +90,11 @@ class DelayedActionsTest {
 
   @Test
   void dependentsThatWaitForARestartOnTheirNodeAreNotStoppedAgain() {
+    join("n5", definition(resource("queue")));
     Node node =
         join(
             "n4",
-            definition(resource("ledger")),
+            definition(resource("ledger").after("queue")),
             definition(resource("invoices").after("ledger")),
             definition(resource("mail").after("invoices")));
     calls.clear();
