@@ -119,14 +119,19 @@ public final class Rebalancing {
   /** The scores of a later member only repeat where the first one was placed. */
   private boolean followsItsGroup(ResourceDefinition member) {
     GroupMembership own = member.group();
-    return own != null
-        && cib.resources().values().stream()
-            .map(ResourceDefinition::group)
-            .anyMatch(
-                other ->
-                    other != null
-                        && other.name().equals(own.name())
-                        && other.position() < own.position());
+    if (own == null) {
+      return false;
+    }
+    for (ResourceDefinition other : cib.resources().values()) {
+      GroupMembership group = other.group();
+      if (group != null && group.name().equals(own.name())) {
+        int order = Integer.compare(group.position(), own.position());
+        if (order < 0 || (order == 0 && other.id().compareTo(member.id()) < 0)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private boolean mayMove(String id) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rebalancing moves what is better elsewhere, and nothing else. */
 class RebalancingTest {
@@ -52,15 +54,16 @@ class RebalancingTest {
     assertThat(moves("", "n2 a group=g:0", "n2 b group=g:1")).isEmpty();
   }
 
-  @Test
-  void theNamesOfItsMembersDoNotMakeAGroupPreferANode() {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void theLaterMembersOfAGroupDoNotMakeItPreferANode(int position) {
     // When the group is placed, n1 has nothing yet. So its second member can only be on n1.
     assertThat(
             moves(
                 "",
                 "n2 a stickiness=INFINITY",
                 "n2 store group=g:0",
-                "n2 b group=g:1",
+                "n2 b group=g:" + position,
                 "n1 y stickiness=INFINITY",
                 "n1 z stickiness=INFINITY"))
         .isEmpty();
