@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,7 @@ class TornReadsTest {
           TIMEOUT,
           Waiting.inRealTime(Clock.system()::now));
   private final ClusterReader application = new ClusterReader("n2", layer::execute);
+  private volatile Function<Input.ReadDone, Input.FromLayer> later = done -> done;
 
   @BeforeEach
   void connect() {
@@ -58,7 +60,7 @@ class TornReadsTest {
           done.documents().stream().filter(one -> !one.key().equals(MEMBER)).toList();
       return new Input.ReadDone(done.request(), torn);
     }
-    return input;
+    return input instanceof Input.ReadDone done ? later.apply(done) : input;
   }
 
   @Test
@@ -69,6 +71,13 @@ class TornReadsTest {
   @Test
   void neitherDoesAnApplication() {
     assertThat(application.read(TIMEOUT)).extracting(Stored::key).contains(MEMBER);
+  }
+
+  @Test
+  void theFirstReadCountsIfTheSecondFails() {
+    later = done -> new Input.ReadFailed(done.request(), "not connected");
+
+    assertThat(application.read(TIMEOUT)).extracting(Stored::key).contains(DocumentKey.lease("n1"));
   }
 
   @Test

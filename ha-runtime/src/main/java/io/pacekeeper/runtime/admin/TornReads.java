@@ -1,5 +1,6 @@
 package io.pacekeeper.runtime.admin;
 
+import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
@@ -23,6 +24,10 @@ public final class TornReads {
         documents.stream()
             .filter(one -> one.document() instanceof LeaseDocument lease && !lease.state().isOver())
             .anyMatch(lease -> !keys.contains(DocumentKey.member(lease.key().node())));
-    return looksLost ? read.get() : documents;
+    try {
+      return looksLost ? read.get() : documents;
+    } catch (HaException e) {
+      return documents; // The node may well be lost, and then the status is needed most.
+    }
   }
 }
