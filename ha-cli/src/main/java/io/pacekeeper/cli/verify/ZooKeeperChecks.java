@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
@@ -39,6 +40,8 @@ final class ZooKeeperChecks {
       Pattern.compile("(?m)^server\\.(\\d{1,18})=(\\[[^]\\s]+]|[^:\\s]+):\\S+:participant");
 
   private static final Pattern LOOPBACK = Pattern.compile("127\\.[\\d.]+|\\[[0:]+1]");
+
+  private static final Pattern WILDCARD = Pattern.compile("0\\.0\\.0\\.0|\\[[0:]+]");
 
   /** A connection in the answer to {@code cons}: its session, and the timeout that was granted. */
   private static final Pattern SESSION =
@@ -64,20 +67,27 @@ final class ZooKeeperChecks {
   /** The hosts of the servers that vote, by their ids. */
   private final SortedMap<Long, String> voters;
 
-  /** The different lists of voters that the servers have in their settings. */
-  private final List<SortedMap<Long, String>> memberships;
+  /** The different sets of ids that the servers have for the voters. */
+  private final List<Set<Long>> memberships;
 
   ZooKeeperChecks(EnsembleAnswers answers, List<Member> members) {
     this.answers = answers;
     this.members = members;
-    // After a restart of all servers, one may still serve the old /zookeeper/config.
-    this.memberships =
+    List<SortedMap<Long, String>> settings =
         answers.servers().stream()
             .map(server -> voters(server.answer("conf").text()))
             .filter(named -> !named.isEmpty())
-            .distinct()
             .toList();
-    this.voters = memberships.isEmpty() ? voters(answers.membership().text()) : memberships.get(0);
+    this.memberships = settings.stream().map(Map::keySet).distinct().toList();
+    // After a restart of all servers, one may still serve the old /zookeeper/config.
+    this.voters = settings.isEmpty() ? voters(answers.membership().text()) : new TreeMap<>();
+    // In a container, a server names itself by the wildcard address.
+    for (SortedMap<Long, String> named : settings) {
+      named.forEach(
+          (id, host) ->
+              voters.merge(
+                  id, host, (one, other) -> WILDCARD.matcher(one).matches() ? other : one));
+    }
   }
 
   private static SortedMap<Long, String> voters(String text) {
@@ -157,8 +167,8 @@ final class ZooKeeperChecks {
     } else if (memberships.size() > 1) {
       return problem(
           "servers",
-          "the servers disagree about who votes: %s, or %s"
-              .formatted(memberships.get(0).values(), memberships.get(1).values()),
+          "the servers disagree about the ids that vote: %s, or %s"
+              .formatted(memberships.get(0), memberships.get(1)),
           "put the same server lines into each zoo.cfg, and restart the servers one at a time");
     } else if (voters.isEmpty()) {
       return unchecked(

@@ -68,12 +68,13 @@ class ZooKeeperChecksTest {
   void theSettingsOfTheServersCountMoreThanAnOldList() {
     membership = membership("zk1 zk1 zk1");
     for (int i = 0; i < 3; i++) {
-      answer(i, "conf", CONF.formatted(i + 1) + membership("zk1 zk2 zk3").text());
+      String hosts = "zk1 zk2 zk3".replace("zk" + (i + 1), "0.0.0.0");
+      answer(i, "conf", CONF.formatted(i + 1) + membership(hosts).text());
     }
-    assertThat(results("servers")).containsExactly(OK);
+    assertThat(findings("servers")).singleElement().asString().contains("OK", "zk1, zk2, zk3");
 
-    answer(2, "conf", CONF.formatted(3) + membership("zk1 zk2 zk4").text());
-    assertThat(results("servers")).containsExactly(PROBLEM);
+    answer(2, "conf", CONF.formatted(3) + membership("zk1 zk2 zk3 zk4 zk5").text());
+    assertThat(results("servers")).startsWith(PROBLEM);
   }
 
   @Test
