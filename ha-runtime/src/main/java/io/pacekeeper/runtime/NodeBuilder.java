@@ -60,7 +60,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   private Duration joinTimeout = DEFAULT_JOIN_TIMEOUT;
   private Duration readTimeout = DEFAULT_READ_TIMEOUT;
   private boolean shutdownHook = true;
-  private boolean warmup = WarmupThread.isOnByDefault();
+  private @Nullable Boolean warmup;
   private Clock clock = Clock.system();
   private Companion companion = Companion.PREFERRED;
   private Halter halter = Halter.jvm();
@@ -435,7 +435,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
             joinTimeout,
             readTimeout,
             shutdownHook,
-            warmup,
+            warmup == null ? WarmupThread.isOnByDefault() : warmup,
             declared.fencing(fencingThreads),
             agents,
             clock,
