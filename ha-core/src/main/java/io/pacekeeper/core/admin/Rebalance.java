@@ -19,10 +19,6 @@ public record Rebalance(int maxMoves) implements Verb {
   public List<Rebalancing.Move> moves(ClusterView view) {
     ConfigChecks.requireDirectives(view);
     ClusterLookup.config(view);
-    if (view.cib().options().maintenanceMode()) {
-      throw Refusals.notPossible(
-          "nothing changed: the cluster is in maintenance; try again when that has ended");
-    }
     List<String> open = view.forecast().actions();
     if (!open.isEmpty()) {
       throw Refusals.notPossible(
@@ -63,13 +59,15 @@ public record Rebalance(int maxMoves) implements Verb {
 
   /** Returns the verb that makes these moves. */
   public static Verb making(List<Rebalancing.Move> moves) {
+    if (moves.isEmpty()) {
+      return (view, caller) ->
+          Plan.saying(
+              view.cib().options().maintenanceMode()
+                  ? "the cluster is in maintenance; nothing changed"
+                  : "no resource would be placed better; nothing changed");
+    }
     Verb rest =
-        Verb.saying(
-            switch (moves.size()) {
-              case 0 -> "no resource would be placed better; nothing changed";
-              case 1 -> "1 move is done";
-              default -> moves.size() + " moves are done";
-            });
+        Verb.saying(moves.size() == 1 ? "1 move is done" : moves.size() + " moves are done");
     for (int i = moves.size() - 1; i >= 0; i--) {
       rest = making(moves.get(i), rest);
     }

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.admin;
 
+import io.pacekeeper.api.ChangeRefusedException;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.protocol.InstanceName;
@@ -27,8 +28,7 @@ public record ResourceTarget(String name, boolean isGroup, List<ResourceDefiniti
   /**
    * Returns what has this name.
    *
-   * @throws io.pacekeeper.api.ChangeRefusedException if nothing has, with the resources and groups
-   *     that there are
+   * @throws ChangeRefusedException if nothing has, with the resources and groups that there are
    */
   public static ResourceTarget of(ClusterView view, String name) {
     // What cannot be read would show no resource at all.
@@ -36,8 +36,9 @@ public record ResourceTarget(String name, boolean isGroup, List<ResourceDefiniti
     ResourceTarget found = orNull(view, name);
     ResourceTarget clone = found == null ? find(view, InstanceName.resource(name)) : null;
     if (clone != null && clone.first().cloning() != null) {
-      throw Refusals.invalid(
-          "%s is one instance, and this works only for a whole resource: name %s"
+      throw new ChangeRefusedException(
+          ChangeRefusedException.Reason.UNKNOWN_NAME,
+          "%s names one instance, and this works only for a whole resource: name %s"
               .formatted(name, clone.name()));
     }
     if (found == null) {
@@ -108,7 +109,7 @@ public record ResourceTarget(String name, boolean isGroup, List<ResourceDefiniti
    * Returns the id of the only resource.
    *
    * @param why why it cannot be a group, as a part of a sentence
-   * @throws io.pacekeeper.api.ChangeRefusedException if this is a group, with its members
+   * @throws ChangeRefusedException if this is a group, with its members
    */
   public String single(String why) {
     if (isGroup) {
