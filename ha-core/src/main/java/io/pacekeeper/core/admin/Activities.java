@@ -2,6 +2,7 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.ClusterStatus.FailedOperation;
+import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.Phase;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.HaException;
@@ -9,11 +10,13 @@ import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Where resources are active. The numbered instances of a clone count for their resource. */
 public final class Activities {
@@ -36,6 +39,16 @@ public final class Activities {
         .map(status -> InstanceName.resource(status.id()))
         .distinct()
         .toList();
+  }
+
+  /** Returns a node in maintenance on which one of these resources is active, or null. */
+  static @Nullable String nodeInMaintenance(ClusterView view, Collection<String> resources) {
+    return view.status().nodes().stream()
+        .filter(NodeStatus::maintenance)
+        .map(NodeStatus::name)
+        .filter(node -> !Collections.disjoint(resources, on(view, List.of(node))))
+        .findFirst()
+        .orElse(null);
   }
 
   /** Returns whether a node says that it is active, and that is not only what it said last. */

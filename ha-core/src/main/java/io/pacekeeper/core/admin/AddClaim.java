@@ -77,7 +77,9 @@ public record AddClaim(
   }
 
   private static boolean isLeftRunning(ClusterView view, String id) {
-    return !view.cib().manages(ClusterLookup.resource(view, id)) && !Activities.isStopped(view, id);
+    return Activities.nodeInMaintenance(view, List.of(id)) != null
+        || (!view.cib().manages(ClusterLookup.resource(view, id))
+            && !Activities.isStopped(view, id));
   }
 
   /** Returns a verb that is refused if other resources would stop, move or be demoted. */

@@ -2,7 +2,6 @@ package io.pacekeeper.core.admin;
 
 import com.google.common.base.Ascii;
 import io.pacekeeper.api.ChangeRefusedException.Reason;
-import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.Operation;
@@ -14,7 +13,6 @@ import io.pacekeeper.core.status.Forecast;
 import io.pacekeeper.core.whatif.ClusterSimulation;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -86,13 +84,11 @@ public record RestartResource(String resource) implements Verb {
 
   /** An instance of a clone on such a node would never stop, and all others would wait for it. */
   private void requireNoNodeInMaintenance(ClusterView view, List<String> active) {
-    for (NodeStatus node : view.status().nodes()) {
-      if (node.maintenance()
-          && !Collections.disjoint(active, Activities.on(view, List.of(node.name())))) {
-        throw Refusals.notPossible(
-            "nothing changed: %s cannot restart: it is active on %s, which is in maintenance; end that first"
-                .formatted(resource, node.name()));
-      }
+    String node = Activities.nodeInMaintenance(view, active);
+    if (node != null) {
+      throw Refusals.notPossible(
+          "nothing changed: %s cannot restart: it is active on %s, which is in maintenance; end that first"
+              .formatted(resource, node));
     }
   }
 

@@ -107,7 +107,9 @@ final class LivePhrases implements Phrases {
           "clean up " + definition.id() + " on " + node);
     }
     // It may be an administrator's request, too, which no target-role would end.
-    return new Cause("target-role is Stopped", "pk resource enable " + definition.id());
+    return new Cause(
+        "target-role is Stopped",
+        "pk resource enable %s, or set its target-role to Started".formatted(definition.id()));
   }
 
   @Override

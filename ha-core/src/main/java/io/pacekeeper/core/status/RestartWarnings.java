@@ -4,6 +4,7 @@ import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.DirectivesDocument;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * Names the resources that a restart has disabled. Nobody wants them to be stopped, and they stay
@@ -16,14 +17,17 @@ final class RestartWarnings {
     directives
         .stopped()
         .forEach(
-            (id, claims) ->
-                Claim.holding(claims, now).stream()
-                    .filter(Claim::isOfRestart)
-                    .forEach(claim -> warnings.add(Warning.Kind.RESOURCE, null, text(id, claim))));
+            (id, claims) -> {
+              List<Claim> holding = Claim.holding(claims, now);
+              // With another claim, somebody does want it to be stopped.
+              if (holding.size() == 1 && holding.get(0).isOfRestart()) {
+                warnings.add(Warning.Kind.RESOURCE, null, text(id, holding.get(0)));
+              }
+            });
   }
 
   private static String text(String id, Claim claim) {
-    return "%s is being stopped for a %s; if that command has died, run pk resource enable %1$s --everybody"
+    return "%s is being stopped for a %s; if that command has died, run pk resource enable %1$s --owner '%2$s'"
         .formatted(id, claim.owner());
   }
 }

@@ -13,6 +13,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What administrators are told when a change does less, or more, than they may expect. */
 class AdminMessagesTest {
@@ -69,19 +71,21 @@ class AdminMessagesTest {
         .anyMatch(line -> line.matches("site: start failed on node.: .*the disk is full.*"));
   }
 
-  @Test
-  void aDisableInMaintenanceSaysThatNothingStopsYet() {
-    admin.clusterMaintenance().apply();
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aDisableInMaintenanceSaysThatNothingStopsYet(boolean ofCluster) {
+    (ofCluster ? admin.clusterMaintenance() : admin.nodeMaintenance("node1")).apply();
 
     assertThat(admin.disable("ledger").apply().messages())
         .contains("ledger keeps running while it is in maintenance or unmanaged");
   }
 
   @Test
-  void aRebalanceInMaintenanceIsRefused() {
+  void aRebalanceInMaintenanceSaysWhyNothingMoves() {
     admin.clusterMaintenance().apply();
 
-    assertThatThrownBy(admin.rebalance(5)::preview).hasMessageContaining("is in maintenance");
+    assertThat(admin.rebalance(5).apply().messages())
+        .containsExactly("the cluster is in maintenance; nothing changed");
   }
 
   @Test
@@ -89,7 +93,7 @@ class AdminMessagesTest {
     admin.disable("mailer").applyAndWait(MINUTE);
 
     assertThat(cluster.node("node1").explain("mailer").remedy())
-        .isEqualTo("pk resource enable mailer");
+        .startsWith("pk resource enable mailer");
   }
 
   @Test
@@ -100,7 +104,7 @@ class AdminMessagesTest {
     admin.disable("mailer").ownedBy("restart by ann").lasting(MINUTE).applyAndWait(MINUTE);
 
     assertThat(status().health()).isEqualTo(ClusterStatus.Health.DEGRADED);
-    assertThat(status().warnings()).singleElement().asString().contains("restart by ann");
+    assertThat(status().warnings()).singleElement().asString().endsWith("--owner 'restart by ann'");
     cluster.advance(MINUTE.plusSeconds(10));
     assertThat(status().health()).isEqualTo(ClusterStatus.Health.HEALTHY);
   }
