@@ -21,7 +21,7 @@ public record Claim(String owner, String reason, Instant since, @Nullable Instan
   /** The owner of a claim that an older version wrote without an owner. */
   public static final String UNNAMED = "administrator";
 
-  /** How the owner begins of the claim by which a restart stops its resource. */
+  /** A restart stops its resource by a claim whose owner has this prefix. */
   public static final String RESTART = "restart by ";
 
   /** How many claims there may be on one thing. */
