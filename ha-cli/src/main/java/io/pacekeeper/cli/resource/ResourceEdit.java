@@ -11,15 +11,13 @@ import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.admin.ConfigChecks;
-import io.pacekeeper.core.admin.MoveConstraints;
 import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.document.ChangeNote;
-import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument;
-import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
@@ -87,8 +85,10 @@ public final class ResourceEdit {
   }
 
   private static void warnIfDisabled(CommandSpec command, ClusterView view, String id) {
-    if (Claim.anyHolds(
-        DirectivesDocument.of(MoveConstraints.directives(view).stopped(), id), view.now())) {
+    // The status can be read even if the directives are damaged.
+    if (view.status().resources().stream()
+        .filter(status -> InstanceName.resource(status.id()).equals(id))
+        .anyMatch(status -> !status.stoppedClaims().isEmpty())) {
       command
           .commandLine()
           .getOut()
