@@ -256,6 +256,21 @@ class CommandsTest {
     }
   }
 
+  @Test
+  void aTargetRoleIsSetWhileTheDirectivesCannotBeRead() throws Exception {
+    try (HaNode node = builder("torn", "node1").chroot("/torn").join()) {
+      String[] in = {"--chroot", "/torn"};
+      await().atMost(TIMEOUT).until(() -> node.isActive("ledger"));
+      pk(with(in, "resource", "disable", "ledger"));
+      overwrite("/torn/torn/directives", "no json");
+
+      Run meta = pk(with(in, "resource", "meta", "ledger", "target-role=Started"));
+
+      assertThat(meta.status()).as(meta.err()).isEqualTo(ExitStatus.DONE);
+      assertThat(meta.out()).contains("target-role=Started");
+    }
+  }
+
   private static void assertRefused(Run run, String refusal) {
     assertThat(run.err()).isEqualTo(refusal + "\n");
     assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
