@@ -8,6 +8,7 @@ import java.io.InputStreamReader;
 import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,6 +104,19 @@ final class ChildJvm implements AutoCloseable {
       throw new IllegalStateException(name + " should say " + first + ", but says: " + line);
     }
     return words;
+  }
+
+  /** Returns the resident memory of the processes that it has started, as Linux reports it. */
+  long kilobytesOfChildren() throws IOException {
+    long sum = 0;
+    for (ProcessHandle child : process.children().toList()) {
+      for (String line : Files.readAllLines(Path.of("/proc/" + child.pid() + "/status"))) {
+        if (line.startsWith("VmRSS:")) {
+          sum += Long.parseLong(line.replaceAll("\\D", ""));
+        }
+      }
+    }
+    return sum;
   }
 
   /** Ends it with SIGKILL. */

@@ -38,5 +38,7 @@ enum Metric {
   /** Threads of a participant at rest, beyond those of its JVM before it took part. */
   THREADS,
   /** Kilobytes of heap of a participant at rest, beyond those before it took part. */
-  HEAP
+  HEAP,
+  /** Kilobytes of resident memory of a participant's companion at rest. */
+  COMPANION
 }

@@ -108,8 +108,8 @@ final class Outcome {
     lines.add("");
     lines.add(
         "| contender | znodes | watches | bytes | writes/s | renewals/s | threads/JVM"
-            + " | heap KB/JVM |");
-    lines.add("|---|---|---|---|---|---|---|---|");
+            + " | heap KB/JVM | KB/companion |");
+    lines.add("|---|---|---|---|---|---|---|---|---|");
     for (Contender contender : options.contenders()) {
       Row row = new Row(contender, resources, Step.CRASH);
       lines.add(
@@ -121,7 +121,8 @@ final class Outcome {
               text(row, Metric.IDLE_WRITES),
               text(row, Metric.IDLE_RENEWALS),
               text(row, Metric.THREADS),
-              text(row, Metric.HEAP)));
+              text(row, Metric.HEAP),
+              text(row, Metric.COMPANION)));
     }
   }
 

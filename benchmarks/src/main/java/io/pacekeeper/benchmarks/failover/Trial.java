@@ -87,6 +87,7 @@ final class Trial implements AutoCloseable {
       measureParticipants();
     }
     measureStore(empty);
+    measureCompanions();
     long begun = System.nanoTime();
     if (plan.step() == Step.LEAVE) {
       leave(begun);
@@ -183,6 +184,12 @@ final class Trial implements AutoCloseable {
     }
     figures.put(Metric.THREADS, threads);
     figures.put(Metric.HEAP, heap);
+  }
+
+  private void measureCompanions() throws IOException {
+    for (int i = 0; i < Participants.COUNT; i++) {
+      figures.merge(Metric.COMPANION, (double) jvms.get(i).kilobytesOfChildren(), Math::max);
+    }
   }
 
   private static double difference(

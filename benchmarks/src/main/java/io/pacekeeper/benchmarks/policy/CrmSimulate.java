@@ -1,5 +1,6 @@
 package io.pacekeeper.benchmarks.policy;
 
+import com.google.common.math.Quantiles;
 import io.pacekeeper.api.process.ProgramRun;
 import io.pacekeeper.core.policy.model.PolicyInput;
 import io.pacekeeper.pacemaker.CibWriter;
@@ -7,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CrmSimulate {
   private static final Path PROGRAM = program();
+  private static final int TRIALS = 5;
 
   private final int limitSeconds;
 
@@ -42,8 +45,20 @@ final class CrmSimulate {
     return Files.isExecutable(PROGRAM);
   }
 
-  /** Returns the user time in milliseconds; null: it took too long. */
+  /** Returns the median user time in milliseconds, or null if a trial took too long. */
   @Nullable Double userMillis(PolicyInput input) throws IOException, InterruptedException {
+    List<Double> trials = new ArrayList<>();
+    while (trials.size() < TRIALS) {
+      Double millis = trial(input);
+      if (millis == null) {
+        return null;
+      }
+      trials.add(millis);
+    }
+    return Quantiles.median().compute(trials);
+  }
+
+  private @Nullable Double trial(PolicyInput input) throws IOException, InterruptedException {
     Path cib = Files.createTempFile("cluster", ".xml");
     try {
       Files.writeString(cib, new CibWriter().write(input));

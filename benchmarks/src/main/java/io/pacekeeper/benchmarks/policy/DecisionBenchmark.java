@@ -22,8 +22,8 @@ import org.openjdk.jmh.annotations.Warmup;
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 @Fork(1)
-@Warmup(iterations = 5, time = 3)
-@Measurement(iterations = 5, time = 1)
+@Warmup(iterations = 8, time = 3)
+@Measurement(iterations = 9, time = 1)
 public class DecisionBenchmark {
   /** The cluster; see {@link Case}. */
   @Param({"1000x32", "5000x32-lost", "5000x32+2000"})

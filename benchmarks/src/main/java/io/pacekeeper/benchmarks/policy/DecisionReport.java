@@ -11,37 +11,27 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.profile.GCProfiler;
-import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.VerboseMode;
+import org.openjdk.jmh.util.Statistics;
 
 /**
  * DecisionReport is a program that measures decisions with JMH, and {@code crm_simulate} on the
- * same clusters in the same run, and prints a table of it for docs/benchmarks.md.
+ * same clusters in the same run, and prints a table of the medians for docs/benchmarks.md.
  *
  * <p>Arguments: cases, see {@link Case}; the usual ones, if there are none.
  */
 public final class DecisionReport {
   private static final List<String> USUAL =
-      List.of(
-          "100x32",
-          "1000x32",
-          "3000x32",
-          "10000x32",
-          "100x32-lost",
-          "1000x32-lost",
-          "5000x32-lost",
-          "10000x32-lost",
-          "5000x32+2000",
-          "5000x32+2000-lost");
+      List.of("100x32", "1000x32", "10000x32", "1000x32-lost", "5000x32-lost", "5000x32+2000-lost");
 
   /** The live cluster's: size and what is going on. */
   private static final String[][] LIVE = {
-    {"1000x4", "FROM_NOTHING"}, {"1000x4", "NODE_LOST"}, {"5000x32", "NODE_LOST"}
+    {"1000x32", "FROM_NOTHING"}, {"1000x32", "NODE_LOST"}, {"5000x32", "NODE_LOST"}
   };
 
   /** What crm_simulate would take longer for is skipped. */
@@ -113,16 +103,17 @@ public final class DecisionReport {
   }
 
   private static String row(Case each, String situation, RunResult result, String peer) {
-    Result<?> time = result.getPrimaryResult();
+    Statistics time = result.getPrimaryResult().getStatistics();
     double processor = processor(result);
     return String.format(
         Locale.ROOT,
-        "| %,d | %d | %s | %.1f \u00b1 %.1f | %.1f | %.1f | %.1f |%s",
+        "| %,d | %d | %s | %.1f (%.1f..%.1f) | %.1f | %.1f | %.1f |%s",
         each.resources(),
         each.nodes(),
         situation,
-        time.getScore(),
-        time.getScoreError(),
+        time.getPercentile(50),
+        time.getMin(),
+        time.getMax(),
         processor,
         1000 * processor / each.resources(),
         secondary(result, "alloc.rate.norm") / 1e6,
@@ -136,7 +127,7 @@ public final class DecisionReport {
   private static double secondary(RunResult result, String name) {
     for (String key : result.getSecondaryResults().keySet()) {
       if (key.endsWith(name)) {
-        return result.getSecondaryResults().get(key).getScore();
+        return result.getSecondaryResults().get(key).getStatistics().getPercentile(50);
       }
     }
     throw new IllegalStateException("JMH has not measured " + name);

@@ -47,8 +47,8 @@ import org.openjdk.jmh.annotations.Warmup;
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 @Fork(1)
-@Warmup(iterations = 5, time = 3)
-@Measurement(iterations = 5, time = 1)
+@Warmup(iterations = 8, time = 3)
+@Measurement(iterations = 9, time = 1)
 public class LiveDecisionBenchmark {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 

@@ -1,15 +1,21 @@
 package io.pacekeeper.benchmarks.size;
 
+import com.google.common.math.Quantiles;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.store.json.DocumentFormat;
 import io.pacekeeper.zookeeper.json.DocumentChunks;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
-/** Prints what clusters of some sizes cost. Arguments: sizes such as {@code 50000x200}. */
+/**
+ * Prints what clusters of some sizes cost, as medians. Arguments: sizes such as {@code 50000x200}.
+ */
 public final class SizeReport {
   private static final Duration REST = Duration.ofSeconds(20);
+  private static final int TRIALS = 5;
 
   private SizeReport() {}
 
@@ -31,8 +37,24 @@ public final class SizeReport {
 
   private static void measure(String size) {
     String[] numbers = size.split("x", -1);
-    MeasuredCluster cluster =
-        new MeasuredCluster(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1]));
+    List<List<Long>> trials =
+        Stream.generate(() -> trial(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1])))
+            .limit(TRIALS)
+            .toList();
+    StringBuilder row = new StringBuilder("| " + size + " |");
+    for (int column = 0; column < trials.get(0).size(); column++) {
+      List<Long> figures = new ArrayList<>();
+      for (List<Long> trial : trials) {
+        figures.add(trial.get(column));
+      }
+      row.append(String.format(Locale.ROOT, " %,.0f |", Quantiles.median().compute(figures)));
+    }
+    System.out.println(row);
+  }
+
+  /** Returns a figure for each column. */
+  private static List<Long> trial(int resources, int nodes) {
+    MeasuredCluster cluster = new MeasuredCluster(resources, nodes);
     long start = cluster.work.getOrDefault(MeasuredCluster.node(0), 0L);
     cluster.pass(REST);
     cluster.writes = 0;
@@ -42,20 +64,17 @@ public final class SizeReport {
     Duration dc = cluster.failOver(MeasuredCluster.node(0));
     byte[] config =
         DocumentFormat.bytes(DocumentFormat.write(cluster.document(DocumentKey.CONFIG)));
-    int compressed =
+    long compressed =
         DocumentChunks.cut(config).stream()
-            .mapToInt(chunk -> DocumentChunks.compress(chunk).length)
+            .mapToLong(chunk -> DocumentChunks.compress(chunk).length)
             .sum();
-    System.out.printf(
-        Locale.ROOT,
-        "| %s | %,d | %,d | %,d | %,d | %d | %,d | %,d |%n",
-        size,
+    return List.of(
         start / 1_000_000,
         node.toMillis(),
         dc.toMillis(),
         cluster.maxStep / 1_000_000,
         writes,
-        config.length / 1024,
+        config.length / 1024L,
         compressed / 1024);
   }
 }
