@@ -21,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
@@ -67,8 +66,8 @@ final class ZooKeeperChecks {
   /** The hosts of the servers that vote, by their ids. */
   private final SortedMap<Long, String> voters;
 
-  /** The different sets of ids that the servers have for the voters. */
-  private final List<Set<Long>> memberships;
+  /** The different lists of voters that the servers have in their settings. */
+  private final List<SortedMap<Long, String>> memberships;
 
   ZooKeeperChecks(EnsembleAnswers answers, List<Member> members) {
     this.answers = answers;
@@ -78,7 +77,6 @@ final class ZooKeeperChecks {
             .map(server -> voters(server.answer("conf").text()))
             .filter(named -> !named.isEmpty())
             .toList();
-    this.memberships = settings.stream().map(Map::keySet).distinct().toList();
     // After a restart of all servers, one may still serve the old /zookeeper/config.
     this.voters = settings.isEmpty() ? voters(answers.membership().text()) : new TreeMap<>();
     // In a container, a server names itself by the wildcard address.
@@ -88,6 +86,12 @@ final class ZooKeeperChecks {
               voters.merge(
                   id, host, (one, other) -> WILDCARD.matcher(one).matches() ? other : one));
     }
+    settings.forEach(
+        named ->
+            named.replaceAll(
+                (id, host) ->
+                    WILDCARD.matcher(host).matches() ? voters.getOrDefault(id, host) : host));
+    this.memberships = settings.stream().distinct().toList();
   }
 
   private static SortedMap<Long, String> voters(String text) {
@@ -167,7 +171,7 @@ final class ZooKeeperChecks {
     } else if (memberships.size() > 1) {
       return problem(
           "servers",
-          "the servers disagree about the ids that vote: %s, or %s"
+          "the servers disagree about who votes: %s, or %s"
               .formatted(memberships.get(0), memberships.get(1)),
           "put the same server lines into each zoo.cfg, and restart the servers one at a time");
     } else if (voters.isEmpty()) {

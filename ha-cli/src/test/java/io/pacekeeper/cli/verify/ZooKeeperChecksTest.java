@@ -73,6 +73,9 @@ class ZooKeeperChecksTest {
     }
     assertThat(findings("servers")).singleElement().asString().contains("OK", "zk1, zk2, zk3");
 
+    answer(2, "conf", CONF.formatted(3) + membership("zk1 zk2 zk4").text());
+    assertThat(results("servers")).containsExactly(PROBLEM);
+
     answer(2, "conf", CONF.formatted(3) + membership("zk1 zk2 zk3 zk4 zk5").text());
     assertThat(results("servers")).startsWith(PROBLEM);
   }
