@@ -48,7 +48,13 @@ public final class ClusterReader {
    */
   public List<Stored> read(Duration timeout) {
     long deadline = System.nanoTime() + timeout.toNanos();
-    return TornReads.repeat(() -> readOnce(timeout, deadline));
+    List<Stored> documents = readOnce(timeout, deadline);
+    try {
+      return TornReads.isSuspect(documents) ? readOnce(timeout, deadline) : documents;
+    } catch (HaException e) {
+      // The first read is no older than the timeout. If the node is lost, it is needed most.
+      return documents;
+    }
   }
 
   private List<Stored> readOnce(Duration timeout, long deadline) {

@@ -1,6 +1,7 @@
 package io.pacekeeper.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.DocumentKey;
@@ -78,6 +79,13 @@ class TornReadsTest {
     later = done -> new Input.ReadFailed(done.request(), "not connected");
 
     assertThat(application.read(TIMEOUT)).extracting(Stored::key).contains(DocumentKey.lease("n1"));
+  }
+
+  @Test
+  void aToolDoesNotShowTheFirstReadOfAStoreThatHasGoneSince() {
+    later = done -> new Input.ReadFailed(done.request(), "not connected");
+
+    assertThatThrownBy(tool::read).hasMessageContaining("not connected");
   }
 
   @Test

@@ -71,7 +71,8 @@ public final class StoreConnection implements Consumer<Input.FromLayer> {
 
   /** Reads all documents, again if the connection broke meanwhile. */
   public List<Stored> read() {
-    return TornReads.repeat(this::readOnce);
+    List<Stored> documents = readOnce();
+    return TornReads.isSuspect(documents) ? readOnce() : documents;
   }
 
   private List<Stored> readOnce() {
