@@ -69,8 +69,8 @@ public record RestartResource(String resource) implements Verb {
         .undoneBy(
             (later, by) -> release(later, by, first, ": cancelled").plan(List.of()),
             "the restart was cancelled",
-            "%s stays stopped for up to %s: start it with pk resource enable %s --everybody"
-                .formatted(resource, Durations.format(length), resource));
+            "%s stays stopped for up to %s: start it with pk resource enable %s %s"
+                .formatted(resource, Durations.format(length), first, claim.ownerOption()));
   }
 
   @Override

@@ -36,6 +36,11 @@ public record Claim(String owner, String reason, Instant since, @Nullable Instan
     return owner.startsWith(RESTART);
   }
 
+  /** Returns the option of pk that names this claim, quoted for a shell. */
+  public String ownerOption() {
+    return "--owner '" + owner.replace("'", "'\\''") + "'";
+  }
+
   /** Returns whether any of these holds at this time. */
   public static boolean anyHolds(Collection<Claim> claims, Instant now) {
     return !claims.isEmpty() && claims.stream().anyMatch(claim -> claim.holds(now));

@@ -27,7 +27,7 @@ final class RestartWarnings {
   }
 
   private static String text(String id, Claim claim) {
-    return "%s is being stopped for a %s; if that command has died, run pk resource enable %1$s --owner '%2$s'"
-        .formatted(id, claim.owner());
+    return "%s is being stopped for a %s; if that command has died, run pk resource enable %1$s %3$s"
+        .formatted(id, claim.owner(), claim.ownerOption());
   }
 }

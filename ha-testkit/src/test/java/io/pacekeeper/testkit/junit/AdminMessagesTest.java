@@ -101,10 +101,13 @@ class AdminMessagesTest {
     assertThat(status().health()).isEqualTo(ClusterStatus.Health.HEALTHY);
 
     // What the first step of a restart stores.
-    admin.disable("mailer").ownedBy("restart by ann").lasting(MINUTE).applyAndWait(MINUTE);
+    admin.disable("mailer").ownedBy("restart by o'hara").lasting(MINUTE).applyAndWait(MINUTE);
 
     assertThat(status().health()).isEqualTo(ClusterStatus.Health.DEGRADED);
-    assertThat(status().warnings()).singleElement().asString().endsWith("--owner 'restart by ann'");
+    assertThat(status().warnings())
+        .singleElement()
+        .asString()
+        .endsWith("--owner 'restart by o'\\''hara'");
     cluster.advance(MINUTE.plusSeconds(10));
     assertThat(status().health()).isEqualTo(ClusterStatus.Health.HEALTHY);
   }
