@@ -55,8 +55,8 @@ public record AddClaim(
         state.write(edits, subject, after, caller.note(view, state.deed(subject, true)));
       }
       messages.add(outcome(subject, before, after, caller));
-      if (state == Claimable.DISABLED && isLeftRunning(view, subject)) {
-        messages.add(subject + " keeps running while it is in maintenance or unmanaged");
+      if (state == Claimable.DISABLED) {
+        messages.addAll(whyLeftRunning(view, subject));
       }
     }
     Plan plan =
@@ -76,10 +76,14 @@ public record AddClaim(
     };
   }
 
-  private static boolean isLeftRunning(ClusterView view, String id) {
-    return Activities.nodeInMaintenance(view, List.of(id)) != null
-        || (!view.cib().manages(ClusterLookup.resource(view, id))
-            && !Activities.isStopped(view, id));
+  private static List<String> whyLeftRunning(ClusterView view, String id) {
+    if (!view.cib().manages(ClusterLookup.resource(view, id)) && !Activities.isStopped(view, id)) {
+      return List.of(id + " keeps running while it is in maintenance or unmanaged");
+    }
+    String node = Activities.nodeInMaintenance(view, List.of(id));
+    return node == null
+        ? List.of()
+        : List.of(id + " keeps running on " + node + " while that node is in maintenance");
   }
 
   /** Returns a verb that is refused if other resources would stop, move or be demoted. */

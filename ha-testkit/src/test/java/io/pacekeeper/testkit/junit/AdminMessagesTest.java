@@ -77,7 +77,10 @@ class AdminMessagesTest {
     (ofCluster ? admin.clusterMaintenance() : admin.nodeMaintenance("node1")).apply();
 
     assertThat(admin.disable("ledger").apply().messages())
-        .contains("ledger keeps running while it is in maintenance or unmanaged");
+        .contains(
+            ofCluster
+                ? "ledger keeps running while it is in maintenance or unmanaged"
+                : "ledger keeps running on node1 while that node is in maintenance");
   }
 
   @Test
