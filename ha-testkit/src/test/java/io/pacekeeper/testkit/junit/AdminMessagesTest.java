@@ -3,6 +3,7 @@ package io.pacekeeper.testkit.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pacekeeper.api.ChangeRefusedException;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.LossPolicy;
 import io.pacekeeper.api.Resource;
@@ -53,8 +54,12 @@ class AdminMessagesTest {
   }
 
   @Test
-  void oneInstanceOfACloneIsNotCalledUnknown() {
-    assertThatThrownBy(admin.move("shard:1", "node1")::apply).hasMessageContaining("one instance");
+  void theNameOfOneInstanceIsRefusedWithTheNameToUse() {
+    assertThatThrownBy(admin.move("shard:1", "node1")::apply)
+        .hasMessageContainingAll("one instance", "name shard")
+        .isInstanceOfSatisfying(
+            ChangeRefusedException.class,
+            e -> assertThat(e.reason()).isEqualTo(ChangeRefusedException.Reason.UNKNOWN_NAME));
   }
 
   @Test
@@ -113,6 +118,14 @@ class AdminMessagesTest {
         .endsWith("--owner 'restart by o'\\''hara'");
     cluster.advance(MINUTE.plusSeconds(10));
     assertThat(status().health()).isEqualTo(ClusterStatus.Health.HEALTHY);
+  }
+
+  @Test
+  void aRestartIsNoWarningIfSomebodyElseWantsTheResourceStopped() {
+    admin.disable("mailer").ownedBy("restart by ann").applyAndWait(MINUTE);
+    admin.disable("mailer").ownedBy("zoe").apply();
+
+    assertThat(status().warnings()).isEmpty();
   }
 
   private ClusterStatus status() {
