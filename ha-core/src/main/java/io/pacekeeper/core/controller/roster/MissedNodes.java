@@ -3,9 +3,11 @@ package io.pacekeeper.core.controller.roster;
 import com.google.common.collect.Lists;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finds the absent nodes that the cluster must not forget without a replacement: those that have
@@ -35,20 +37,30 @@ final class MissedNodes {
   /**
    * Returns their names.
    *
-   * @param absent the nodes that could be forgotten, in the order in which they ended
+   * @param absent the nodes that could be forgotten
    * @param known all nodes that the cluster lists
    */
   static Set<String> of(ConfigDocument config, List<KnownNode> absent, List<KnownNode> known) {
     Set<String> names = new HashSet<>(Lists.transform(absent, KnownNode::name));
-    List<KnownNode> staying = known.stream().filter(node -> !names.contains(node.name())).toList();
+    List<KnownNode> staying =
+        known.stream().filter(node -> !node.lease().state().isOver()).toList();
+    // A node that is down counts by its end, also if something keeps it listed.
+    List<KnownNode> ended =
+        Stream.concat(
+                absent.stream(),
+                known.stream()
+                    .filter(node -> node.lease().state().isOver() && !names.contains(node.name())))
+            .sorted(Comparator.comparingLong(KnownNode::lastSeen))
+            .toList();
     MissedNodes rest = new MissedNodes(config);
     staying.forEach(rest::take);
     Set<String> missed = new HashSet<>();
-    for (KnownNode node : Lists.reverse(absent)) {
+    for (KnownNode node : Lists.reverse(ended)) {
       if ((rest.take(node) && !isOutdated(node, staying)) || node.hasCrashed()) {
         missed.add(node.name());
       }
     }
+    missed.retainAll(names);
     return missed;
   }
 

@@ -132,16 +132,24 @@ public final class NodeForgetting {
         new Replacements(documents, known, node -> node.end(noticed(node).wall()));
     Map<String, String> replacements = newcomers.of(absent, missed);
     Forgotten forgotten = new Forgotten(new ArrayList<>(), new TreeMap<>());
-    List<KnownNode> waiting =
-        absent.stream()
-            .filter(node -> missed.contains(node.name()) && !replacements.containsKey(node.name()))
-            .toList();
-    int znodes = 0;
+    List<KnownNode> waiting = new ArrayList<>();
+    List<KnownNode> due = new ArrayList<>();
+    // A replacement that is absent itself counts only as long as it is listed.
+    Set<String> needed = new HashSet<>();
     for (KnownNode node : absent) {
+      if (missed.contains(node.name()) && !replacements.containsKey(node.name())) {
+        waiting.add(node);
+      } else if (hasWaited(node, newcomers.cameFor(node) ? SHORT_TIMEOUT : TIMEOUT, now)
+          && !needed.contains(node.name())) {
+        due.add(node);
+      } else if (missed.contains(node.name())) {
+        needed.add(replacements.get(node.name()));
+      }
+    }
+    int znodes = 0;
+    for (KnownNode node : due) {
       String replacement = replacements.get(node.name());
-      if ((replacement != null || !missed.contains(node.name()))
-          && znodes < MAX_ZNODES
-          && hasWaited(node, newcomers.cameFor(node) ? SHORT_TIMEOUT : TIMEOUT, now)) {
+      if (znodes < MAX_ZNODES) {
         boolean usesUp =
             !node.hasLeftUndeclared()
                 && !newcomers.isNeededElsewhere(node, replacements)
@@ -173,7 +181,11 @@ public final class NodeForgetting {
     List<Object> basis = new ArrayList<>(List.of(modified(DocumentKey.CONFIG)));
     absent.forEach(node -> basis.add(node.stored().modified()));
     for (KnownNode node : known) {
-      basis.add(List.of(modified(DocumentKey.declared(node.name())), Set.copyOf(node.agents())));
+      basis.add(
+          List.of(
+              modified(DocumentKey.declared(node.name())),
+              Set.copyOf(node.agents()),
+              node.lease().state().isOver()));
     }
     return basis;
   }

@@ -21,9 +21,11 @@ import io.pacekeeper.core.document.LeaseDocument.Host;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Participation;
 import io.pacekeeper.core.document.ResourceLocation;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -182,6 +184,42 @@ class ForgottenNodesTest {
 
     shop.pass(10);
     assertThat(shop.known()).containsExactly("n1", "second");
+  }
+
+  static IntStream halfSeconds() {
+    return IntStream.range(8, 18).map(half -> 500 * half);
+  }
+
+  @ParameterizedTest
+  @MethodSource("halfSeconds")
+  void aReplacementCountsWheneverItIsReplacedItself(int millis) {
+    shop.start(OLD, "n1", "lost");
+    shop.pass(70);
+    shop.crash("lost");
+    shop.start(OLD, "first");
+    shop.leave("first");
+    shop.cluster.pass(Duration.ofMillis(millis));
+
+    shop.start(OLD, "second");
+    shop.pass(35);
+
+    assertThat(shop.known()).containsExactly("n1", "second");
+  }
+
+  @Test
+  void theLastNodeOfAServiceStaysAlthoughAStandbyKeepsAnEarlierOneListed() {
+    shop.start(OLD, "earlier", "last");
+    shop.start(NEW, "web");
+    shop.cluster.write(
+        DocumentKey.node("earlier"), new NodeDocument(true, false, ImmutableSortedMap.of(), null));
+    shop.leave("earlier");
+
+    shop.leave("last");
+    shop.pass(35);
+
+    assertThat(shop.known()).containsExactly("earlier", "last", "web");
+    shop.start(OLD, "earlier");
+    assertThat(shop.known()).containsExactly("earlier", "web");
   }
 
   @Test
