@@ -43,8 +43,11 @@ final class RandomLife {
 
   private static final int MAX_NODES = 5;
 
-  /** A node that joins less than this before the end of another may count as its replacement. */
-  private static final Duration SURGE = Duration.ofSeconds(310);
+  /**
+   * A node that joins less than this before the end of another may count as its replacement: five
+   * minutes, the skew of the clocks, and a stalled decision that lets the DC see the end late.
+   */
+  private static final Duration SURGE = Duration.ofSeconds(330);
 
   /** Clocks differ, so a node that joins just before a crash may seem to have come after it. */
   private static final Duration SKEW = Duration.ofSeconds(10);
