@@ -44,9 +44,9 @@
         <artifactId>maven-invoker-plugin</artifactId>
         <version>3.9.1</version>
         <configuration>
-          <projectsDirectory>${project.basedir}</projectsDirectory>
+          <projectsDirectory>${project.basedir}/consumer</projectsDirectory>
           <pomIncludes>
-            <pomInclude>consumer/pom.xml</pomInclude>
+            <pomInclude>pom.xml</pomInclude>
           </pomIncludes>
           <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
           <!-- A repository of its own, which takes what it lacks from the one of this build. -->
