@@ -106,11 +106,21 @@ final class EvidenceCluster implements AutoCloseable {
       throws IOException {
     EvidenceCluster cluster = new EvidenceCluster(folder, shape, by);
     cluster.zooKeeper.start();
-    cluster.join(names);
-    int busy = Math.min(names.length, shape.resources());
-    patiently().until(() -> cluster.active().size() == busy);
-    cluster.awaitEverythingActiveOnce();
-    return cluster;
+    try {
+      cluster.join(names);
+      int busy = Math.min(names.length, shape.resources());
+      patiently().untilAsserted(() -> assertThat(cluster.active()).hasSize(busy));
+      cluster.awaitEverythingActiveOnce();
+      return cluster;
+    } catch (RuntimeException | AssertionError e) {
+      try (cluster) {
+        Map<String, String> outputs = new TreeMap<>();
+        for (String name : cluster.nodes.keySet()) {
+          outputs.put(name, cluster.output(name));
+        }
+        throw new AssertionError("the cluster did not start: " + outputs, e);
+      }
+    }
   }
 
   /** Starts only the ZooKeeper server. */
