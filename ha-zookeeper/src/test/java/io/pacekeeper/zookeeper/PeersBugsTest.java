@@ -136,6 +136,12 @@ class PeersBugsTest {
         nodes.awaitTold("node1", ConnectionRestored.class, flap);
         nodes.awaitTold("node2", ConnectionRestored.class, flap);
       }
+      // After two renewals, a node has read the documents again and written what it wants to.
+      for (String node : List.of("node1", "node2")) {
+        String lease = nodes.paths().of(DocumentKey.lease(node));
+        int version = admin.zooKeeper().exists(lease, false).getVersion();
+        patiently().until(() -> admin.zooKeeper().exists(lease, false).getVersion() >= version + 2);
+      }
       assertThat(atRest(nodes)).as("who wrote what when").isEqualTo(before);
       assertThat(nodes.history()).containsExactly("start node1");
     }
