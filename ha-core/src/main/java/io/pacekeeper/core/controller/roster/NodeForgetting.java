@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes the DC of an open cluster forget nodes that are gone for good, so that names which never
  * return do not keep it degraded. A node that has left is forgotten after a while. One that has
- * crashed, or that alone has the code of a resource, is forgotten once it was {@linkplain
+ * crashed, or that was the last to have a resource, is forgotten once it was {@linkplain
  * Replacements replaced}.
  */
 public final class NodeForgetting {
