@@ -19,14 +19,16 @@ import io.pacekeeper.core.runs.DepartedNode;
 import io.pacekeeper.core.runs.RunLog;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that has joined at some time. A lease is created when a name first joins, and is not
- * written any more once it is over. So its transactions tell in which order nodes came and went.
+ * A node that has joined at some time. A lease is created when a name first joins. Once it is over,
+ * it is written again only with news of the host, or when the node is forgotten. So its
+ * transactions tell in which order nodes came, and nearly always in which order they went.
  *
  * @param stored its lease as it was read
  * @param declared what it declared last, or null if that is unknown
@@ -37,6 +39,9 @@ record KnownNode(
     Stored stored,
     LeaseDocument lease,
     @Nullable DeclaredDocument declared) {
+
+  static final Comparator<KnownNode> OLDEST_FIRST =
+      Comparator.comparingLong(node -> node.stored.created());
 
   /** Returns a node, or null if it has no readable lease. */
   static @Nullable KnownNode of(Documents documents, String name) {

@@ -52,11 +52,12 @@ final class MissedNodes {
                     .filter(node -> node.lease().state().isOver() && !names.contains(node.name())))
             .sorted(Comparator.comparingLong(KnownNode::lastSeen))
             .toList();
+    List<KnownNode> listed = known.stream().filter(node -> !names.contains(node.name())).toList();
     MissedNodes rest = new MissedNodes(config);
     staying.forEach(rest::take);
     Set<String> missed = new HashSet<>();
     for (KnownNode node : Lists.reverse(ended)) {
-      if ((rest.take(node) && !isOutdated(node, staying)) || node.hasCrashed()) {
+      if ((rest.take(node) && !isOutdated(node, listed)) || node.hasCrashed()) {
         missed.add(node.name());
       }
     }
@@ -77,8 +78,9 @@ final class MissedNodes {
   }
 
   /** Returns whether its application goes on with another release, newer or older. */
-  private static boolean isOutdated(KnownNode node, List<KnownNode> staying) {
-    List<KnownNode> others = staying.stream().filter(node::isOfTheApplicationOf).toList();
-    return !others.isEmpty() && others.stream().allMatch(node::isOfAnotherReleaseThan);
+  private static boolean isOutdated(KnownNode node, List<KnownNode> listed) {
+    List<KnownNode> others = listed.stream().filter(node::isOfTheApplicationOf).toList();
+    return others.stream().anyMatch(other -> !other.lease().state().isOver())
+        && others.stream().allMatch(node::isOfAnotherReleaseThan);
   }
 }

@@ -134,8 +134,10 @@ public final class NodeForgetting {
     Forgotten forgotten = new Forgotten(new ArrayList<>(), new TreeMap<>());
     List<KnownNode> waiting = new ArrayList<>();
     List<KnownNode> due = new ArrayList<>();
-    // A replacement that is absent itself counts only as long as it is listed.
+    // A replacement that is absent itself counts only as long as it is listed. So it waits for the
+    // node that it has replaced, which is older.
     Set<String> needed = new HashSet<>();
+    absent.sort(KnownNode.OLDEST_FIRST);
     for (KnownNode node : absent) {
       if (missed.contains(node.name()) && !replacements.containsKey(node.name())) {
         waiting.add(node);
@@ -153,7 +155,8 @@ public final class NodeForgetting {
         boolean usesUp =
             !node.hasLeftUndeclared()
                 && !newcomers.isNeededElsewhere(node, replacements)
-                && !newcomers.cameForAny(node, held);
+                && !newcomers.cameForAny(node, held)
+                && !newcomers.leavesCodeToAny(node, held, replacements);
         String why =
             missed.contains(node.name()) ? replacement + " has replaced it" : "it has left";
         LeaseDocument lease =

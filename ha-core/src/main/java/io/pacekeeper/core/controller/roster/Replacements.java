@@ -8,7 +8,6 @@ import io.pacekeeper.core.node.Documents;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -64,7 +63,7 @@ final class Replacements {
     }
     unused = new ArrayList<>(known);
     unused.removeIf(node -> node.declared() == null || used.contains(node.name()));
-    unused.sort(Comparator.comparingLong(node -> node.stored().created()));
+    unused.sort(KnownNode.OLDEST_FIRST);
   }
 
   /**
@@ -115,7 +114,7 @@ final class Replacements {
    * @param replacements what {@link #of} has returned
    */
   boolean isNeededElsewhere(KnownNode node, Map<String, String> replacements) {
-    KnownNode next = KnownNode.of(node.documents(), replacements.getOrDefault(node.name(), ""));
+    KnownNode next = replacementOf(node, replacements);
     for (KnownNode lost : known) {
       // Either the node has itself come for the lost one, or its leaving was a scale-down.
       if (!replacements.containsKey(lost.name())
@@ -137,6 +136,23 @@ final class Replacements {
   boolean cameForAny(KnownNode node, List<KnownNode> held) {
     return isUnused(node)
         && held.stream().anyMatch(one -> node.isRelatedTo(one) && cameInTime(node, one));
+  }
+
+  /**
+   * Returns whether a node that has left has code that its replacement lacks, and that a node kept
+   * by an administrator's setting has, too. That node will need the same replacement.
+   */
+  boolean leavesCodeToAny(KnownNode node, List<KnownNode> held, Map<String, String> replacements) {
+    KnownNode next = replacementOf(node, replacements);
+    return next != null
+        && !node.hasCrashed()
+        && !hasCodeOf(next, node)
+        && held.stream().anyMatch(one -> hasCodeOf(one, node));
+  }
+
+  private static @Nullable KnownNode replacementOf(
+      KnownNode node, Map<String, String> replacements) {
+    return KnownNode.of(node.documents(), replacements.getOrDefault(node.name(), ""));
   }
 
   private boolean isUnused(KnownNode node) {

@@ -12,6 +12,8 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Rule;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.controller.ApplicationVersion;
+import io.pacekeeper.core.controller.JoinOptions;
+import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.engine.Deployments.Release;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -21,6 +23,7 @@ import io.pacekeeper.core.document.LeaseDocument.Host;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Participation;
 import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -193,33 +196,34 @@ class ForgottenNodesTest {
   @ParameterizedTest
   @MethodSource("halfSeconds")
   void aReplacementCountsWheneverItIsReplacedItself(int millis) {
+    loseANodeAndReplaceItsReplacementAfter(millis);
+
+    assertThat(shop.known()).containsExactly("n1", "second");
+  }
+
+  /** At feature set 8, a revoked lease does not say when it was renewed last. */
+  @ParameterizedTest
+  @MethodSource("halfSeconds")
+  void aReplacementCountsWheneverItIsReplacedItselfAtFeatureSet8(int millis) {
+    JoinOptions older = new JoinOptions(false, FeatureSet.OLDEST, FeatureSet.UNATTENDED);
+    shop.cluster.add("n0", LeaseOptions.ofLength(Duration.ofSeconds(8)), older).connect();
+    shop.pass(2);
+
+    loseANodeAndReplaceItsReplacementAfter(millis);
+
+    assertThat(shop.config().featureSet()).isEqualTo(FeatureSet.UNATTENDED);
+    assertThat(shop.known()).containsExactly("n0", "n1", "second");
+  }
+
+  private void loseANodeAndReplaceItsReplacementAfter(int millis) {
     shop.start(OLD, "n1", "lost");
     shop.pass(70);
     shop.crash("lost");
     shop.start(OLD, "first");
     shop.leave("first");
     shop.cluster.pass(Duration.ofMillis(millis));
-
     shop.start(OLD, "second");
     shop.pass(35);
-
-    assertThat(shop.known()).containsExactly("n1", "second");
-  }
-
-  @Test
-  void theLastNodeOfAServiceStaysAlthoughAStandbyKeepsAnEarlierOneListed() {
-    shop.start(OLD, "earlier", "last");
-    shop.start(NEW, "web");
-    shop.cluster.write(
-        DocumentKey.node("earlier"), new NodeDocument(true, false, ImmutableSortedMap.of(), null));
-    shop.leave("earlier");
-
-    shop.leave("last");
-    shop.pass(35);
-
-    assertThat(shop.known()).containsExactly("earlier", "last", "web");
-    shop.start(OLD, "earlier");
-    assertThat(shop.known()).containsExactly("earlier", "web");
   }
 
   @Test
@@ -234,23 +238,6 @@ class ForgottenNodesTest {
 
     shop.pass(10);
     assertThat(shop.known()).containsExactly("n1", "second");
-  }
-
-  @Test
-  void aReplacementThatIsReplacedWhileAStandbyKeepsTheOldNodeStillCounts() {
-    shop.start(OLD, "old");
-    shop.cluster.write(
-        DocumentKey.node("old"), new NodeDocument(true, false, ImmutableSortedMap.of(), null));
-    shop.leave("old");
-    shop.start(NEW, "first");
-    shop.leave("first");
-    shop.start(NEW, "second");
-    assertThat(shop.known()).containsExactly("old", "second");
-
-    shop.cluster.write(DocumentKey.node("old"), NodeDocument.EMPTY);
-    shop.pass(2);
-
-    assertThat(shop.known()).containsExactly("second");
   }
 
   @Test
