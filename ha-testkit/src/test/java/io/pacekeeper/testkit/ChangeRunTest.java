@@ -3,6 +3,7 @@ package io.pacekeeper.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.admin.Change;
 import io.pacekeeper.core.admin.AddClaim;
 import io.pacekeeper.core.admin.Claimable;
@@ -170,6 +171,28 @@ class ChangeRunTest {
     assertThat(Thread.interrupted()).isTrue();
     assertThat(commits).hasValue(2);
     assertThat(node().standby()).isEmpty();
+  }
+
+  @Test
+  void aStepThatCannotBeUndoneSaysWhatStays() {
+    Verb refused =
+        (view, by) -> {
+          throw new HaException("the store is away");
+        };
+    Verb temporary =
+        (view, by) ->
+            new Plan(
+                STANDBY.plan(view, by).writes(),
+                List.of(),
+                null,
+                null,
+                refused,
+                new Plan.Undo(refused, "it was withdrawn", "it stays"));
+
+    assertThatThrownBy(() -> run(temporary, () -> {}, input -> input))
+        .hasMessage("the store is away; it stays");
+
+    assertThat(node().standby()).extracting(Claim::owner).containsExactly("ann");
   }
 
   @Test
