@@ -3,6 +3,7 @@ package io.pacekeeper.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pacekeeper.api.HaNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -33,5 +34,15 @@ class WarmupThreadTest {
 
     assertThatThrownBy(WarmupThread::isOnByDefault)
         .hasMessage("the system property pacekeeper.warmup must be true or false, not 'never'");
+  }
+
+  @Test
+  void theSystemPropertyIsNotReadIfTheBuilderHasChosen() {
+    System.setProperty(PROPERTY, "never");
+
+    try (FakeStore store = new FakeStore();
+        HaNode node = FakeNodeBuilder.on(store::layer).node("node1").warmup(false).join()) {
+      assertThat(node.name()).isEqualTo("node1");
+    }
   }
 }
