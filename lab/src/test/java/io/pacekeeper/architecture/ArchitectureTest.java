@@ -339,7 +339,7 @@ class ArchitectureTest {
         .layer("membership")
         .definedBy(CONTROLLER + ".membership..")
         .layer("dc")
-        .definedBy(CONTROLLER + ".dc..")
+        .definedBy(CONTROLLER + ".dc..", CONTROLLER + ".roster..")
         .layer("engine")
         .definedBy(CONTROLLER + ".engine..")
         .whereLayer("inputs and effects")
