@@ -139,8 +139,8 @@ final class Replacements {
   }
 
   /**
-   * Returns whether a node that has left has code that its replacement lacks, and that a node kept
-   * by an administrator's setting has, too. That node will need the same replacement.
+   * Returns whether forgetting this node leaves its code only with nodes that an administrator's
+   * setting keeps listed. They will need the same replacement, so it has to stay free.
    */
   boolean leavesCodeToAny(KnownNode node, List<KnownNode> held, Map<String, String> replacements) {
     KnownNode next = replacementOf(node, replacements);
