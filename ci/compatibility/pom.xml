@@ -139,4 +139,29 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- The tests must pass on a host without OCF agents. Only the recording of a release uses the host's. -->
+      <id>own-agents</id>
+      <activation>
+        <property>
+          <name>!compatibility.record</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <environmentVariables>
+                <OCF_ROOT>${project.basedir}/src/test/ocf</OCF_ROOT>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
