@@ -150,7 +150,7 @@ class CommandsTest {
         .containsPattern(
             "(?m)^\\d{4}-\\d\\d-\\d\\d [0-9:.]+ \\S+  change +node. +changed config, via")
         .containsPattern(
-            "(?m)  transition +node.  transition 1\\.\\d+, 1 action: start ledger on node1");
+            "(?m)  transition +node. +transition 1\\.\\d+, 1 action: start ledger on node1");
     assertThat(json.get("schema").intValue()).isEqualTo(2);
     assertThat(json.get("events")).isNotEmpty();
     assertThat(pk("history", "--resource", "ledger").out().lines())
