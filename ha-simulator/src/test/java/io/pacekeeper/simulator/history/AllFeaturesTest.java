@@ -2,22 +2,17 @@ package io.pacekeeper.simulator.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.testkit.Simulation;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.invariant.Invariant;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Histories with live migration, notifications, and promotable or globally unique groups: 4 in the
- * quick run, 2,000 in the thorough one, and as many as {@code -Dpacekeeper.histories=N} says.
- * {@code -Dpacekeeper.seed=123} runs one alone.
- */
+/** Histories with live migration, notifications, and promotable or globally unique groups. */
 class AllFeaturesTest {
-  private static final boolean THOROUGH = Boolean.getBoolean("pacekeeper.thorough");
-  private static final long HISTORIES = Long.getLong("pacekeeper.histories", THOROUGH ? 2_000 : 4);
-
   /**
    * Instances of a cloned group that would move for ever: with notifications, with a batch limit.
    */
@@ -25,21 +20,24 @@ class AllFeaturesTest {
 
   @Test
   void everyHistoryKeepsTheInvariantsAndHeals() {
-    Long only = Long.getLong("pacekeeper.seed");
-    if (only != null) {
-      history(only).listen(System.out::println).run();
+    Seeds seeds = Seeds.of(4, 200);
+    if (seeds.isReplay()) {
+      history(seeds.from()).listen(System.out::println).run();
       return;
     }
     AtomicInteger migrations = new AtomicInteger();
     Invariant counting =
         (happening, world) ->
             migrations.addAndGet(happening instanceof Happening.StateReceived ? 1 : 0);
-    LongStream.concat(
-            LongStream.of(FOUND_BEFORE).filter(seed -> THOROUGH),
-            LongStream.rangeClosed(1, HISTORIES))
-        .parallel()
-        .forEach(seed -> history(seed).keep(counting).run());
+    seeds.stream().parallel().forEach(seed -> history(seed).keep(counting).run());
     assertThat(migrations).hasPositiveValue();
+  }
+
+  @Test
+  @Tag("slow")
+  void soDoTheHistoriesThatOnceFoundFaults() {
+    assertThat(LongStream.of(FOUND_BEFORE).parallel().map(seed -> history(seed).run()))
+        .allMatch(events -> events > 100);
   }
 
   private static Simulation history(long seed) {

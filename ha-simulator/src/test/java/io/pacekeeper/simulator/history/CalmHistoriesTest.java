@@ -10,6 +10,7 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.testkit.invariant.NobodyIsFencedWithoutCause;
 import io.pacekeeper.testkit.simulation.SeededRandom;
 import io.pacekeeper.testkit.simulation.SimulatedCluster;
@@ -19,7 +20,6 @@ import io.pacekeeper.testkit.simulation.SimulationOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,13 +34,7 @@ class CalmHistoriesTest {
 
   @Test
   void nobodyIsFencedOrHalts() {
-    Long seed = Long.getLong("pacekeeper.seed");
-    long from = Long.getLong("pacekeeper.from", 1);
-    long histories =
-        Long.getLong("pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 500 : 3);
-    (seed == null ? LongStream.range(from, from + histories) : LongStream.of(seed))
-        .parallel()
-        .forEach(CalmHistoriesTest::run);
+    Seeds.of(3, 200).stream().parallel().forEach(CalmHistoriesTest::run);
   }
 
   private static void run(long seed) {

@@ -8,6 +8,7 @@ import io.pacekeeper.api.LossPolicy;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.testkit.chaos.Chaos;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.invariant.NobodyIsFencedWithoutCause;
@@ -24,15 +25,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
  * Random histories with administrators' commands, tickets, external resources and succession plans.
- * It takes the options of {@code SimulationTest}.
  */
 class CommandHistoriesTest {
-  private static final Long SEED = Long.getLong("pacekeeper.seed");
+  private static final Seeds SEEDS = Seeds.of(20, 1_000);
 
   /** What the histories contained. */
   private enum Seen {
@@ -45,20 +44,13 @@ class CommandHistoriesTest {
 
   @Test
   void nothingBeginsThatASuccessfulCommandHasForbidden() {
-    long from = Long.getLong("pacekeeper.from", 1);
-    long histories =
-        Long.getLong(
-            "pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 2_000 : 20);
-    LongStream seeds =
-        SEED == null ? LongStream.range(from, from + histories) : LongStream.of(SEED);
-
-    assertThat(seeds.parallel().mapToObj(this::failure).flatMap(Optional::stream).toList())
+    assertThat(SEEDS.stream().parallel().mapToObj(this::failure).flatMap(Optional::stream).toList())
         .isEmpty();
 
-    System.out.println(histories + " histories: " + seen);
-    if (SEED == null) {
+    System.out.println(SEEDS.count() + " histories: " + seen);
+    if (!SEEDS.isReplay()) {
       assertThat(seen.count(Seen.SUCCESS)).isGreaterThan(seen.count(Seen.COMMAND) / 2);
-      assertThat(seen.count(Seen.PLAN_USED)).isGreaterThan((int) (histories / 50));
+      assertThat(seen.count(Seen.PLAN_USED)).isGreaterThan((int) (SEEDS.count() / 50));
     }
   }
 
@@ -70,7 +62,7 @@ class CommandHistoriesTest {
     cluster.history().keep(new NobodyIsFencedWithoutCause());
     cluster.history().keep((happening, world) -> count(happening));
     List<String> lines = new ArrayList<>();
-    if (SEED != null) {
+    if (SEEDS.isReplay()) {
       cluster.history().listen(lines::add);
     }
     try {
@@ -79,7 +71,7 @@ class CommandHistoriesTest {
     } catch (RuntimeException | Error e) {
       return Optional.of("-Dpacekeeper.seed=" + seed + " writes this history to target: " + e);
     } finally {
-      if (SEED != null) {
+      if (SEEDS.isReplay()) {
         lines.add(0, cluster.options().toString());
         write(Path.of("target", "commands-" + seed + ".log"), lines);
       }

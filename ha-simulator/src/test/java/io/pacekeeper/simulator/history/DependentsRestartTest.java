@@ -7,6 +7,7 @@ import com.google.common.collect.MultimapBuilder;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.invariant.World;
 import io.pacekeeper.testkit.simulation.SeededRandom;
@@ -24,10 +25,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Services that start after each other, spread over the nodes of random clusters. It takes the
- * options of {@code SimulationTest}.
- */
+/** Services that start after each other, spread over the nodes of random clusters. */
 class DependentsRestartTest {
   private final ListMultimap<String, String> needs =
       MultimapBuilder.treeKeys().arrayListValues().build();
@@ -42,11 +40,7 @@ class DependentsRestartTest {
   private final List<String> stoppedEarly = new ArrayList<>();
 
   static LongStream seeds() {
-    Long seed = Long.getLong("pacekeeper.seed");
-    long from = Long.getLong("pacekeeper.from", 1);
-    long histories =
-        Long.getLong("pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 300 : 5);
-    return seed == null ? LongStream.range(from, from + histories) : LongStream.of(seed);
+    return Seeds.of(5, 300).stream();
   }
 
   @ParameterizedTest

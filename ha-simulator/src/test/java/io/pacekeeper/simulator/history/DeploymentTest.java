@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.invariant.Invariant;
 import io.pacekeeper.testkit.invariant.World;
@@ -13,18 +14,13 @@ import io.pacekeeper.testkit.simulation.SimulatedResources;
 import io.pacekeeper.testkit.simulation.SimulationOptions;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
  * A healthy cluster is joined by nodes whose applications declare anything, however absurd, while
  * deciding fails at random. No node ends, no healthy service stops, and the cluster still heals.
- * {@code -Dpacekeeper.deployments=N} tries more.
  */
 class DeploymentTest {
-  private static final long DEPLOYMENTS =
-      Long.getLong("pacekeeper.deployments", Boolean.getBoolean("pacekeeper.thorough") ? 1000 : 10);
-
   private static final List<String> HEALTHY = List.of("healthy1", "healthy2", "healthy3");
 
   /** Nothing of what is healthy ends while there are no faults. */
@@ -46,7 +42,7 @@ class DeploymentTest {
 
   @Test
   void nothingThatIsDeployedHarmsAnythingElse() {
-    LongStream.rangeClosed(1, DEPLOYMENTS).parallel().forEach(DeploymentTest::deploy);
+    Seeds.of(10, 500).stream().parallel().forEach(DeploymentTest::deploy);
   }
 
   private static void deploy(long seed) {

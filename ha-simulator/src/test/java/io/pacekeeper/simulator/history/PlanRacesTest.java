@@ -4,33 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.testkit.Simulation;
 import io.pacekeeper.testkit.invariant.Happening;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Short random histories around the use of a succession plan. It takes the options of {@link
- * SimulationTest}.
- */
+/** Short random histories around the use of a succession plan. */
 class PlanRacesTest {
   @Test
   void everyInvariantHoldsWhetherThePlanIsUsedOrNot() {
-    Long seed = Long.getLong("pacekeeper.seed");
-    long from = Long.getLong("pacekeeper.from", 1);
-    long histories =
-        Long.getLong(
-            "pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 2_000 : 60);
-    LongStream seeds =
-        seed == null ? LongStream.range(from, from + histories) : LongStream.of(seed);
+    Seeds seeds = Seeds.of(60, 2_000);
 
-    long used = seeds.parallel().filter(PlanRacesTest::usesPlan).count();
+    long used = seeds.stream().parallel().filter(PlanRacesTest::usesPlan).count();
 
-    if (seed == null) {
+    if (!seeds.isReplay()) {
       assertThat(used)
           .as("histories in which a plan is used")
-          .isBetween(histories / 5, histories - 1);
+          .isBetween(seeds.count() / 5, seeds.count() - 1);
     }
   }
 

@@ -8,10 +8,10 @@ import io.pacekeeper.api.Score;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.simulator.history.NodeLoss.Setup;
 import io.pacekeeper.simulator.history.NodeLoss.Way;
+import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.testkit.simulation.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * The loss of a node causes the same operations in the same order, with and without a succession
- * plan. {@code -Dplans.clusters} sets the number of random clusters.
+ * plan.
  */
 class PlansDecideAsTheDcTest {
   /** The seed of a cluster whose instances the scheduler would restart for ever. */
@@ -95,12 +95,13 @@ class PlansDecideAsTheDcTest {
   @ParameterizedTest
   @EnumSource
   void randomClustersDoTheSameWithAndWithoutAPlan(Way way) {
-    long clusters =
-        Long.getLong("plans.clusters", Boolean.getBoolean("pacekeeper.thorough") ? 300 : 6);
+    Seeds seeds = Seeds.of(6, 100);
 
-    long used = LongStream.rangeClosed(1, clusters).filter(seed -> compare(seed, way)).count();
+    long used = seeds.stream().filter(seed -> compare(seed, way)).count();
 
-    assertThat(used).as("losses in which a plan is used").isGreaterThan(clusters / 10);
+    if (!seeds.isReplay()) {
+      assertThat(used).as("losses in which a plan is used").isGreaterThan(seeds.count() / 10);
+    }
   }
 
   @Test

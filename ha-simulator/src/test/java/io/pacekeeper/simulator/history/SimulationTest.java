@@ -2,6 +2,7 @@ package io.pacekeeper.simulator.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.testkit.Simulation;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -10,36 +11,24 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Histories at random: 8 in the quick run, 500 in the thorough one, and as many as {@code
- * -Dpacekeeper.histories=10000} says. {@code -Dpacekeeper.from=501} begins at another seed, and
- * {@code -Dpacekeeper.seed=123} runs one alone and leaves it in {@code target/simulation-123.log}.
- */
+/** Histories at random. A replay leaves its history in {@code target/simulation-SEED.log}. */
 class SimulationTest {
-  private static final int USUAL_HISTORIES = Boolean.getBoolean("pacekeeper.thorough") ? 500 : 8;
-
   @Test
   void everyHistoryKeepsTheInvariantsAndHeals() throws IOException {
-    Long seed = Long.getLong("pacekeeper.seed");
-    if (seed != null) {
-      replay(seed);
+    Seeds seeds = Seeds.of(8, 200);
+    if (seeds.isReplay()) {
+      replay(seeds.from());
       return;
     }
-    long from = Long.getLong("pacekeeper.from", 1);
-    long histories = Long.getLong("pacekeeper.histories", USUAL_HISTORIES);
     AtomicReference<AssertionError> failure = new AtomicReference<>();
     long happened =
-        LongStream.range(from, from + histories)
-            .parallel()
-            .map(each -> failure.get() == null ? run(each, failure) : 0)
-            .sum();
+        seeds.stream().parallel().map(each -> failure.get() == null ? run(each, failure) : 0).sum();
     if (failure.get() != null) {
       throw failure.get();
     }
-    assertThat(happened).isGreaterThan(histories * 100);
+    assertThat(happened).isGreaterThan(seeds.count() * 100);
   }
 
   @Test

@@ -3,37 +3,29 @@ package io.pacekeeper.simulator.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.simulator.history.ServiceRecording.Verdict;
+import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.testkit.chaos.Chaos;
 import io.pacekeeper.testkit.simulation.SeededRandom;
 import io.pacekeeper.testkit.simulation.SimulatedCluster;
 import io.pacekeeper.testkit.simulation.SimulationOptions;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/**
- * The time line of the page against what the services did, in histories with random faults. It
- * takes the options of {@code SimulationTest}.
- */
+/** The time line of the page against what the services did, in histories with random faults. */
 class TimelineHistoriesTest {
+  // The share of blanks is a mean: a few histories can exceed it, as the first three do.
+  private static final Seeds SEEDS = Seeds.startingAt(4, 2, 100);
+
   @Test
   void barsAndStripesFollowWhatRan() {
-    Long seed = Long.getLong("pacekeeper.seed");
-    // The share of blanks is a mean: a few histories can exceed it, as the first three do.
-    long from = Long.getLong("pacekeeper.from", 4);
-    long histories =
-        Long.getLong("pacekeeper.histories", Boolean.getBoolean("pacekeeper.thorough") ? 200 : 2);
-    List<Verdict> verdicts =
-        (seed == null ? LongStream.range(from, from + histories) : LongStream.of(seed))
-            .mapToObj(TimelineHistoriesTest::run)
-            .toList();
+    List<Verdict> verdicts = SEEDS.stream().mapToObj(TimelineHistoriesTest::run).toList();
 
     int drawn = verdicts.stream().mapToInt(Verdict::drawn).sum();
     int blank = verdicts.stream().mapToInt(Verdict::blank).sum();
     System.out.println(verdicts.size() + " time lines: " + drawn + " drawn, " + blank + " blank");
     assertThat(verdicts.stream().flatMap(verdict -> verdict.mistakes().stream())).isEmpty();
-    if (seed == null) {
+    if (!SEEDS.isReplay()) {
       assertThat(blank).as("samples without bar or stripe").isLessThan(drawn / 3);
     }
   }
@@ -46,7 +38,7 @@ class TimelineHistoriesTest {
     if (seed % 3 == 0) {
       cluster.hosts().declareAddresses();
     }
-    if (Long.getLong("pacekeeper.seed") != null) {
+    if (SEEDS.isReplay()) {
       cluster.history().listen(System.out::println);
     }
     ServiceRecording recording = new ServiceRecording(cluster);

@@ -3,35 +3,29 @@ package io.pacekeeper.simulator.life;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.simulator.life.RandomLife.Kind;
+import io.pacekeeper.simulator.seed.Seeds;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random lives of a cluster that nobody repairs. {@code -Dpacekeeper.lives=N} and {@code
- * -Dpacekeeper.from=SEED} choose the lives, {@code -Dpacekeeper.events=GROW,CRASH} what happens in
- * them. {@code -Dpacekeeper.seed=SEED} replays one and prints its history.
+ * Random lives of a cluster that nobody repairs. {@code -Dpacekeeper.events=GROW,CRASH} chooses
+ * what happens in them. A replay prints its history.
  */
 class LivesTest {
   private static final @Nullable String EVENTS = System.getProperty("pacekeeper.events");
-  private static final @Nullable Long SEED = Long.getLong("pacekeeper.seed");
+  private static final Seeds SEEDS = Seeds.of(5, 200);
   private static final int SHOWN = 5;
 
   @Test
   void whatCanRunRunsAndTheStatusTellsTheTruth() {
-    long from = Long.getLong("pacekeeper.from", 1);
-    long lives =
-        Long.getLong("pacekeeper.lives", Boolean.getBoolean("pacekeeper.thorough") ? 100 : 5);
-    LongStream seeds = SEED == null ? LongStream.range(from, from + lives) : LongStream.of(SEED);
-
     List<String> failures =
-        seeds.parallel().mapToObj(LivesTest::failure).filter(Objects::nonNull).toList();
+        SEEDS.stream().parallel().mapToObj(LivesTest::failure).filter(Objects::nonNull).toList();
 
     assertThat(failures.size())
         .withFailMessage(
@@ -42,7 +36,7 @@ class LivesTest {
 
   private static @Nullable String failure(long seed) {
     Life life = new Life(seed);
-    if (SEED != null) {
+    if (SEEDS.isReplay()) {
       life.cluster.history().listen(System.out::println);
     }
     try {
@@ -58,7 +52,7 @@ class LivesTest {
                   String.join("\n", life.story()),
                   seed,
                   EVENTS == null ? "" : " -Dpacekeeper.events=" + EVENTS);
-      if (SEED != null) {
+      if (SEEDS.isReplay()) {
         throw new AssertionError(what + "\n" + life.status().toText(), e);
       }
       return what;

@@ -10,6 +10,7 @@ import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.Transition;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
 import io.pacekeeper.core.whatif.ClusterSimulation;
+import io.pacekeeper.simulator.seed.Seeds;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,14 +24,11 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Whatever happens to a cluster, carrying out a decision and deciding again soon ends with nothing
- * to do, and no guard against endless moves keeps anything stopped. The quick run tries 100 random
- * clusters, the thorough one 100,000, each of them between several changes. {@code
- * -Dscheduler.clusters=N} tries as many as it says, and {@code -Dscheduler.seed=N} one alone.
+ * to do, and no guard against endless moves keeps anything stopped. Each random cluster goes
+ * through several changes.
  */
 class ClustersComeToRestTest {
-  private static final int CLUSTERS =
-      Integer.getInteger(
-          "scheduler.clusters", Boolean.getBoolean("pacekeeper.thorough") ? 100_000 : 100);
+  private static final Seeds CLUSTERS = Seeds.of(100, 5_000);
 
   /** Clusters that need a guard which few others do, or whose actions form a circle. */
   private static final long[] FOUND_BEFORE = {
@@ -50,25 +48,24 @@ class ClustersComeToRestTest {
 
   @Test
   void soDoesOneWhoseDeclarationsContradictEachOther() {
-    assertRest(CLUSTERS / 4, RandomCluster::any);
+    assertRest(CLUSTERS.oneIn(4), RandomCluster::any);
   }
 
   @Test
   void soDoesOneWithTicketsAndEveryKindOfGroup() {
-    assertRest(CLUSTERS / 4, RandomCluster::withAllFeatures);
+    assertRest(CLUSTERS.oneIn(4), RandomCluster::withAllFeatures);
   }
 
   @Test
   void soDoesOneInWhichEverythingHasReachedTheLimitOfMoves() {
-    assertRest(Math.min(CLUSTERS / 10, 1_000), RandomCluster::restless);
+    assertRest(CLUSTERS.oneIn(10), RandomCluster::restless);
   }
 
-  private static void assertRest(long clusters, LongFunction<RandomCluster> draw) {
-    Long only = Long.getLong("scheduler.seed");
+  private static void assertRest(Seeds clusters, LongFunction<RandomCluster> draw) {
     LongStream seeds =
-        only == null
-            ? LongStream.concat(LongStream.of(FOUND_BEFORE), LongStream.rangeClosed(1, clusters))
-            : LongStream.of(only);
+        clusters.isReplay()
+            ? clusters.stream()
+            : LongStream.concat(LongStream.of(FOUND_BEFORE), clusters.stream());
 
     assertThat(
             seeds

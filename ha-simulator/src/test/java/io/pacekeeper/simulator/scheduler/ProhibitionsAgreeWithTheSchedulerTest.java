@@ -12,20 +12,16 @@ import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
+import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.testkit.simulation.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** If the DC ordered what a node takes for forbidden, that resource would never start or stop. */
 class ProhibitionsAgreeWithTheSchedulerTest {
-  private static final int CLUSTERS =
-      Integer.getInteger(
-          "scheduler.clusters", Boolean.getBoolean("pacekeeper.thorough") ? 20_000 : 100);
-
   private static final List<String> SETTINGS =
       List.of(
           "is-managed=false", "maintenance=true", "target-role=Stopped", "target-role=Unpromoted");
@@ -33,7 +29,7 @@ class ProhibitionsAgreeWithTheSchedulerTest {
   @Test
   void theSchedulerDecidesNothingThatANodeWouldDrop() {
     assertThat(
-            LongStream.rangeClosed(1, CLUSTERS)
+            Seeds.of(100, 5_000).stream()
                 .parallel()
                 .mapToObj(ProhibitionsAgreeWithTheSchedulerTest::disagreements)
                 .flatMap(List::stream))

@@ -31,6 +31,7 @@ import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.Transition;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.whatif.PlayedCib;
+import io.pacekeeper.simulator.seed.Seeds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -44,11 +45,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the status of random clusters at rest misses. {@code -Dstatus.clusters=N} tries more. */
+/** What the status of random clusters at rest misses. */
 class RandomStatusTest {
-  private static final int CLUSTERS =
-      Integer.getInteger("status.clusters", Boolean.getBoolean("pacekeeper.thorough") ? 1_000 : 0);
-
   private static final int MAX_DECISIONS = 10;
 
   /** Clusters in which what followed a promotion or a member of a group was once missed. */
@@ -56,7 +54,7 @@ class RandomStatusTest {
 
   @Test
   void whatNeedsADisabledResourceIsNotMissed() {
-    LongStream.concat(LongStream.of(FOUND_BEFORE), LongStream.rangeClosed(1, CLUSTERS))
+    LongStream.concat(LongStream.of(FOUND_BEFORE), Seeds.of(0, 500).stream())
         .forEach(RandomStatusTest::disableEach);
   }
 

@@ -8,6 +8,7 @@ import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.api.LocalStatus;
 import io.pacekeeper.simulator.life.Rest;
+import io.pacekeeper.simulator.seed.Seeds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,8 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * At each rest of simulated lives, Prometheus evaluates the shipped rules on the meters of the
- * nodes, as if that state lasted. {@code -Dpacekeeper.scraped=N} and {@code -Dpacekeeper.from=SEED}
- * choose the lives.
+ * nodes, as if that state lasted.
  */
 @Tag("thorough")
 class AlertsInLivesTest {
@@ -35,9 +35,9 @@ class AlertsInLivesTest {
 
   @Test
   void theAlertsSayWhatIsMissingAndNothingElse() throws Exception {
-    long from = Long.getLong("pacekeeper.from", 1);
-    long until = from + Long.getLong("pacekeeper.scraped", 10);
-    for (long first = from; first < until; first += LIVES_AT_ONCE) {
+    Seeds seeds = Seeds.of(10, 10);
+    long until = seeds.from() + seeds.count();
+    for (long first = seeds.from(); first < until; first += LIVES_AT_ONCE) {
       List<String> tests = new ArrayList<>();
       for (long seed = first; seed < Math.min(until, first + LIVES_AT_ONCE); seed++) {
         String life = "seed " + seed;
