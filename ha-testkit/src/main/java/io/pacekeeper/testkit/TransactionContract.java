@@ -87,7 +87,7 @@ abstract class TransactionContract extends LayerFixture {
   void aTransactionThatRestsOnADeletedLeaseFailsAlthoughTheVersionMatches() throws Exception {
     LayerProbe a = connected();
     LayerProbe b = connected();
-    assumeTrue(a.layer().comparesLeases());
+    assumeTrue(a.layer().comparesLeases(), "the store does not compare leases");
     Transaction.Step take =
         new Transaction.Create(DocumentKey.lease(NODE), SampleDocuments.lease());
     Stored former = a.committed(take).get(0);
@@ -165,7 +165,7 @@ abstract class TransactionContract extends LayerFixture {
   void aTransactionRestsOnALeaseThatNoneOfItsStepsNames() throws Exception {
     LayerProbe a = connected();
     LayerProbe b = connected();
-    assumeTrue(a.layer().comparesLeases());
+    assumeTrue(a.layer().comparesLeases(), "the store does not compare leases");
     DocumentKey key = DocumentKey.lease(NODE);
     Transaction.Step take = new Transaction.Create(key, SampleDocuments.lease());
     Stored lease = a.committed(take).get(0);

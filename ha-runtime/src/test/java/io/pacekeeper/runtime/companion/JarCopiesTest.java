@@ -73,6 +73,7 @@ class JarCopiesTest {
   void aLargeJarIsNotCopiedIntoMemory() throws IOException {
     Path memory = Path.of("/dev/shm");
     assumeThat(Files.isWritable(memory) && Files.getFileStore(memory).type().equals("tmpfs"))
+        .as("/dev/shm is a tmpfs")
         .isTrue();
     try (RandomAccessFile large = new RandomAccessFile(jar.toFile(), "rw");
         JarCopies copies = copies(memory)) {
