@@ -82,7 +82,7 @@ class CompanionMainTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("slow")
   void nothingBeginsBeforeACompanionGuardsWhereOneIsRequired() throws Exception {
     try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
       server.start();

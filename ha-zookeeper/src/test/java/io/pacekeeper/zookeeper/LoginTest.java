@@ -124,7 +124,7 @@ class LoginTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("slow")
   void whoeverLogsInWronglyOrNotAtAllIsToldSo() {
     assertThatThrownBy(() -> client("Wrong").connect())
         .hasMessage(

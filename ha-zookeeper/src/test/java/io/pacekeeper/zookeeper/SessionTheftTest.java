@@ -43,7 +43,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * This is what docs/security.md says of it.
  */
 @Isolated
-@Tag("thorough")
+@Tag("slow")
 class SessionTheftTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration REFUSED_WITHIN = Duration.ofSeconds(4);

@@ -53,7 +53,7 @@ class TlsTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("slow")
   void withoutTlsOrWithoutACertificateTheServerIsNotReached() {
     ZooKeeperClusterClient.Builder plain = client();
     // A busy server may take longer than a second to close the connection, which is the hint.

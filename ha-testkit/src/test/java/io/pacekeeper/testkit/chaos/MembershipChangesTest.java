@@ -60,7 +60,7 @@ class MembershipChangesTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("slow")
   void eachNodeIsStoppedAndStartedAndServesAgain() {
     LongStream.range(0, 20)
         .forEach(

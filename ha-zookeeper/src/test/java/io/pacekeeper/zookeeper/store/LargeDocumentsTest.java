@@ -215,7 +215,7 @@ class LargeDocumentsTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("slow")
   void aChangeThatIsTooLargeEvenWhenCompressedDisconnectsNobody() {
     SortedSet<String> ids = new TreeSet<>();
     for (int i = 0; i < 20_000; i++) {

@@ -55,7 +55,7 @@ class TutorialTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("slow")
   @EnabledOnOs(OS.LINUX)
   void everyStepPrintsWhatThePageShows(@TempDir Path folder) throws Exception {
     for (Map.Entry<String, String> file : javaFiles().entrySet()) {

@@ -98,7 +98,7 @@ class ExamplesTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("slow")
   void theOlderOfTwoLedgersIsRefused() throws Exception {
     ChildJvm both = start(FencedLedger.class, "node1");
 

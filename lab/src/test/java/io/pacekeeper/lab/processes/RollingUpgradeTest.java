@@ -32,7 +32,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * release monitors all services less often.
  */
 @Tag("thorough")
-@Tag("deployments")
 @Isolated
 class RollingUpgradeTest {
   private static final String RELEASED_COMMIT = "12b1cc4";

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
  * looks after. Every option and every alert rule is as shipped, so most of the time is waiting.
  */
 @Tag("thorough")
-@Tag("deployments")
 @EnabledOnOs(OS.LINUX)
 class UnattendedClusterTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
