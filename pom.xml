@@ -103,17 +103,16 @@
     <!--
       The quick run takes small sizes, and leaves out what is tagged "slow" or "thorough". .ci/run adds
       the slow tests, and the profile "thorough" runs everything.
-      Modules belong to parts, so that each part can run alone: -Dskip.core and so on.
     -->
     <tests.excluded>slow,thorough</tests.excluded>
     <tests.thorough>false</tests.thorough>
     <!-- Short runs end before the optimizing compiler pays off. -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm>
-    <skip.core>false</skip.core>
-    <skip.simulation>false</skip.simulation>
-    <skip.runtime>false</skip.runtime>
-    <skip.cli>false</skip.cli>
-    <skip.processes>false</skip.processes>
+    <!-- In seconds: the limit of a test without @Timeout, and that of all tests of a module. -->
+    <tests.timeout>300</tests.timeout>
+    <surefire.timeout>1200</surefire.timeout>
+    <!-- What a test prints goes to target/surefire-reports/CLASS-output.txt. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
     <!-- Lints that only newer compilers know; see the profile jdk21. -->
     <lint.newer/>
@@ -339,8 +338,18 @@
               <!-- The warm-up would cost each test JVM several seconds. -->
               <pacekeeper.warmup>${tests.thorough}</pacekeeper.warmup>
             </systemPropertyVariables>
+            <properties>
+              <!-- With a thread of its own, a test also fails by its name if it ignores the interrupt. -->
+              <configurationParameters>
+                junit.jupiter.execution.timeout.default = ${tests.timeout} s
+                junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD
+                junit.jupiter.execution.timeout.threaddump.enabled = true
+                junit.jupiter.execution.timeout.mode = disabled_on_debug
+              </configurationParameters>
+            </properties>
+            <enableOutErrElements>false</enableOutErrElements>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>${tests.jvm}</argLine>
+            <argLine>-Xmx2g ${tests.jvm}</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -555,12 +564,14 @@
       </build>
     </profile>
     <profile>
-      <!-- Everything there is, in full size: hours. CONTRIBUTING.md says which part to run when. -->
+      <!-- Every test, in full size. .ci/run thorough runs them one class at a time. -->
       <id>thorough</id>
       <properties>
         <tests.excluded/>
         <tests.thorough>true</tests.thorough>
         <tests.jvm/>
+        <tests.timeout>900</tests.timeout>
+        <surefire.timeout>1800</surefire.timeout>
       </properties>
     </profile>
     <profile>

@@ -17,7 +17,6 @@
     <!-- All tests here are thorough ones. -->
     <module.tested>${tests.thorough}</module.tested>
     <module.name>io.pacekeeper.benchmarks</module.name>
-    <skipTests>${skip.processes}</skipTests>
     <module.program>true</module.program>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

@@ -54,6 +54,8 @@
           <settingsFile>${project.basedir}/consumer-settings.xml</settingsFile>
           <mergeUserSettings>true</mergeUserSettings>
           <streamLogsOnFailures>true</streamLogsOnFailures>
+          <timeoutInSeconds>600</timeoutInSeconds>
+          <mavenOpts>-Xmx1g</mavenOpts>
           <goals>
             <goal>test</goal>
           </goals>

@@ -16,7 +16,6 @@
   <properties>
     <module.name>io.pacekeeper.pk</module.name>
     <module.program>true</module.program>
-    <skipTests>${skip.cli}</skipTests>
     <maven.source.skip>true</maven.source.skip>
   </properties>
 

@@ -15,7 +15,6 @@
 
   <properties>
     <module.name>io.pacekeeper.api</module.name>
-    <skipTests>${skip.core}</skipTests>
   </properties>
 
   <dependencies>

@@ -15,7 +15,6 @@
 
   <properties>
     <module.name>io.pacekeeper.cli</module.name>
-    <skipTests>${skip.cli}</skipTests>
     <module.program>true</module.program>
   </properties>
 

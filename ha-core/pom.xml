@@ -15,7 +15,6 @@
 
   <properties>
     <module.name>io.pacekeeper.core</module.name>
-    <skipTests>${skip.core}</skipTests>
   </properties>
 
   <dependencies>

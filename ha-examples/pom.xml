@@ -15,7 +15,6 @@
 
   <properties>
     <module.name>io.pacekeeper.examples</module.name>
-    <skipTests>${skip.processes}</skipTests>
     <module.program>true</module.program>
   </properties>
 

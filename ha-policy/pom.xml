@@ -15,7 +15,6 @@
 
   <properties>
     <module.name>io.pacekeeper.policy</module.name>
-    <skipTests>${skip.core}</skipTests>
   </properties>
 
   <dependencies>

@@ -15,7 +15,6 @@
 
   <properties>
     <module.name>io.pacekeeper.runtime</module.name>
-    <skipTests>${skip.runtime}</skipTests>
   </properties>
 
   <dependencies>

@@ -15,7 +15,6 @@
 
   <properties>
     <module.name>io.pacekeeper.simulator</module.name>
-    <skipTests>${skip.simulation}</skipTests>
     <module.program>true</module.program>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.source.skip>true</maven.source.skip>

@@ -15,7 +15,6 @@
 
   <properties>
     <module.name>io.pacekeeper.testkit</module.name>
-    <skipTests>${skip.simulation}</skipTests>
   </properties>
 
   <dependencies>

@@ -15,7 +15,6 @@
 
   <properties>
     <module.name>io.pacekeeper.lab</module.name>
-    <skipTests>${skip.processes}</skipTests>
     <module.program>true</module.program>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.source.skip>true</maven.source.skip>

@@ -17,7 +17,6 @@
   <properties>
     <module.name>io.pacekeeper.compatibility</module.name>
     <module.program>true</module.program>
-    <skipTests>${skip.processes}</skipTests>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.source.skip>true</maven.source.skip>

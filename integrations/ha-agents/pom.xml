@@ -16,7 +16,6 @@
 
   <properties>
     <module.name>io.pacekeeper.agents</module.name>
-    <skipTests>${skip.runtime}</skipTests>
   </properties>
 
   <dependencies>

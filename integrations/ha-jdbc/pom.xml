@@ -16,7 +16,6 @@
 
   <properties>
     <module.name>io.pacekeeper.jdbc</module.name>
-    <skipTests>${skip.core}</skipTests>
   </properties>
 
   <dependencies>

@@ -16,7 +16,6 @@
 
   <properties>
     <module.name>io.pacekeeper.micrometer</module.name>
-    <skipTests>${skip.runtime}</skipTests>
   </properties>
 
   <dependencies>

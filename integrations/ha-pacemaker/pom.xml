@@ -16,7 +16,6 @@
 
   <properties>
     <module.name>io.pacekeeper.pacemaker</module.name>
-    <skipTests>${skip.core}</skipTests>
   </properties>
 
   <dependencies>

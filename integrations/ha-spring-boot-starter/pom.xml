@@ -16,7 +16,6 @@
 
   <properties>
     <module.name>io.pacekeeper.spring.starter</module.name>
-    <skipTests>${skip.runtime}</skipTests>
     <!-- Those of Spring Boot, which its applications have. -->
     <jackson.version>2.21.8</jackson.version>
   </properties>

@@ -16,7 +16,6 @@
 
   <properties>
     <module.name>io.pacekeeper.spring.starter3</module.name>
-    <skipTests>${skip.runtime}</skipTests>
     <!-- Those of Spring Boot, which its applications have. -->
     <h2.version>2.3.232</h2.version>
     <jackson.version>2.21.4</jackson.version>

@@ -16,7 +16,6 @@
 
   <properties>
     <module.name>io.pacekeeper.web</module.name>
-    <skipTests>${skip.runtime}</skipTests>
   </properties>
 
   <dependencies>
