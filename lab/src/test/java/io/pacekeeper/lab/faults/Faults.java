@@ -1,8 +1,10 @@
 package io.pacekeeper.lab.faults;
 
+import com.google.common.collect.Lists;
 import io.pacekeeper.lab.evidence.EvidenceCheck.Activation;
 import io.pacekeeper.lab.evidence.FencedRegister;
 import io.pacekeeper.lab.faults.Injected.Proof;
+import io.pacekeeper.lab.processes.Signals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -64,15 +66,15 @@ final class Faults {
   }
 
   private Injected kill(NodeLife victim) {
-    shell.signal("KILL", victim.pid());
+    victim.signal("KILL");
     victim.wasKilled();
     return killed(FaultKind.NODE_KILLED, victim, "SIGKILL to the JVM of ");
   }
 
   private Injected killBoth(NodeLife victim) {
-    long companion = victim.companion().map(ProcessHandle::pid).orElse(0L);
+    String companion = describe(victim.companion());
     // The companion first: it may not see the other's end.
-    shell.signal("KILL", companion, victim.pid());
+    Signals.send("KILL", victim.companionAndJvm());
     victim.wasKilled();
     return killed(
         FaultKind.NODE_AND_COMPANION_KILLED,
@@ -94,13 +96,12 @@ final class Faults {
 
   private Injected killCompanion(NodeLife victim) {
     Optional<ProcessHandle> companion = victim.companion();
-    companion.ifPresent(process -> shell.signal("KILL", process.pid()));
+    companion.ifPresent(process -> Signals.send("KILL", List.of(process)));
     victim.companionKilled();
     return new Injected(
         FaultKind.COMPANION_KILLED,
         victim.name(),
-        "SIGKILL to the companion %s of %s"
-            .formatted(companion.map(ProcessHandle::pid).orElse(0L), describe(victim)),
+        "SIGKILL to the companion %s of %s".formatted(describe(companion), describe(victim)),
         () ->
             new Proof(
                 companion.isPresent() && !companion.get().isAlive(),
@@ -110,7 +111,7 @@ final class Faults {
   }
 
   private Injected pause(FaultKind kind, NodeLife victim) {
-    shell.signal("STOP", victim.pid());
+    victim.signal("STOP");
     boolean stopped = false;
     for (int i = 0; i < 400 && !stopped; i++) {
       stopped = victim.isStopped();
@@ -126,7 +127,7 @@ final class Faults {
         () -> pauseProof(kind, victim, wasStopped, at),
         () -> {
           if (victim.isAlive()) {
-            shell.signal("CONT", victim.pid());
+            victim.signal("CONT");
             journal.say("  SIGCONT to %s", describe(victim));
           }
         });
@@ -150,15 +151,18 @@ final class Faults {
   }
 
   private Injected freeze(NodeLife victim) {
-    long companion = victim.companion().map(ProcessHandle::pid).orElse(0L);
+    String companion = describe(victim.companion());
+    List<ProcessHandle> both = victim.companionAndJvm();
+    List<ProcessHandle> jvmFirst = Lists.reverse(both);
     boolean freezer = !options.freezer().equals("none");
     String group = options.prefix() + "-f" + ++freezes;
     String state;
     if (freezer) {
-      String[] all = {"freeze", group, Long.toString(victim.pid()), Long.toString(companion)};
-      state = shell.script("freezer", all);
+      List<String> arguments = new ArrayList<>(List.of("freeze", group));
+      arguments.addAll(Signals.idsOfLiving(jvmFirst));
+      state = shell.script("freezer", arguments.toArray(String[]::new));
     } else {
-      shell.signal("STOP", companion, victim.pid());
+      Signals.send("STOP", both);
       Shell.pass(Duration.ofMillis(200));
       state = victim.isStopped() ? "stopped, for want of a freezer" : "NOT stopped";
     }
@@ -177,7 +181,7 @@ final class Faults {
           if (freezer) {
             shell.script("freezer", "thaw", group);
           } else {
-            shell.signal("CONT", victim.pid(), companion);
+            Signals.send("CONT", jvmFirst);
           }
           thawed(victim, active, at, thawing);
         });
@@ -265,6 +269,10 @@ final class Faults {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static String describe(Optional<ProcessHandle> companion) {
+    return companion.map(process -> Long.toString(process.pid())).orElse("(none)");
   }
 
   private static String describe(NodeLife life) {

@@ -1,8 +1,10 @@
 package io.pacekeeper.lab.faults;
 
+import io.pacekeeper.lab.processes.Signals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -59,6 +61,16 @@ final class NodeLife {
   /** Returns the companion's process. */
   Optional<ProcessHandle> companion() {
     return process.toHandle().children().filter(ProcessHandle::isAlive).findFirst();
+  }
+
+  /** Sends the JVM a signal, unless it is gone. */
+  void signal(String signal) {
+    Signals.send(signal, List.of(process.toHandle()));
+  }
+
+  /** Returns the companion, if there is one, and then the JVM. */
+  List<ProcessHandle> companionAndJvm() {
+    return Stream.concat(companion().stream(), Stream.of(process.toHandle())).toList();
   }
 
   void companionKilled() {

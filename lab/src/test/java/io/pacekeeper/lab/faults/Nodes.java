@@ -193,16 +193,12 @@ final class Nodes implements AutoCloseable {
   /** Ends everything gracefully, or not. */
   @Override
   public void close() {
-    now.values().stream()
-        .filter(NodeLife::isAlive)
-        .forEach(life -> shell.signal("TERM", life.pid()));
+    now.values().stream().filter(NodeLife::isAlive).forEach(life -> life.signal("TERM"));
     long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(15);
     while (now.values().stream().anyMatch(NodeLife::isAlive) && System.nanoTime() - until < 0) {
       LockSupport.parkNanos(LOOK_NANOS);
     }
-    now.values().stream()
-        .filter(NodeLife::isAlive)
-        .forEach(life -> shell.signal("KILL", life.pid()));
+    now.values().stream().filter(NodeLife::isAlive).forEach(life -> life.signal("KILL"));
     closed = true;
   }
 }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** The lab's scripts, signals, and processes in network namespaces. */
+/** The lab's scripts, and processes in network namespaces. */
 final class Shell {
   private static final int TIMEOUT_SECONDS = 60;
 
@@ -51,15 +51,6 @@ final class Shell {
     if (muted.merge(List.of(from, to), -1, Integer::sum) == 0) {
       net("unmute", from, to);
     }
-  }
-
-  /** Sends processes a signal, in this order; those that are gone are past caring. */
-  void signal(String signal, long... pids) {
-    List<String> command = new ArrayList<>(List.of("kill", "-" + signal));
-    for (long pid : pids) {
-      command.add(Long.toString(pid));
-    }
-    run(command);
   }
 
   /** Returns what a host answers at ZooKeeper's port to a word, empty if nothing. */
@@ -101,7 +92,7 @@ final class Shell {
         process.destroyForcibly();
         throw new IOException("does not end: " + builder.command());
       }
-      boolean mayFail = List.of("timeout", "kill").contains(builder.command().get(0));
+      boolean mayFail = builder.command().get(0).equals("timeout");
       if (process.exitValue() != 0 && !mayFail) {
         throw new IOException(builder.command() + " failed: " + output);
       }

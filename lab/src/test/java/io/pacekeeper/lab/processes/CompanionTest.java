@@ -209,9 +209,9 @@ class CompanionTest {
     try (EvidenceCluster cluster = EvidenceCluster.start(folder, PATIENT, NODES)) {
       cluster.awaitCompanions(NODES);
       String victim = cluster.busyNode(true);
-      String pid = Long.toString(cluster.companion(victim).orElseThrow().pid());
-      for (String signal : List.of("-TERM", "-INT", "-HUP", "-TSTP")) {
-        assertThat(new ProcessBuilder("kill", signal, pid).start().waitFor()).isZero();
+      ProcessHandle companion = cluster.companion(victim).orElseThrow();
+      for (String signal : List.of("TERM", "INT", "HUP", "TSTP")) {
+        assertThat(Signals.send(signal, List.of(companion))).as(signal).isTrue();
       }
       EvidenceCluster.pass(Duration.ofMillis(500));
       killAndAwait(cluster, victim);

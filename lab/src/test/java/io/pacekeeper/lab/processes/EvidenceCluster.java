@@ -291,9 +291,8 @@ final class EvidenceCluster implements AutoCloseable {
   }
 
   /** Sends a node's JVM a signal, {@code STOP} or {@code CONT}. */
-  void signal(String name, String signal) throws IOException, InterruptedException {
-    String pid = Long.toString(process(name).pid());
-    assertThat(new ProcessBuilder("kill", "-" + signal, pid).start().waitFor()).isZero();
+  void signal(String name, String signal) {
+    assertThat(Signals.send(signal, List.of(process(name).toHandle()))).as(name).isTrue();
   }
 
   /** Returns when no thread of a node's JVM runs any more, which is some time after SIGSTOP. */
