@@ -81,8 +81,6 @@ class TutorialTest {
           assertThat(result.status()).as(step.command()).isZero();
         }
       }
-    } finally {
-      killWhatWasStarted(folder);
     }
   }
 
@@ -105,24 +103,6 @@ class TutorialTest {
     String printed =
         Varying.replaced(result.output()).stream().map(line -> line + "\n").collect(joining());
     assertThat(printed).as("line %s: %s", step.line(), step.command()).matches(shown);
-  }
-
-  private static void killWhatWasStarted(Path folder) throws IOException {
-    for (Path file : list(folder)) {
-      if (file.toString().endsWith(".pid")) {
-        ProcessHandle.of(Long.parseLong(Files.readString(file).strip()))
-            .ifPresent(
-                process -> {
-                  process.descendants().forEach(ProcessHandle::destroyForcibly);
-                  // ZooKeeper deletes its data only if it ends in order.
-                  if (file.endsWith("zookeeper.pid")) {
-                    process.destroy();
-                  } else {
-                    process.destroyForcibly();
-                  }
-                });
-      }
-    }
   }
 
   /** Returns the Java files that the page tells its reader to save, by their paths. */
