@@ -239,6 +239,7 @@ class PkScriptTest {
     Process process =
         new ProcessBuilder(guard.toString(), "sh", "-c", "> " + begun + "; exec sleep 60").start();
     await().until(() -> Files.exists(begun));
+    assertThat(process.isAlive()).as("its id is still its own").isTrue();
     new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid())).start().waitFor();
 
     assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();

@@ -96,6 +96,7 @@ class PausedJvmTest {
   }
 
   private void signal(String name) throws IOException, InterruptedException {
+    assertThat(process.isAlive()).as("its id is still its own").isTrue();
     String pid = Long.toString(process.pid());
     assertThat(new ProcessBuilder("kill", "-" + name, pid).start().waitFor()).isZero();
   }

@@ -245,6 +245,8 @@ final class HostLab implements AutoCloseable {
 
   /** Process 1 of a host is the child of unshare, which is the child of flock. */
   private long init(String host) {
+    // Commands such as pkill would else run beside whichever process has its id now.
+    assertThat(isOn(host)).as("%s is on", host).isTrue();
     return Objects.requireNonNull(hosts.get(host))
         .children()
         .flatMap(ProcessHandle::children)

@@ -97,6 +97,7 @@ class CompanionProcessTest {
   }
 
   private static void signal(ProcessHandle process, String signal) throws Exception {
+    assertThat(process.isAlive()).as("its id is still its own").isTrue();
     String pid = Long.toString(process.pid());
     assertThat(new ProcessBuilder("kill", signal, pid).start().waitFor()).isZero();
   }
