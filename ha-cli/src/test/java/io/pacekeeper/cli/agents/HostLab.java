@@ -30,6 +30,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.awaitility.core.ConditionTimeoutException;
@@ -92,26 +93,15 @@ final class HostLab implements AutoCloseable {
     return init != null && init.isAlive();
   }
 
-  void switchOn(String host) throws Exception {
-    hosts.put(
-        host,
-        logged(
-            host,
-            "flock",
-            "--close",
-            folder + "/" + host + ".lock",
-            "unshare",
-            "--net",
-            "--mount",
-            "--uts",
-            "--ipc",
-            "--pid",
-            "--fork",
-            "--mount-proc",
-            "bash",
-            folder + "/host-init",
-            folder.toString(),
-            host));
+  /** Starts a host, on which these files are masked like those that can reboot the machine. */
+  void switchOn(String host, Path... masked) throws Exception {
+    List<String> command = new ArrayList<>();
+    command.addAll(List.of("flock", "--close", folder + "/" + host + ".lock"));
+    command.addAll(
+        List.of("unshare", "--net", "--mount", "--uts", "--ipc", "--pid", "--fork", "--mount-proc"));
+    command.addAll(List.of("bash", folder + "/host-init", folder.toString(), host));
+    Stream.of(masked).map(Path::toString).forEach(command::add);
+    hosts.put(host, logged(host, command.toArray(String[]::new)));
     await().atMost(TIMEOUT).until(() -> Files.exists(file(host + ".on")) || !isOn(host));
     assertThat(isOn(host)).as(log(host)).isTrue();
     shell(
