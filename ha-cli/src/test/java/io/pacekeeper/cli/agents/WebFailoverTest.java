@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -132,6 +133,10 @@ class WebFailoverTest {
 
   @Tag("thorough")
   @Test
+  @EnabledIfSystemProperty(
+      named = "pacekeeper.pacemaker",
+      matches = "true",
+      disabledReason = "it runs Pacemaker's daemons as root: ask with -Dpacekeeper.pacemaker=true")
   void pacemakerIsMeasuredOnTheSameHostsWithTheSameCib() throws Exception {
     try (HostLab lab = new HostLab(folder, NGINX, "/usr/sbin/pacemakerd", "/usr/sbin/corosync")) {
       startPacemaker(lab);
