@@ -54,7 +54,8 @@ class PkGuardTest {
   @Test
   void afterASignalItWaitsForItsCommandAndEndsWithThatStatus() throws Exception {
     String drainsUntilInputEnds =
-        "trap ': >draining; read line; exit 7' TERM; : >begun; while :; do /bin/sleep 0.05; done";
+        "trap ': >draining; read line; exit 7' TERM; : >begun;"
+            + " i=0; while [ $((i += 1)) -le 2400 ]; do /bin/sleep 0.05; done";
     Process guard = guard(List.of(), "PK_GUARD_TIMEOUT=60", drainsUntilInputEnds);
     await().until(() -> Files.exists(folder.resolve("begun")) && catchesTerm(guard));
 

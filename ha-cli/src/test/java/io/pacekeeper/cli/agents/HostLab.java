@@ -96,7 +96,7 @@ final class HostLab implements AutoCloseable {
   /** Starts a host, on which these files are masked like those that can reboot the machine. */
   void switchOn(String host, Path... masked) throws Exception {
     List<String> command = new ArrayList<>();
-    command.addAll(List.of("flock", "--close", folder + "/" + host + ".lock"));
+    command.addAll(List.of("flock", "--timeout", "60", "--close", folder + "/" + host + ".lock"));
     command.addAll(
         List.of("unshare", "--net", "--mount", "--uts", "--ipc", "--pid", "--fork", "--mount-proc"));
     command.addAll(List.of("bash", folder + "/host-init", folder.toString(), host));

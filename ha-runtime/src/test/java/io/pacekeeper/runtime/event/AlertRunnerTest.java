@@ -204,8 +204,8 @@ class AlertRunnerTest {
   @Test
   void whatAProgramLeavesInTheBackgroundMayStillPrint() throws IOException {
     Path gate = folder.resolve("gate");
-    String later = "(until [ -e %s ]; do sleep 0.02; done; echo sent && touch %s/sent.env) &";
-    try (AlertRunner alerts = alerts(1, shell(later.formatted(gate, folder)))) {
+    String later = "(%s; echo sent && touch %s/sent.env) &";
+    try (AlertRunner alerts = alerts(1, shell(later.formatted(waitFor(gate), folder)))) {
       alerts.on(online(2));
     }
     Files.createFile(gate);
@@ -231,11 +231,7 @@ class AlertRunnerTest {
   void theOldestAreDroppedWhenTooManyWait() throws Exception {
     Path gate = folder.resolve("gate");
     AlertScript waits =
-        shell(
-            "while [ ! -e "
-                + gate
-                + " ]; do sleep 0.05; done; echo $CRM_alert_node >> "
-                + folder.resolve("nodes"));
+        shell(waitFor(gate) + "; echo $CRM_alert_node >> " + folder.resolve("nodes"));
     try (AlertRunner alerts = alerts(1, waits)) {
       for (int i = 1; i <= AlertRunner.CAPACITY + 4; i++) {
         alerts.on(online(i));
@@ -248,6 +244,12 @@ class AlertRunnerTest {
       assertThat(lines)
           .containsExactly("cluster=shop dropped 3 alerts because the alert programs are too slow");
     }
+  }
+
+  /** Returns a script that waits for a file, and gives up after a minute. */
+  private static String waitFor(Path file) {
+    return "i=0; until [ -e '%s' ]; do [ $((i += 1)) -le 3000 ] || exit 1; sleep 0.02; done"
+        .formatted(file);
   }
 
   private List<String> nodes() throws IOException {

@@ -31,9 +31,17 @@ final class PostgresServer implements Database, AutoCloseable {
   private static final Path INSTALLATIONS = Path.of("/usr/lib/postgresql");
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  /** Starts the server and stops it when there is no more input, or when it ends by itself. */
+  /**
+   * Starts the server and stops it when there is no more input. It names the job, not its id, which
+   * may be that of another process if the server has died.
+   */
   private static final String UNTIL_THE_END_OF_INPUT =
-      "exec 3<&0; \"$@\" & read -r _ <&3; kill -INT $!; wait $!";
+      """
+      exec 3<&0; "$@" & read -r _ <&3
+      kill -INT %1
+      for _ in {1..1500}; do [ -n "$(jobs -pr)" ] || break; sleep 0.1; done
+      kill -KILL %1 2>/dev/null
+      wait $!""";
 
   private final Path folder;
   private final int port;
@@ -156,7 +164,7 @@ final class PostgresServer implements Database, AutoCloseable {
 
   private static Process serve(Path binaries, Path data, int port, Path log) throws IOException {
     List<String> command =
-        new ArrayList<>(List.of("/bin/sh", "-c", UNTIL_THE_END_OF_INPUT, "postgres"));
+        new ArrayList<>(List.of("bash", "-c", UNTIL_THE_END_OF_INPUT, "postgres"));
     command.addAll(
         asItsUser(
             binaries.resolve("postgres").toString(),

@@ -16,15 +16,21 @@ import java.util.concurrent.TimeUnit;
  * signal at the end of its input, which is a pipe from here.
  */
 final class Child implements AutoCloseable {
+  /** It names the job, not its id, which may be that of another process if the server has died. */
   private static final String UNTIL_THE_END_OF_INPUT =
-      "exec 3<&0; \"$@\" & read -r _ <&3; kill -$0 $!; wait $!";
+      """
+      exec 3<&0; "$@" & read -r _ <&3
+      kill -$0 %1
+      for _ in {1..1500}; do [ -n "$(jobs -pr)" ] || break; sleep 0.1; done
+      kill -KILL %1 2>/dev/null
+      wait $!""";
 
   private final Process shell;
   private final Path log;
 
   /** Starts a command in the folder of its log; {@code signal} is the one that ends it in order. */
   Child(List<String> command, String signal, Path log) throws IOException {
-    List<String> whole = new ArrayList<>(List.of("/bin/sh", "-c", UNTIL_THE_END_OF_INPUT, signal));
+    List<String> whole = new ArrayList<>(List.of("bash", "-c", UNTIL_THE_END_OF_INPUT, signal));
     whole.addAll(command);
     this.log = log;
     this.shell =
