@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -83,7 +84,10 @@ class ArchiveTest {
     }
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().keySet().removeIf(name -> name.startsWith("PACEKEEPER_"));
-    return builder.start();
+    Process process = builder.start();
+    // An interrupt does not end a read from a pipe; the end of the process does.
+    CompletableFuture.delayedExecutor(120, SECONDS).execute(process.toHandle()::destroyForcibly);
+    return process;
   }
 
   private static Run run(String... command) throws Exception {

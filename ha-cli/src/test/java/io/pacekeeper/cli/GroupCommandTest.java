@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -225,6 +226,8 @@ class GroupCommandTest {
                 "disk")
             .redirectErrorStream(true)
             .start();
+    // An interrupt does not end a read from a pipe; the end of the process does.
+    CompletableFuture.delayedExecutor(2, TimeUnit.MINUTES).execute(move.toHandle()::destroyForcibly);
     try (BufferedReader output = move.inputReader()) {
       assertThat(output.readLine()).startsWith("moving disk to ");
       // Unlike that of the process, this keeps its output open.

@@ -134,6 +134,8 @@ final class ChildJvm implements AutoCloseable {
   @Override
   public void close() throws InterruptedException {
     kill();
-    process.waitFor();
+    if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+      throw new IllegalStateException(name + " has not ended after SIGKILL");
+    }
   }
 }

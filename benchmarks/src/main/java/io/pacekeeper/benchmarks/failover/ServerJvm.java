@@ -56,6 +56,7 @@ final class ServerJvm implements AutoCloseable {
   Map<String, String> figures() throws IOException {
     Map<String, String> figures = new TreeMap<>();
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      socket.setSoTimeout(60_000);
       socket.getOutputStream().write("mntr".getBytes(US_ASCII));
       socket.getOutputStream().flush();
       String answer = new String(socket.getInputStream().readAllBytes(), US_ASCII);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.Lists;
 import com.google.common.io.Resources;
+import io.pacekeeper.api.process.ProgramRun;
 import io.pacekeeper.cli.Run;
 import java.io.File;
 import java.io.IOException;
@@ -283,13 +284,10 @@ final class HostLab implements AutoCloseable {
   }
 
   private static String run(String... command) throws Exception {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
-        .as("%s ends", List.of(command))
-        .isTrue();
-    String output =
-        new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-    assertThat(process.exitValue()).as("%s: %s", List.of(command), output).isZero();
+    ProgramRun run = ProgramRun.of(new ProcessBuilder(command).redirectErrorStream(true), "", TIMEOUT);
+    String output = run.out().strip();
+    assertThat(run.timedOut()).as("%s does not end: %s", List.of(command), output).isFalse();
+    assertThat(run.status()).as("%s: %s", List.of(command), output).isZero();
     return output;
   }
 

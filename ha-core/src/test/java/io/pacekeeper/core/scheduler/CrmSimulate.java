@@ -2,10 +2,12 @@ package io.pacekeeper.core.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.api.process.ProgramRun;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Pacemaker's own simulator, which {@code ci/crm-simulate} installs; the system property {@code
@@ -33,8 +35,13 @@ final class CrmSimulate {
     builder.environment().put("LC_ALL", "C");
     builder.environment().put("TZ", "UTC");
     builder.environment().put("CIB_shadow_dir", folder.toString());
-    builder.redirectErrorStream(true).redirectOutput(output.toFile());
-    int exit = builder.start().waitFor();
+    Process process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+    try {
+      assertThat(process.waitFor(2, TimeUnit.MINUTES)).as("crm_simulate ends").isTrue();
+    } finally {
+      process.destroyForcibly();
+    }
+    int exit = process.exitValue();
     String text = Files.readString(output);
     assertThat(exit).as("exit status of crm_simulate, which said%n%s", text).isZero();
     return PacemakerDecision.read(text);
@@ -58,15 +65,16 @@ final class CrmSimulate {
       return "There is no " + PROGRAM + " to compare with; ci/crm-simulate installs it.";
     }
     try {
-      Process process = new ProcessBuilder(PROGRAM.toString(), "--version").start();
-      process.getOutputStream().close();
-      String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      ProcessBuilder program = new ProcessBuilder(PROGRAM.toString(), "--version");
+      String text = ProgramRun.of(program, "", Duration.ofMinutes(1)).out();
       String version = text.lines().findFirst().orElse("of no version");
       return version.equals("Pacemaker " + VERSION)
           ? ""
           : PROGRAM + " is " + version + "; only Pacemaker " + VERSION + " is compared with.";
     } catch (IOException e) {
       return PROGRAM + " cannot be run: " + e.getMessage();
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
     }
   }
 }

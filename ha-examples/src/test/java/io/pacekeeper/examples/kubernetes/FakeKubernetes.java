@@ -19,6 +19,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManagerFactory;
@@ -66,8 +67,13 @@ final class FakeKubernetes implements AutoCloseable {
             + " -storetype PKCS12 -storepass changeit -keystore ";
     Process process =
         new ProcessBuilder((keytool + options + keys).split(" ")).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as(output).isZero();
+    try {
+      assertThat(process.waitFor(1, TimeUnit.MINUTES)).as("keytool ends").isTrue();
+      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      assertThat(process.exitValue()).as(output).isZero();
+    } finally {
+      process.destroyForcibly();
+    }
   }
 
   URI address() {

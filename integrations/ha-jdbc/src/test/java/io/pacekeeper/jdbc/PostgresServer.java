@@ -1,7 +1,6 @@
 package io.pacekeeper.jdbc;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.pacekeeper.api.process.ProgramRun;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -142,7 +141,7 @@ final class PostgresServer implements Database, AutoCloseable {
   }
 
   private static void initialize(Path binaries, Path data) throws Exception {
-    Process initdb =
+    ProcessBuilder initdb =
         new ProcessBuilder(
                 asItsUser(
                     binaries.resolve("initdb").toString(),
@@ -153,12 +152,10 @@ final class PostgresServer implements Database, AutoCloseable {
                     "--locale=C",
                     "--no-sync"))
             .directory(data.getParent().toFile())
-            .redirectErrorStream(true)
-            .start();
-    initdb.getOutputStream().close();
-    String said = new String(initdb.getInputStream().readAllBytes(), UTF_8);
-    if (initdb.waitFor() != 0) {
-      throw new IOException("initdb failed: " + said);
+            .redirectErrorStream(true);
+    ProgramRun run = ProgramRun.of(initdb, "", TIMEOUT);
+    if (run.status() != 0) {
+      throw new IOException("initdb failed or did not end: " + run.out());
     }
   }
 

@@ -4,12 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pacekeeper.api.process.ProgramRun;
 import io.pacekeeper.lab.evidence.EvidenceLine.Event;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,20 +59,16 @@ class EvidenceFileTest {
   @Test
   void theClockIsOneForAllProcesses() throws Exception {
     long before = System.nanoTime();
-    Process process =
+    ProcessBuilder jvm =
         new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                PrintClock.class.getName())
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    long other;
-    try (InputStream output = process.getInputStream()) {
-      other = Long.parseLong(new String(output.readAllBytes(), UTF_8).strip());
-    }
-    assertThat(process.waitFor()).isZero();
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
+            "-cp",
+            System.getProperty("java.class.path"),
+            PrintClock.class.getName());
+    ProgramRun run = ProgramRun.of(jvm, "", Duration.ofMinutes(1));
+    assertThat(run.status()).as(run.err()).isZero();
+    long other = Long.parseLong(run.out().strip());
 
     assertThat(other).isBetween(before, System.nanoTime());
   }

@@ -1,7 +1,6 @@
 package io.pacekeeper.lab.faults;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.pacekeeper.api.process.ProgramRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,12 +10,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** The lab's scripts, and processes in network namespaces. */
 final class Shell {
-  private static final int TIMEOUT_SECONDS = 60;
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final LabOptions options;
   private final Map<List<String>, Integer> muted = new HashMap<>();
@@ -85,18 +83,17 @@ final class Shell {
   }
 
   private static String output(ProcessBuilder builder) throws IOException {
-    Process process = builder.start();
+    List<String> command = List.copyOf(builder.command());
     try {
-      String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        process.destroyForcibly();
-        throw new IOException("does not end: " + builder.command());
+      ProgramRun run = ProgramRun.of(builder, "", TIMEOUT);
+      if (run.timedOut()) {
+        throw new IOException("does not end: " + command);
       }
-      boolean mayFail = builder.command().get(0).equals("timeout");
-      if (process.exitValue() != 0 && !mayFail) {
-        throw new IOException(builder.command() + " failed: " + output);
+      boolean mayFail = command.get(0).equals("timeout");
+      if (run.status() != 0 && !mayFail) {
+        throw new IOException(command + " failed: " + run.out());
       }
-      return output.strip();
+      return run.out().strip();
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }

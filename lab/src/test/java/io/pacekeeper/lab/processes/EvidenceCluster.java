@@ -253,7 +253,6 @@ final class EvidenceCluster implements AutoCloseable {
     process.destroyForcibly();
     // Its companion may see it gone, and others act on that, before this JVM does.
     note(name, System.nanoTime());
-    process.waitFor();
     awaitDeath(name);
   }
 

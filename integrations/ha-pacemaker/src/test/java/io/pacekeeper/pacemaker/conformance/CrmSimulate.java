@@ -1,11 +1,13 @@
 package io.pacekeeper.pacemaker.conformance;
 
+import io.pacekeeper.api.process.ProgramRun;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -69,15 +71,16 @@ public final class CrmSimulate implements Decider {
       return "There is no " + PROGRAM + " to compare with; ci/crm-simulate installs it.";
     }
     try {
-      Process process = new ProcessBuilder(PROGRAM.toString(), "--version").start();
-      process.getOutputStream().close();
-      String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      ProcessBuilder program = new ProcessBuilder(PROGRAM.toString(), "--version");
+      String text = ProgramRun.of(program, "", Duration.ofMinutes(1)).out();
       String version = text.lines().findFirst().orElse("of no version");
       return version.equals("Pacemaker " + VERSION)
           ? ""
           : PROGRAM + " is " + version + "; only Pacemaker " + VERSION + " is compared with.";
     } catch (IOException e) {
       return PROGRAM + " cannot be run: " + e.getMessage();
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
     }
   }
 
