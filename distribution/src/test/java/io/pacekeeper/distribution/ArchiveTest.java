@@ -40,7 +40,8 @@ class ArchiveTest {
     assertThat(run(link.toString(), "--version")).isEqualTo(expected);
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     Path jar = home.resolve("lib").resolve(name + ".jar");
-    assertThat(run(java.toString(), "-jar", jar.toString(), "--version")).isEqualTo(expected);
+    assertThat(run(java.toString(), "-Xmx128m", "-jar", jar.toString(), "--version"))
+        .isEqualTo(expected);
   }
 
   @Test
@@ -84,6 +85,7 @@ class ArchiveTest {
     }
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().keySet().removeIf(name -> name.startsWith("PACEKEEPER_"));
+    builder.environment().put("PACEKEEPER_JAVA_OPTS", "-Xmx128m");
     Process process = builder.start();
     // An interrupt does not end a read from a pipe; the end of the process does.
     CompletableFuture.delayedExecutor(120, SECONDS).execute(process.toHandle()::destroyForcibly);

@@ -216,6 +216,7 @@ class GroupCommandTest {
     Process move =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx128m",
                 "-cp",
                 System.getProperty("java.class.path"),
                 "io.pacekeeper.cli.Pk",
@@ -227,7 +228,8 @@ class GroupCommandTest {
             .redirectErrorStream(true)
             .start();
     // An interrupt does not end a read from a pipe; the end of the process does.
-    CompletableFuture.delayedExecutor(2, TimeUnit.MINUTES).execute(move.toHandle()::destroyForcibly);
+    CompletableFuture.delayedExecutor(2, TimeUnit.MINUTES)
+        .execute(move.toHandle()::destroyForcibly);
     try (BufferedReader output = move.inputReader()) {
       assertThat(output.readLine()).startsWith("moving disk to ");
       // Unlike that of the process, this keeps its output open.

@@ -79,6 +79,7 @@ class GrowthTest {
         new ArrayList<>(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx512m",
                 "-Xint",
                 "-cp",
                 System.getProperty("java.class.path"),

@@ -20,6 +20,7 @@ class Utf8EnvironmentTest {
     ProcessBuilder jvm =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Xmx64m",
             "-cp",
             System.getProperty("java.class.path"),
             Parent.class.getName());

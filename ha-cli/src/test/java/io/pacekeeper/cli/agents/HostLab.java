@@ -28,7 +28,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -99,7 +98,8 @@ final class HostLab implements AutoCloseable {
     List<String> command = new ArrayList<>();
     command.addAll(List.of("flock", "--timeout", "60", "--close", folder + "/" + host + ".lock"));
     command.addAll(
-        List.of("unshare", "--net", "--mount", "--uts", "--ipc", "--pid", "--fork", "--mount-proc"));
+        List.of(
+            "unshare", "--net", "--mount", "--uts", "--ipc", "--pid", "--fork", "--mount-proc"));
     command.addAll(List.of("bash", folder + "/host-init", folder.toString(), host));
     Stream.of(masked).map(Path::toString).forEach(command::add);
     hosts.put(host, logged(host, command.toArray(String[]::new)));
@@ -118,7 +118,7 @@ final class HostLab implements AutoCloseable {
   void startNode(String host, String options) throws Exception {
     start(
         host,
-        "CLASSPATH='%s' exec %s/bin/java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData io.pacekeeper.cli.Pk host run --node %s --cluster lab --zookeeper %s --folder /run/pk --no-credentials %s"
+        "CLASSPATH='%s' exec %s/bin/java -Xmx128m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData io.pacekeeper.cli.Pk host run --node %s --cluster lab --zookeeper %s --folder /run/pk --no-credentials %s"
             .formatted(
                 System.getProperty("java.class.path"),
                 System.getProperty("java.home"),
@@ -284,7 +284,8 @@ final class HostLab implements AutoCloseable {
   }
 
   private static String run(String... command) throws Exception {
-    ProgramRun run = ProgramRun.of(new ProcessBuilder(command).redirectErrorStream(true), "", TIMEOUT);
+    ProgramRun run =
+        ProgramRun.of(new ProcessBuilder(command).redirectErrorStream(true), "", TIMEOUT);
     String output = run.out().strip();
     assertThat(run.timedOut()).as("%s does not end: %s", List.of(command), output).isFalse();
     assertThat(run.status()).as("%s: %s", List.of(command), output).isZero();

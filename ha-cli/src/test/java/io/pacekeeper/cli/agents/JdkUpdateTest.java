@@ -119,6 +119,7 @@ class JdkUpdateTest {
     Files.setPosixFilePermissions(agent, PosixFilePermissions.fromString("rwx------"));
     List<String> command = new ArrayList<>();
     command.add(jdk.resolve("bin/java").toString());
+    command.add("-Xmx128m");
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", Pk.class.getName()));
     command.addAll(List.of("host", "run", "--node", "host1", "--no-credentials"));
     command.addAll(List.of("--folder", folder.resolve("agents").toString()));

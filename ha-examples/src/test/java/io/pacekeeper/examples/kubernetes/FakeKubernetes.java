@@ -63,7 +63,7 @@ final class FakeKubernetes implements AutoCloseable {
   private static void makeCertificate(Path keys) throws IOException, InterruptedException {
     String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
     String options =
-        " -genkeypair -keyalg EC -alias fake -dname CN=fake -ext san=ip:127.0.0.1"
+        " -J-Xmx64m -genkeypair -keyalg EC -alias fake -dname CN=fake -ext san=ip:127.0.0.1"
             + " -storetype PKCS12 -storepass changeit -keystore ";
     Process process =
         new ProcessBuilder((keytool + options + keys).split(" ")).redirectErrorStream(true).start();

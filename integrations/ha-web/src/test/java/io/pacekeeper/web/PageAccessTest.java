@@ -251,6 +251,7 @@ class PageAccessTest {
     assertThat(
             new ProcessBuilder(
                     keytool,
+                    "-J-Xmx64m",
                     "-genkeypair",
                     "-keyalg",
                     "EC",

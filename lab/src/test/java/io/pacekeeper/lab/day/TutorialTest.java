@@ -90,7 +90,7 @@ class TutorialTest {
     String noLog = " -Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider";
     Path javac = Path.of(System.getProperty("java.home"), "bin", "javac");
     terminal.program("java", "exec " + Terminal.java(64) + noLog + classPath);
-    terminal.program("javac", "exec " + javac + " -proc:none" + classPath);
+    terminal.program("javac", "exec " + javac + " -J-Xmx256m -proc:none" + classPath);
     terminal.program("mvn", "javac -d target/classes src/main/java/shop/*.java");
   }
 
