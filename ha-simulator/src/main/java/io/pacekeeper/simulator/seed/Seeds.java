@@ -9,7 +9,7 @@ import java.util.stream.LongStream;
  */
 public record Seeds(long from, long count, boolean isReplay) {
 
-  /** Takes {@code quick} seeds, or a {@code batch} of under a minute in the profile "thorough". */
+  /** Takes {@code quick} seeds, or a {@code batch} of about a minute in the profile "thorough". */
   public static Seeds of(long quick, long batch) {
     return startingAt(1, quick, batch);
   }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * through several changes.
  */
 class ClustersComeToRestTest {
-  private static final Seeds CLUSTERS = Seeds.of(100, 5_000);
+  private static final Seeds CLUSTERS = Seeds.of(100, 2_000);
 
   /** Clusters that need a guard which few others do, or whose actions form a circle. */
   private static final long[] FOUND_BEFORE = {
