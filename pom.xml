@@ -663,7 +663,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Asked for one test by name, the modules before its own may run none. -->
+      <!-- A test that is asked for by name prints to the console. The modules before its own may run none. -->
       <id>one-test</id>
       <activation>
         <property>
@@ -672,6 +672,7 @@
       </activation>
       <properties>
         <module.tested>false</module.tested>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
     </profile>
     <profile>
