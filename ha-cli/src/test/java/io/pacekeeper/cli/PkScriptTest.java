@@ -240,7 +240,7 @@ class PkScriptTest {
         new ProcessBuilder(guard.toString(), "sh", "-c", "> " + begun + "; exec sleep 60").start();
     await().until(() -> Files.exists(begun));
     assertThat(process.isAlive()).as("its id is still its own").isTrue();
-    new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid())).start().waitFor();
+    new ProcessBuilder("sh", "-c", "kill -" + signal + " " + process.pid()).start().waitFor();
 
     assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
     assertThat(process.exitValue()).isEqualTo(status);

@@ -99,7 +99,8 @@ class PausedJvmTest {
   private void signal(String name) throws IOException, InterruptedException {
     assertThat(process.isAlive()).as("its id is still its own").isTrue();
     String pid = Long.toString(process.pid());
-    assertThat(new ProcessBuilder("kill", "-" + name, pid).start().waitFor()).isZero();
+    assertThat(new ProcessBuilder("sh", "-c", "kill -" + name + " " + pid).start().waitFor())
+        .isZero();
   }
 
   /** Returns the output of the JVM and a dump of its threads. */

@@ -99,7 +99,8 @@ class CompanionProcessTest {
   private static void signal(ProcessHandle process, String signal) throws Exception {
     assertThat(process.isAlive()).as("its id is still its own").isTrue();
     String pid = Long.toString(process.pid());
-    assertThat(new ProcessBuilder("kill", signal, pid).start().waitFor()).isZero();
+    assertThat(new ProcessBuilder("sh", "-c", "kill " + signal + " " + pid).start().waitFor())
+        .isZero();
   }
 
   private static OuterGuard.Watched watched(boolean armed) {

@@ -65,7 +65,7 @@ class WatchedProcessTest {
   void aProcessThatIsStoppedIsNotGone() throws Exception {
     process = new ProcessBuilder("sleep", "60").start();
     WatchedProcess watched = watched(process.pid());
-    new ProcessBuilder("kill", "-STOP", Long.toString(process.pid())).start().waitFor();
+    new ProcessBuilder("sh", "-c", "kill -STOP " + process.pid()).start().waitFor();
     await().until(() -> ProcessStat.read(Long.toString(process.pid())).state() == 'T');
     assertThat(watched.isGone()).isFalse();
   }

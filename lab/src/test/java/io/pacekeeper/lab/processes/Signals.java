@@ -22,7 +22,8 @@ public final class Signals {
     if (ids.isEmpty()) {
       return processes.isEmpty();
     }
-    List<String> command = new ArrayList<>(List.of("kill", "-" + signal));
+    List<String> command =
+        new ArrayList<>(List.of("sh", "-c", "kill \"$@\"", "kill", "-" + signal));
     command.addAll(ids);
     try {
       ProgramRun kill = ProgramRun.of(new ProcessBuilder(command), "", TIMEOUT);
