@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +52,7 @@ record Retries(Cib cib, SchedulingResult decided) {
    *
    * @param old whether the failure does not count any more, and the node is only avoided
    */
-  private record Ban(
+  record Ban(
       String name, int node, long token, Failure.Retry retry, boolean stopped, boolean old) {}
 
   /** Returns the number of failures that the engine is to see. */
@@ -66,7 +67,7 @@ record Retries(Cib cib, SchedulingResult decided) {
 
   /** Decides about a cluster, and again with fewer bans while that could give more a node. */
   static Retries decide(Cib cib, Function<Cib, SchedulingResult> decider) {
-    Retries banned = new Retries(cib, decider.apply(cib));
+    Retries banned = AvoidedNodes.decide(cib, decider);
     List<Ban> lifted = new ArrayList<>();
     Retries inTurn = banned.lift(decider, IN_TURN, ban -> true, lifted);
     if (lifted.isEmpty() || lifted.stream().anyMatch(Ban::old) || !inTurn.disturbs(banned)) {
@@ -92,8 +93,7 @@ record Retries(Cib cib, SchedulingResult decided) {
         break;
       }
       lifted.addAll(more);
-      Cib next = last.without(more);
-      last = new Retries(next, decider.apply(next));
+      last = AvoidedNodes.decide(last.without(more), decider);
     }
     return last;
   }
@@ -142,7 +142,6 @@ record Retries(Cib cib, SchedulingResult decided) {
   private List<Ban> toLift(Comparator<Ban> order, Predicate<Ban> allowed, boolean all) {
     DecisionIndex decisionIndex = decided.decisionIndex();
     List<Ban> lifted = new ArrayList<>();
-    List<ResourceDefinition> lacking = new ArrayList<>();
     for (int r = 0; r < decisionIndex.resources.size(); r++) {
       for (List<Ban> bans : bans(decisionIndex, decided.history(), decided.nodes(), r)) {
         long missing = missing(decisionIndex, decided.decision(), r, bans.get(0).name());
@@ -152,42 +151,54 @@ record Retries(Cib cib, SchedulingResult decided) {
               .sorted(order)
               .limit(all ? bans.size() : missing)
               .forEach(lifted::add);
-          lacking.add(decisionIndex.resources.get(r));
-        }
-      }
-    }
-    // A node that one resource only avoids may be the last one on which the rest of its group can
-    // run.
-    for (int r = 0; !lacking.isEmpty() && r < decisionIndex.resources.size(); r++) {
-      for (List<Ban> bans : bans(decisionIndex, decided.history(), decided.nodes(), r)) {
-        ResourceDefinition avoiding = decisionIndex.resources.get(r);
-        List<Ban> old = bans.stream().filter(ban -> ban.old() && ban.stopped()).toList();
-        if (!old.isEmpty() && lacking.stream().anyMatch(one -> mustRunWith(one, avoiding))) {
-          lifted.addAll(old);
         }
       }
     }
     return lifted;
   }
 
-  private static boolean mustRunWith(ResourceDefinition one, ResourceDefinition other) {
-    String group = other.group() == null ? null : other.group().name();
-    return !one.id().equals(other.id())
-        && ((one.group() != null && one.group().name().equals(group))
-            || one.constraints().colocations().stream()
-                .filter(colocation -> colocation.score() == Score.INFINITY)
-                .anyMatch(it -> it.with().equals(other.id()) || it.with().equals(group)));
+  /**
+   * Returns, for each resource that has some, the nodes that its placed instances only avoid. Those
+   * of the others are lifted in turn.
+   */
+  List<List<Ban>> avoidances() {
+    DecisionIndex decisionIndex = decided.decisionIndex();
+    List<List<Ban>> all = new ArrayList<>();
+    for (int r = 0; r < decisionIndex.resources.size(); r++) {
+      List<Ban> old = new ArrayList<>();
+      for (List<Ban> bans : bans(decisionIndex, decided.history(), decided.nodes(), r)) {
+        if (missing(decisionIndex, decided.decision(), r, bans.get(0).name()) <= 0) {
+          bans.stream().filter(ban -> ban.old() && ban.stopped()).forEach(old::add);
+        }
+      }
+      if (!old.isEmpty()) {
+        all.add(old);
+      }
+    }
+    return all;
+  }
+
+  /** Returns whether a wanted resource has fewer nodes than instances. */
+  boolean lacksAnything() {
+    DecisionIndex decisionIndex = decided.decisionIndex();
+    return IntStream.range(0, decisionIndex.resources.size())
+        .filter(r -> isWanted(decisionIndex, decided.history(), r))
+        .anyMatch(r -> decided.decision().assigned(r).size() < instances(decisionIndex, r));
+  }
+
+  private static boolean isWanted(DecisionIndex decisionIndex, History history, int r) {
+    ResourceStatus status = history.of(r);
+    return status.hold() == null
+        && status.stopped() == null
+        && !decisionIndex.options.stopAllResources()
+        && decisionIndex.resources.get(r).targetRole() != TargetRole.STOPPED;
   }
 
   /** Returns the bans of a wanted resource that can be lifted, by instance. */
   private static Collection<List<Ban>> bans(
       DecisionIndex decisionIndex, History history, NodeStatus nodes, int r) {
     ResourceStatus status = history.of(r);
-    if (status.failures().isEmpty()
-        || status.hold() != null
-        || status.stopped() != null
-        || decisionIndex.options.stopAllResources()
-        || decisionIndex.resources.get(r).targetRole() == TargetRole.STOPPED) {
+    if (status.failures().isEmpty() || !isWanted(decisionIndex, history, r)) {
       return List.of();
     }
 
@@ -218,11 +229,18 @@ record Retries(Cib cib, SchedulingResult decided) {
     if (cloning == null || cloning.globallyUnique()) {
       return decision.assigned(r).stream().anyMatch(one -> one.name().equals(name)) ? 0 : 1;
     }
-    long wanted = cloning.max() > 0 ? cloning.max() : decisionIndex.nodes.size();
-    return wanted - decision.assigned(r).size();
+    return instances(decisionIndex, r) - decision.assigned(r).size();
   }
 
-  private Cib without(List<Ban> lifted) {
+  private static int instances(DecisionIndex decisionIndex, int r) {
+    ClonePolicy cloning = decisionIndex.resources.get(r).cloning();
+    if (cloning == null) {
+      return 1;
+    }
+    return cloning.max() > 0 ? cloning.max() : decisionIndex.nodes.size();
+  }
+
+  Cib without(List<Ban> lifted) {
     Map<String, SortedMap<String, ResourceState>> states = new HashMap<>();
     for (Ban ban : lifted) {
       NodeState node = decided.decisionIndex().nodes.get(ban.node());

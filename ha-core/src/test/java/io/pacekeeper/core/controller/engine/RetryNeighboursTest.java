@@ -6,15 +6,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Score;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the attempts to start one service mean for the healthy services around it. */
 class RetryNeighboursTest {
@@ -88,5 +98,108 @@ class RetryNeighboursTest {
     second.tell(new Input.ServiceFailed("b", second.active.get("b"), "it broke"));
     pass(60);
     assertThat(cluster.node("n1").active).containsOnlyKeys("a", "b");
+  }
+
+  @Test
+  void aGroupReturnsToAnAvoidedNodeForAMemberThatHasNeverFailed() {
+    breakThePoolForTenMinutes(
+        service("pool", it -> it.group("g", 1)),
+        service("api", it -> it.group("g", 2).avoids("n2")));
+
+    assertThat(cluster.node("n1").active).containsOnlyKeys("pool", "api");
+  }
+
+  @Test
+  void soDoesAServiceThatLeavesNoRoomForAnother() {
+    breakThePoolForTenMinutes(
+        service("pool", it -> it.prefers("n1", 100)),
+        service("api", it -> it.colocate("pool", -Score.INFINITY).avoids("n1")));
+
+    assertThat(cluster.node("n1").active).containsOnlyKeys("pool");
+    assertThat(cluster.node("n2").active).containsOnlyKeys("api");
+  }
+
+  @Test
+  void soDoesAServiceThatNumberedInstancesNeed() {
+    breakThePoolForTenMinutes(
+        service("pool", it -> it.prefers("n1", 100)),
+        service(
+            "api",
+            it ->
+                it.cloned(clone -> clone.max(3).nodeMax(3).globallyUnique(true))
+                    .colocate("pool", Score.INFINITY)
+                    .avoids("n2")));
+
+    assertThat(cluster.node("n1").active).hasSize(4).containsKey("pool");
+  }
+
+  @Test
+  void otherServicesGoOnAvoidingThatNode() {
+    broken.add("mailer@n1");
+    breakThePoolForTenMinutes(
+        service("mailer", it -> it.prefers("n1", 100)),
+        service("pool", it -> it.group("g", 1)),
+        service("api", it -> it.group("g", 2).avoids("n2")));
+
+    assertThat(cluster.node("n1").active).containsOnlyKeys("pool", "api");
+    assertThat(stops).doesNotContain("mailer");
+  }
+
+  @Test
+  void aServiceThatCouldRunNowhereAnywayEndsNoAvoidance() {
+    breakThePoolForTenMinutes(
+        service("pool", it -> it.prefers("n1", 100).group("g", 1)),
+        service("api", it -> it.group("g", 2).avoids("n1").avoids("n2")));
+
+    assertThat(cluster.node("n2").active).containsOnlyKeys("pool");
+    assertThat(stops).isEmpty();
+  }
+
+  static List<Arguments> ties() {
+    Map<String, UnaryOperator<Resource.Builder>> kinds = new TreeMap<>();
+    kinds.put("single", it -> it);
+    kinds.put("clone", it -> it.cloned(clone -> {}));
+    kinds.put("shards", it -> it.cloned(clone -> clone.max(2).nodeMax(2).globallyUnique(true)));
+    List<Arguments> all = new ArrayList<>();
+    for (String cache : kinds.keySet()) {
+      for (String api : kinds.keySet()) {
+        for (boolean ordered : List.of(false, true)) {
+          all.add(
+              Arguments.of(
+                  Named.of(cache, kinds.get(cache)), Named.of(api, kinds.get(api)), ordered));
+        }
+      }
+    }
+    return all;
+  }
+
+  @ParameterizedTest
+  @MethodSource("ties")
+  void theReturnIsOneMoveThatIsNotTakenBack(
+      UnaryOperator<Resource.Builder> cache, UnaryOperator<Resource.Builder> api, boolean ordered) {
+    breakThePoolForTenMinutes(
+        service("pool", it -> it.prefers("n1", 100)),
+        service("cache", it -> cache.apply(it).colocate("pool", Score.INFINITY)),
+        service(
+            "api",
+            it ->
+                api.apply(ordered ? it.after("cache") : it)
+                    .colocate("cache", Score.INFINITY)
+                    .avoids("n2")));
+
+    assertThat(cluster.node("n1").active.keySet())
+        .contains("pool")
+        .anyMatch(name -> name.startsWith("api"));
+    assertThat(stops.count("pool")).isLessThanOrEqualTo(2);
+  }
+
+  /** Its second failure makes the pool avoid n1. The stops count from the repair. */
+  private void breakThePoolForTenMinutes(ResourceDefinition... resources) {
+    broken.add("pool@n1");
+    start(resources);
+    pass(600);
+    broken.remove("pool@n1");
+    stops.clear();
+    pass(360);
   }
 }
