@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,13 +48,19 @@ class SignaturesTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = Release.RECORD, matches = ".+")
-  void recordsThisVersion() throws Exception {
+  @Tag("slow")
+  void everyPublicTypeIsListedOrMarkedAsInternal() throws Exception {
     var listed = PromisedTypes.listed();
     assertThat(PromisedTypes.offeredByTheJavadoc())
         .filteredOn(name -> !listed.containsKey(name))
         .as("add these types to types.txt, or mark them with @ToolApi")
         .isEmpty();
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = Release.RECORD, matches = ".+")
+  void recordsThisVersion() throws Exception {
+    var listed = PromisedTypes.listed();
     var types =
         listed.values().stream()
             .map(type -> TypeSignature.of(type).within(listed.keySet()))

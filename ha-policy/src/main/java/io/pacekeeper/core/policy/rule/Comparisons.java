@@ -1,11 +1,13 @@
 package io.pacekeeper.core.policy.rule;
 
+import io.pacekeeper.api.ToolApi;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The Comparisons are how an attribute of a node is held against a value. */
+@ToolApi
 public final class Comparisons {
   private static final int MAX_VERSION_PARTS = 64;
 
