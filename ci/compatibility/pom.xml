@@ -162,5 +162,45 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <!-- README.md says how to record a release. -->
+      <id>recording</id>
+      <activation>
+        <property>
+          <name>compatibility.record</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <environmentVariables>
+                <!-- Nodes store the name of their host, and take it from here. -->
+                <HOSTNAME>shop.example.com</HOSTNAME>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+          <!-- The class path with which the release's program is compiled. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <version>3.9.0</version>
+            <executions>
+              <execution>
+                <id>class-path</id>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <outputFile>${project.build.directory}/jars</outputFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

@@ -15,7 +15,8 @@ import java.util.Set;
  */
 public enum Release {
   V0_1_0("0.1.0"),
-  V0_2_0("0.2.0");
+  V0_2_0("0.2.0"),
+  V0_3_0("0.3.0");
 
   /** Names the folder into which this version is recorded; says whether it is. */
   public static final String RECORD = "compatibility.record";

@@ -9,7 +9,7 @@ import org.springframework.core.env.PropertySource;
 final class AskedProperties extends PropertySource<SortedSet<String>> {
   private static final String OURS =
       "(pacekeeper|management\\.(health\\.)?pacekeeper)\\.[a-z.-]+"
-          + "|management\\.endpoint\\.pacekeeper\\.access";
+          + "|management\\.endpoint\\.pacekeeper(admin)?\\.access";
 
   AskedProperties() {
     super("asked", new ConcurrentSkipListSet<>());

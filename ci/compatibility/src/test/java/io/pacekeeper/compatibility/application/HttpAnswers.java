@@ -45,9 +45,16 @@ final class HttpAnswers {
   /** Returns the JSON of the answer, which is a missing node if it has none. */
   JsonNode ask(String method, String path, Map<String, String> body)
       throws IOException, InterruptedException {
+    String verb = body.containsKey("verb") ? " " + body.get("verb") : "";
+    return ask(method + " " + path + verb, method, path, body);
+  }
+
+  /** Does the same, and notes the answer under this name of the route. */
+  JsonNode ask(String route, String method, String path, Map<String, String> body)
+      throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(origin + path))
-            .timeout(Duration.ofSeconds(30))
+            .timeout(Duration.ofMinutes(1))
             .header("Origin", origin)
             .header("Content-Type", "application/json")
             .method(
@@ -58,7 +65,6 @@ final class HttpAnswers {
             .build();
     HttpResponse<InputStream> answer =
         client.send(request, HttpResponse.BodyHandlers.ofInputStream());
-    String route = method + " " + path + (body.containsKey("verb") ? " " + body.get("verb") : "");
     String type = answer.headers().firstValue("Content-Type").orElse("").replaceFirst(";.*", "");
     lines.add((route + ": " + answer.statusCode() + " " + type).strip());
     // Only JSON is read, because a stream of events has no end.

@@ -6,10 +6,13 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.LocalStatus;
+import io.pacekeeper.api.LossPolicy;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.compatibility.Release;
+import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.IOException;
 import java.io.InputStream;
@@ -70,9 +73,17 @@ class SpringApplicationTest {
             new HttpAnswers(
                 context.getEnvironment().getRequiredProperty("local.server.port", Integer.class));
         await().atMost(TIMEOUT).ignoreExceptions().until(() -> isStarted(node.status()));
+        // Only then has the health all its details.
+        await()
+            .atMost(TIMEOUT)
+            .until(() -> node.recentStatus().filter(SpringApplicationTest::isStarted).isPresent());
         readTheActuator(answers);
         useThePage(answers);
         changeByTheActuator(answers, node);
+        node.add(search());
+        try (HaNode node2 = secondNode(server.connectString())) {
+          AdminRequests.send(answers, node2);
+        }
         routes.addAll(answers.lines());
       }
     }
@@ -114,12 +125,34 @@ class SpringApplicationTest {
             "pacekeeper.password=" + PASSWORD,
             "pacekeeper.companion=off",
             "pacekeeper.startup-delay=0s",
-            "management.endpoints.web.exposure.include=health,pacekeeper",
+            "management.endpoints.web.exposure.include=health,pacekeeper,pacekeeperadmin",
             "management.endpoint.health.show-details=always",
             "management.endpoint.pacekeeper.access=unrestricted",
+            "management.endpoint.pacekeeperadmin.access=unrestricted",
             "management.pacekeeper.page.enabled=true",
             "management.pacekeeper.page.allow-changes=true")
         .run();
+  }
+
+  private static Resource search() {
+    return Resource.whileOpen("search", activation -> () -> {}).build();
+  }
+
+  /** A move needs somewhere to go. The node joins last, so the earlier answers are of one node. */
+  private static HaNode secondNode(String servers) {
+    return ZooKeeperNode.builder(servers)
+        .cluster("shop")
+        .node("node2")
+        .credentials("shop", PASSWORD.toCharArray())
+        .companion(Companion.OFF)
+        .shutdownHook(false)
+        .resource(new Shop().ledger())
+        .resource(search())
+        .resource(
+            Resource.whileOpen("till", activation -> () -> {})
+                .ticket("site", LossPolicy.STOP)
+                .build())
+        .join();
   }
 
   private static void putBeforeTheDefaults(

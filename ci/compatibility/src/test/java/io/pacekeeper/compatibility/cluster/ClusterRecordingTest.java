@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.agents.OcfAgent;
+import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
@@ -13,16 +14,17 @@ import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * with {@code -Dcompatibility.record=FOLDER} when a version is released.
  */
 @EnabledIfSystemProperty(named = Release.RECORD, matches = ".+")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class ClusterRecordingTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Release NEWEST = Collections.max(List.of(Release.values()));
@@ -42,7 +45,18 @@ class ClusterRecordingTest {
     private Third() {}
 
     public static void main(String[] args) {
-      try (HaNode node = Shop.node(NEWEST, args[0], Shop.CHROOT, "node3").start()) {
+      try (HaNode node = Shop.node(NEWEST, args[0], Shop.CHROOT, args[1]).start()) {
+        node.whenClosed().toCompletableFuture().join();
+      }
+    }
+  }
+
+  /** A node of the open cluster that is killed. */
+  static final class Pod {
+    private Pod() {}
+
+    public static void main(String[] args) {
+      try (HaNode node = Shop.pod(args[0], Shop.CHROOT, args[1]).join()) {
         node.whenClosed().toCompletableFuture().join();
       }
     }
@@ -53,13 +67,14 @@ class ClusterRecordingTest {
     try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
       zooKeeper.start();
       String servers = zooKeeper.connectString();
-      Process third = startThird(servers);
+      Process third = startJvm(Third.class, servers, "node3");
       try (HaNode node1 = start(servers, "node1");
           HaNode node2 = start(servers, "node2")) {
         Pk pk = new Pk(servers, Shop.CHROOT);
         setUp(pk);
         await().atMost(TIMEOUT).until(() -> node1.status().toText().contains("fragile monitor"));
         administer(pk);
+        node2.admin().ban("mail", "node3").apply();
         addTicketsAndAgents(pk);
         await()
             .atMost(TIMEOUT)
@@ -91,19 +106,59 @@ class ClusterRecordingTest {
         disableMany(new Pk(servers, Shop.CHROOT));
         List<String> documents = documentsAtRest(servers);
         assertThat(String.join("\n", documents))
-            .contains("/config/chunk-", "/directives/part-", "/code/node1", "/plans/node1");
+            .contains("/config/chunk-", "/directives/chunk-", "/declared/node2/chunk-")
+            .contains("/code/node1", "/plans/node1");
         Files.write(Release.recorded(LargeStoredClusterTest.FILE), documents);
       }
     }
   }
 
-  private static void disableMany(Pk pk) throws ReflectiveOperationException {
-    List<String> words = new ArrayList<>(List.of("resource", "disable", "--owner", "ann"));
-    words.addAll(List.of("--reason", "stocktaking ".repeat(15).strip()));
-    for (int i = 0; i < Shop.MANY_DISABLED; i++) {
-      words.add("shelf-" + (Shop.MANY_STARTED + i));
+  /** Two nodes are killed, and only one of them is replaced and forgotten. */
+  @Test
+  void recordsTheDocumentsOfAnOpenCluster() throws Exception {
+    List<Process> killed = new ArrayList<>();
+    try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
+      zooKeeper.start();
+      String servers = zooKeeper.connectString();
+      try (HaNode first = Shop.pod(servers, Shop.CHROOT, "pod-1").join()) {
+        killed.add(startJvm(Pod.class, servers, "pod-2"));
+        killed.add(startJvm(Pod.class, servers, "pod-3"));
+        await().atMost(TIMEOUT).until(() -> caches(first) == 3);
+        killed.forEach(Process::destroyForcibly);
+        await().atMost(TIMEOUT).until(() -> caches(first) == 1);
+        try (HaNode fourth = Shop.pod(servers, Shop.CHROOT, "pod-4").join()) {
+          await()
+              .atMost(TIMEOUT)
+              .until(() -> caches(fourth) == 2 && fourth.status().nodes().size() == 3);
+          List<String> documents = documentsAtRest(servers);
+          assertThat(String.join("\n", documents))
+              .contains("\"renewed\":", "\"replacedBy\":", "\"departed\":", "\"retry");
+          Files.write(Release.recorded(OpenStoredClusterTest.FILE), documents);
+        }
+      }
+    } finally {
+      killed.forEach(Process::destroyForcibly);
     }
-    pk.run(words.toArray(String[]::new));
+  }
+
+  private static long caches(HaNode node) {
+    return node.status().resources().stream()
+        .filter(resource -> resource.id().equals("cache"))
+        .flatMap(resource -> resource.active().stream())
+        .filter(instance -> instance.phase() == ClusterStatus.Phase.STARTED)
+        .count();
+  }
+
+  /** Directives are cut into chunks only above 512 KB, because operators cannot create a chunk. */
+  private static void disableMany(Pk pk) throws ReflectiveOperationException {
+    for (String owner : Shop.MANY_OWNERS) {
+      List<String> words = new ArrayList<>(List.of("resource", "disable", "--owner", owner));
+      words.addAll(List.of("--reason", Shop.LONG_REASON));
+      for (int i = 0; i < Shop.MANY_DISABLED; i++) {
+        words.add("shelf-" + (Shop.MANY_STARTED + i));
+      }
+      pk.run(words.toArray(String[]::new));
+    }
   }
 
   /** Only the recording runs agents: the nodes of a test that joins the cluster run no program. */
@@ -124,15 +179,16 @@ class ClusterRecordingTest {
     return node.start();
   }
 
-  private Process startThird(String servers) throws IOException {
+  private Process startJvm(Class<?> main, String servers, String node) throws IOException {
     return new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-cp",
             System.getProperty("java.class.path"),
-            Third.class.getName(),
-            servers)
+            main.getName(),
+            servers,
+            node)
         .redirectErrorStream(true)
-        .redirectOutput(folder.resolve("node3.log").toFile())
+        .redirectOutput(folder.resolve(node + ".log").toFile())
         .start();
   }
 
@@ -181,7 +237,7 @@ class ClusterRecordingTest {
     pk.run("fence", "device", "create", "switch", "fence_dummy", "pcmk_host_list=node3");
   }
 
-  private static List<String> documentsAtRest(String servers) throws Exception {
+  private List<String> documentsAtRest(String servers) throws Exception {
     AtomicReference<List<String>> documents = new AtomicReference<>(List.of());
     ZooKeeper client = Shop.connect(servers);
     try {
@@ -197,14 +253,20 @@ class ClusterRecordingTest {
     } finally {
       client.close();
     }
-    return documents.get();
+    return documents.get().stream().map(this::withoutThisMachine).toList();
+  }
+
+  /** Replaces the temporary folder and the ids of the machine. The pom sets the host's name. */
+  private String withoutThisMachine(String text) {
+    return text.replace(folder.toString(), "/var/lib/shop")
+        .replaceAll("(\"(hardware|boot|namespaces)\" ?: ?)\"[^\"]+\"", "$1\"recorded-$2\"");
   }
 
   private void save(String servers) throws Exception {
     List<String> documents = documentsAtRest(servers);
     Files.write(Release.recorded("documents.txt"), documents);
     Path input = Release.recorded("scheduler-input.json");
-    Files.copy(lastInput(), input, StandardCopyOption.REPLACE_EXISTING);
+    Files.writeString(input, withoutThisMachine(Files.readString(lastInput())));
     try (StoredCluster cluster = new StoredCluster(servers, documents)) {
       for (StoredCluster.Shown shown : StoredCluster.Shown.values()) {
         String json = cluster.show(shown, input).toPrettyString();

@@ -18,12 +18,19 @@ final class JsonComparison {
           ".problems",
           ".ailments",
           ".warnings",
+          ".warningDetails.text",
+          ".instances.remedy",
+          ".findings.text",
+          ".findings.remedy",
           ".summary",
           ".nodes.unguarded",
           ".nodes.waitsFor",
           ".nodes.verdict",
           ".nodes.remedy",
           ".nodes.terms.source");
+
+  /** Arrays that may gain elements at any place, as those of a new check of {@code pk verify}. */
+  private static final Set<String> GROWING = Set.of(".findings");
 
   private final List<String> missing = new ArrayList<>();
 
@@ -40,6 +47,8 @@ final class JsonComparison {
       missing.add(path + ": was " + released + ", is " + today);
     } else if (released.isObject()) {
       compareFields(path, released, today);
+    } else if (GROWING.contains(path)) {
+      released.forEach(element -> find(path, element, today));
     } else if (released.isArray()) {
       for (int i = 0; i < released.size(); i++) {
         compare(path + "[" + i + "]", released.get(i), today.get(i));
@@ -47,6 +56,17 @@ final class JsonComparison {
     } else if (!released.equals(today) && !WORDED.contains(plain(path))) {
       missing.add(path + ": was " + released + ", is " + today);
     }
+  }
+
+  private void find(String path, JsonNode released, JsonNode elements) {
+    for (JsonNode element : elements) {
+      JsonComparison attempt = new JsonComparison();
+      attempt.compare(path + "[0]", released, element);
+      if (attempt.missing.isEmpty()) {
+        return;
+      }
+    }
+    missing.add(path + ": has no " + released);
   }
 
   private void compareFields(String path, JsonNode released, JsonNode today) {

@@ -2,10 +2,14 @@ package io.pacekeeper.compatibility.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.compatibility.Release;
+import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.core.document.DeclaredDocument;
+import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.PlanDocument;
@@ -17,6 +21,7 @@ import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -66,8 +71,29 @@ class LargeStoredClusterTest {
     }
   }
 
+  @Test
+  void itsChunksOfDirectivesAndDeclarationsAreRead() {
+    assumeTrue(release.isAtLeast(Release.V0_3_0), "the release had neither");
+    try (ZooKeeperClusterClient client = cluster.client()) {
+      assertThat(
+              read(client, DocumentKey.DIRECTIVES).as(DirectivesDocument.class).stopped().values())
+          .hasSize(Shop.MANY_DISABLED)
+          .allSatisfy(
+              claims -> {
+                assertThat(claims)
+                    .extracting(Claim::owner)
+                    .containsExactlyInAnyOrderElementsOf(Shop.MANY_OWNERS);
+                assertThat(claims).extracting(Claim::reason).containsOnly(Shop.LONG_REASON);
+              });
+      DeclaredDocument declared =
+          read(client, DocumentKey.declared("node2")).as(DeclaredDocument.class);
+      assertThat(declared.declarations().resources()).hasSize(Shop.MANY);
+    }
+  }
+
   /** The nodes that wrote the documents end; their leases have to be waited out. */
   @Test
+  @Tag("slow")
   void aNewNodeTakesOverItsServices() throws InterruptedException {
     cluster.close();
     try (HaNode node = cluster.largeNode("node3").join()) {

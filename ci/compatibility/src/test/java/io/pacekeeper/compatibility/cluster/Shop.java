@@ -22,6 +22,7 @@ import io.pacekeeper.compatibility.Release;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import org.apache.zookeeper.ZooKeeper;
 
 /** The application of the recorded cluster: a resource of every kind, and its fencing devices. */
@@ -34,6 +35,12 @@ public final class Shop {
   static final int MANY = 1_001;
   static final int MANY_STARTED = 20;
   static final int MANY_DISABLED = 300;
+
+  /** Who has disabled each of those since 0.3.0. */
+  static final List<String> MANY_OWNERS = List.of("ann", "bob", "eve");
+
+  /** Their reason, "stocktaking". Each of its characters takes three bytes. */
+  static final String LONG_REASON = "棚卸し".repeat(66);
 
   private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -63,7 +70,7 @@ public final class Shop {
     return node;
   }
 
-  /** Builds a node with so many services that its documents need parts, chunks and a code list. */
+  /** Builds a node with so many services that its documents need chunks and a code list. */
   static ZooKeeperNode.Builder largeNode(String zooKeeper, String chroot, String name) {
     ZooKeeperNode.Builder node = plainNode(zooKeeper, chroot, name);
     for (int i = 0; i < MANY; i++) {
@@ -81,6 +88,14 @@ public final class Shop {
               .build());
     }
     return node;
+  }
+
+  /** Builds a node of an open cluster, in which each new JVM has a new name. */
+  static ZooKeeperNode.Builder pod(String zooKeeper, String chroot, String name) {
+    return plainNode(zooKeeper, chroot, name)
+        .resource(service("till").build())
+        .resource(service("cache").cloned(clone -> clone.interleave(true)).build())
+        .resource(service("broken").build());
   }
 
   private static ZooKeeperNode.Builder plainNode(String zooKeeper, String chroot, String name) {
@@ -154,7 +169,7 @@ public final class Shop {
     }
   }
 
-  /** Does nothing; the fragile one fails where it is asked how it is. */
+  /** Does nothing; the broken one never starts, and the fragile one fails its monitor. */
   private record Service(String name) implements ResourceAgent {
     @Override
     public void start(Activation activation) {
@@ -162,6 +177,8 @@ public final class Shop {
         activation.promotionScore(5);
       } else if (name.equals("till")) {
         activation.publish("address", "till.example.com:8080");
+      } else if (name.equals("broken")) {
+        throw new IllegalStateException("the database is away");
       }
     }
 

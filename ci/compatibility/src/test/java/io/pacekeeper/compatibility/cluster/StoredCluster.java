@@ -2,13 +2,21 @@ package io.pacekeeper.compatibility.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.compatibility.Release;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.store.json.DocumentFormat;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 
@@ -19,43 +27,65 @@ import org.apache.zookeeper.ZooKeeper;
 final class StoredCluster implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
 
+  /** The number of a transaction, which a revoked lease has since feature set 9. */
+  private static final Pattern RENEWED = Pattern.compile("\"renewed\":(\\d+)");
+
   private final String servers;
   private final String chroot = "/" + UUID.randomUUID();
   private final ZooKeeper session;
+  private final List<String> documents;
 
-  /** What {@code pk} shows as JSON: the file that keeps it, the exit status, and the command. */
+  /**
+   * What {@code pk} shows as JSON: since when, the file that keeps it, the exit status, and the
+   * command.
+   */
   enum Shown {
-    STATUS("status.json", 4, "status --json"),
-    MEMBERSHIP("membership.json", 0, "status membership --json"),
-    HISTORY("history.json", 0, "history --json"),
-    EXPLANATION("explain.json", 0, "resource explain ledger --json"),
-    CONFIGURATION("config.json", 0, "config show"),
-    SIMULATION("simulate.json", 0, "simulate INPUT --json"),
-    CONSTRAINTS("constraints.json", 0, "constraint list --json"),
-    RESOURCES("resources.json", 0, "resource config --json");
+    STATUS(Release.V0_1_0, "status.json", 4, "status --json"),
+    MEMBERSHIP(Release.V0_1_0, "membership.json", 0, "status membership --json"),
+    HISTORY(Release.V0_1_0, "history.json", 0, "history --json"),
+    EXPLANATION(Release.V0_1_0, "explain.json", 0, "resource explain ledger --json"),
+    CONFIGURATION(Release.V0_1_0, "config.json", 0, "config show"),
+    SIMULATION(Release.V0_1_0, "simulate.json", 0, "simulate INPUT --json"),
+    CONSTRAINTS(Release.V0_2_0, "constraints.json", 0, "constraint list --json"),
+    RESOURCES(Release.V0_2_0, "resources.json", 0, "resource config --json"),
+    VERIFICATION(Release.V0_3_0, "verify.json", 4, "verify --json");
 
     final String file;
+    private final Release since;
     private final int status;
     private final String command;
 
-    Shown(String file, int status, String command) {
+    Shown(Release since, String file, int status, String command) {
+      this.since = since;
       this.file = file;
       this.status = status;
       this.command = command;
     }
 
     boolean isIn(Release release) {
-      return release.isAtLeast(Release.V0_2_0) || (this != CONSTRAINTS && this != RESOURCES);
+      return release.isAtLeast(since);
     }
   }
 
   StoredCluster(String servers, List<String> documents)
       throws IOException, KeeperException, InterruptedException {
     this.servers = servers;
+    this.documents = documents;
     this.session = Shop.connect(servers);
     ZooKeeperTree.load(
         session,
         documents.stream().map(line -> line.replaceFirst("^" + Shop.CHROOT, chroot)).toList());
+    // A new server counts from 0, so a node would seem to have joined before a recorded renewal.
+    long newest =
+        RENEWED
+            .matcher(String.join("\n", documents))
+            .results()
+            .mapToLong(number -> Long.parseLong(number.group(1)))
+            .max()
+            .orElse(0);
+    for (long transaction = 0; transaction < newest; ) {
+      transaction = session.setData(chroot, new byte[0], -1).getMzxid();
+    }
   }
 
   Pk pk() {
@@ -70,6 +100,10 @@ final class StoredCluster implements AutoCloseable {
     return Shop.largeNode(servers, chroot, name);
   }
 
+  ZooKeeperNode.Builder pod(String name) {
+    return Shop.pod(servers, chroot, name);
+  }
+
   ZooKeeperClusterClient client() {
     return ZooKeeperClusterClient.builder(servers)
         .chroot(chroot)
@@ -78,13 +112,43 @@ final class StoredCluster implements AutoCloseable {
   }
 
   /**
-   * Asks {@code pk} for JSON.
+   * Asks {@code pk} for JSON. The address of the server, whose port changes, is replaced.
    *
    * @param input a saved input of the scheduler
    */
   JsonNode show(Shown shown, Path input) throws IOException, ReflectiveOperationException {
-    String command = shown.command.replace("INPUT", input.toString());
-    return JSON.readTree(pk().run(shown.status, command.split(" ")));
+    String[] words =
+        Arrays.stream(shown.command.split(" "))
+            .map(word -> word.replace("INPUT", input.toString()))
+            .toArray(String[]::new);
+    return JSON.readTree(pk().run(shown.status, words).replace(servers, "zookeeper:2181"));
+  }
+
+  /**
+   * Reads each document and formats it again, and returns the recorded fields that are lost on the
+   * way. Nodes of the release would miss them during an upgrade. It is not for split documents.
+   */
+  List<String> lostFields() throws IOException {
+    Map<String, JsonNode> today = new HashMap<>();
+    try (ZooKeeperClusterClient client = client()) {
+      for (Stored stored : client.documents()) {
+        // Parsed like the recorded text, so that equal numbers have equal types.
+        today.put(
+            Shop.CHROOT + "/" + Shop.CLUSTER + "/" + stored.key().path(),
+            JSON.readTree(DocumentFormat.bytes(DocumentFormat.write(stored.document()))));
+      }
+    }
+    List<String> lost = new ArrayList<>();
+    for (Map.Entry<String, String> znode : ZooKeeperTree.data(documents).entrySet()) {
+      if (znode.getValue().startsWith("{")) {
+        JsonNode now = today.getOrDefault(znode.getKey(), JSON.missingNode());
+        ObjectNode recorded = (ObjectNode) JSON.readTree(znode.getValue());
+        recorded.remove("mark"); // The store adds it to a lease.
+        JsonComparison.missing(recorded, now)
+            .forEach(field -> lost.add(znode.getKey() + " " + field));
+      }
+    }
+    return lost;
   }
 
   @Override

@@ -84,6 +84,12 @@ class StoredClusterTest {
   }
 
   @Test
+  void everyFieldOfItsDocumentsIsUnderstood() throws Exception {
+    assumeTrue(release.isAtLeast(Release.V0_3_0), "its documents are of an older feature set");
+    assertThat(cluster.lostFields()).isEmpty();
+  }
+
+  @Test
   void pkAdministersIt() throws Exception {
     Pk pk = cluster.pk();
     assertThat(pk.run("property", "list")).contains("cluster-delay: 45s");

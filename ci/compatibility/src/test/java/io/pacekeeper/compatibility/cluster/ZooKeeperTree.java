@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
@@ -45,6 +47,15 @@ final class ZooKeeperTree {
       lines.addAll(save(client, path + "/" + child));
     }
     return lines;
+  }
+
+  /** Returns the line with the data of each znode, by its path. */
+  static SortedMap<String, String> data(List<String> lines) {
+    SortedMap<String, String> data = new TreeMap<>();
+    for (int i = 0; i < lines.size(); i += 2) {
+      data.put(lines.get(i).split(" ", 2)[0], lines.get(i + 1));
+    }
+    return data;
   }
 
   /** Creates the znodes; the ephemeral ones end with the session of the client. */
