@@ -124,10 +124,41 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Runs src/main/ant/commit.xml in a test. The version is that of maven-antrun-plugin. -->
+    <dependency>
+      <groupId>org.apache.ant</groupId>
+      <artifactId>ant</artifactId>
+      <version>1.10.15</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <!-- The commit that pk shows with its version. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.2.0</version>
+        <executions>
+          <execution>
+            <id>commit</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <ant antfile="src/main/ant/commit.xml" inheritAll="false">
+                  <property name="sources" location=".."/>
+                  <property name="work" location="${project.build.directory}"/>
+                  <property name="classes" location="${project.build.outputDirectory}/io/pacekeeper/cli"/>
+                </ant>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The class path of ./pk: everything but the tests, in one folder. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -35,13 +35,23 @@ class ArchiveTest {
   void theScriptRunsByALinkAndTheJarAlone() throws Exception {
     Path link = Files.createSymbolicLink(folder.resolve("linked"), home.resolve("bin/pk"));
     String name = home.getFileName().toString();
-    Run expected = new Run(0, name.replaceFirst("-", " ") + "\n");
+    Run version = run(link.toString(), "--version");
 
-    assertThat(run(link.toString(), "--version")).isEqualTo(expected);
+    assertThat(version.status()).isZero();
+    assertThat(version.output()).startsWith(name.replaceFirst("-", " ")).hasLineCount(1);
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     Path jar = home.resolve("lib").resolve(name + ".jar");
     assertThat(run(java.toString(), "-Xmx128m", "-jar", jar.toString(), "--version"))
-        .isEqualTo(expected);
+        .isEqualTo(version);
+  }
+
+  @Test
+  void itShowsTheCommitThatTheBuildHasFound() throws Exception {
+    String found = Files.readString(Path.of("../ha-cli/target/commit.txt"));
+    String version = home.getFileName().toString().replaceFirst("-", " ");
+
+    assertThat(run(home.resolve("bin/pk").toString(), "--version").output())
+        .startsWith(version + (found.isBlank() ? "\n" : " (commit " + found.substring(0, 12)));
   }
 
   @Test

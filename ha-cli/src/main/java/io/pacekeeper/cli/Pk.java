@@ -48,7 +48,7 @@ import picocli.CommandLine.ScopeType;
     description = "Shows and manages a Pacekeeper cluster.",
     synopsisSubcommandLabel = "COMMAND",
     sortOptions = false,
-    versionProvider = Pk.Version.class,
+    versionProvider = Version.class,
     footer = {
       "",
       "Exit status: 0 success, 1 failure, 2 invalid command line;",
@@ -101,7 +101,7 @@ public final class Pk extends RootCommand {
   @Option(
       names = {"-V", "--version"},
       versionHelp = true,
-      description = "Shows the version.")
+      description = "Shows the version, and the commit that pk was built from.")
   void version(boolean wanted) {
     // Picocli handles this option.
   }
@@ -167,13 +167,5 @@ public final class Pk extends RootCommand {
       parser.addSubcommand(new CommandLine(command));
     }
     return parser;
-  }
-
-  static final class Version implements CommandLine.IVersionProvider {
-    @Override
-    public String[] getVersion() {
-      String version = Pk.class.getPackage().getImplementationVersion();
-      return new String[] {"pk " + (version == null ? "(unpackaged)" : version)};
-    }
   }
 }
