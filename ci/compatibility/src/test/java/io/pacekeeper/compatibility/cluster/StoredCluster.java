@@ -132,6 +132,9 @@ final class StoredCluster implements AutoCloseable {
     Map<String, JsonNode> today = new HashMap<>();
     try (ZooKeeperClusterClient client = client()) {
       for (Stored stored : client.documents()) {
+        if (stored.document() == null) {
+          continue; // It cannot be read, and is reported as lost below.
+        }
         // Parsed like the recorded text, so that equal numbers have equal types.
         today.put(
             Shop.CHROOT + "/" + Shop.CLUSTER + "/" + stored.key().path(),
