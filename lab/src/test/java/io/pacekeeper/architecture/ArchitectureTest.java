@@ -4,6 +4,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -18,10 +19,12 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaField;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.store.json.StatusJson;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -355,6 +358,28 @@ class ArchitectureTest {
         .whereLayer("engine")
         .mayNotBeAccessedByAnyLayer()
         .because("the DC's duties write documents, and never call what runs on the DC's own node")
+        .check(CLASSES);
+  }
+
+  @Test
+  void theStateOfAResourceChangesOnlyThroughItsTransitions() {
+    JavaClass resource = CLASSES.get(CONTROLLER + ".resources.LocalResource");
+    Set<JavaClass> owners = new HashSet<>(Set.of(resource));
+    resource.getFields().stream()
+        .map(JavaField::getRawType)
+        .filter(part -> part.getPackage().equals(resource.getPackage()))
+        .forEach(owners::add);
+    fields()
+        .that()
+        .areDeclaredInClassesThat(
+            describe(
+                "are LocalResource or its parts",
+                type -> owners.contains(type.getEnclosingClass().orElse(type))))
+        .and()
+        .areNotFinal()
+        .should()
+        .bePrivate()
+        .because("this state decides whether a service counts as active")
         .check(CLASSES);
   }
 

@@ -189,7 +189,7 @@ public final class LeaseKeeper {
     if (definition.isAnonymousClone() && definition.isPromotable()) {
       return LocalResources.End.DEMOTED;
     }
-    return policy.spares() && !LocalResources.isExclusive(definition, service.promoted)
+    return policy.spares() && !LocalResources.isExclusive(definition, service.isPromoted())
         ? LocalResources.End.NONE
         : LocalResources.End.STOPPED;
   }

@@ -34,7 +34,7 @@ public record Drain(
     List<LocalResource> stuck = new ArrayList<>();
     for (LocalResource service : services) {
       if (service.isPossiblyActive()) {
-        boolean never = service.exits || service.phase == Phase.BLOCKED;
+        boolean never = service.exits() || service.phase() == Phase.BLOCKED;
         (never ? stuck : isLeftAlone(service, given) ? stops : moves).add(service);
       }
     }
@@ -52,18 +52,16 @@ public record Drain(
         ids(moves),
         ids(stops),
         ids(ready(moves, stops, definitions, given)),
-        ids(stuck.stream().filter(service -> service.exits).toList()));
+        ids(stuck.stream().filter(service -> service.exits()).toList()));
   }
 
   private static boolean isLeftAlone(LocalResource service, Conditions given) {
-    if (service.run != null && service.run.callback() instanceof Callback.Probe) {
+    LocalResource.Run run = service.run();
+    if (run != null && run.callback() instanceof Callback.Probe) {
       return false; // A stop would interrupt the probe, and the node would leave without a proof.
     }
     ResourceDefinition definition = given.definition(service);
-    boolean blocked =
-        service.phase == Phase.FAILED
-            && service.failure != null
-            && service.failure.onFail() == OnFail.BLOCK;
+    boolean blocked = service.phase() == Phase.FAILED && service.failures.asksFor(OnFail.BLOCK);
     return blocked || !definition.managed() || given.leftAlone().apply(definition);
   }
 

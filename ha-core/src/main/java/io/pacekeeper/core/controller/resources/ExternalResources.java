@@ -14,8 +14,9 @@ import io.pacekeeper.core.controller.AgentResult.Recovery;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.resources.FailedProbe.Stop;
 import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
+import io.pacekeeper.core.controller.resources.ProbeState.FailedProbe;
+import io.pacekeeper.core.controller.resources.ProbeState.Stop;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeProfile;
@@ -52,9 +53,6 @@ import org.jspecify.annotations.Nullable;
  * probed. That blocks the resource and ends no node. The node probes again until it knows.
  */
 public final class ExternalResources {
-  /** The token of what was found running. Every ordered token is larger. */
-  private static final long FOUND = 1;
-
   private static final Duration PROBE_AGAIN = Duration.ofSeconds(10);
   private static final String IN_PROBE = " (in its probe)";
 
@@ -151,7 +149,7 @@ public final class ExternalResources {
   void advance(Moment now, Conditions given) {
     for (ResourceDefinition definition : watched()) {
       for (LocalResource service : instances(definition)) {
-        if (service.run == null) {
+        if (service.run() == null) {
           update(service, definition, now, given);
         }
       }
@@ -161,40 +159,38 @@ public final class ExternalResources {
 
   private void update(
       LocalResource service, ResourceDefinition definition, Moment now, Conditions given) {
-    ResourceDefinition before = service.external;
+    ResourceDefinition before = service.probes.definition();
     if (before == null && service.isPossiblyActive()) {
       return; // Java code with the same id has to stop first.
     }
-    service.external = definition;
+    service.probes.watch(definition);
     if (before != null
-        && service.phase == Phase.STARTED
+        && service.phase() == Phase.STARTED
         && !before.monitors().equals(definition.monitors())) {
       table.scheduleMonitors(service, definition, now);
     }
-    if (service.phase != Phase.STOPPED) {
+    if (service.phase() != Phase.STOPPED) {
       proven(service); // An order from before a probe may have started it.
     }
     if (!given.mayBegin() || !table.hasRoomFor(Operation.MONITOR)) {
       return;
     }
-    if (Objects.equals(service.probed, definition.agent())) {
+    if (service.probes.isProbedAs(definition)) {
       probeAgain(service, definition, now, given);
-    } else if (service.phase == Phase.STOPPED) {
-      if (service.probed != null) {
+    } else if (service.phase() == Phase.STOPPED) {
+      if (service.probes.beginFirstProbe()) {
         // As in Pacemaker, failures with other parameters do not count.
         forgetFailures(service);
       }
-      service.probed = null;
-      service.failedProbe = null;
       probe(service, definition, now, given);
-    } else if (service.phase == Phase.STARTED
+    } else if (service.phase() == Phase.STARTED
         && !service.isToEnd()
         && isManaged(definition, given)) {
       table.run(
           service,
           new Callback.Reload(),
           definition.start().timeout(),
-          OperationStarter.right(service, given, service.promoted),
+          OperationStarter.right(service, given, service.isPromoted()),
           "its parameters have changed",
           now);
     }
@@ -206,7 +202,7 @@ public final class ExternalResources {
 
   private void probeAgain(
       LocalResource service, ResourceDefinition definition, Moment now, Conditions given) {
-    FailedProbe failed = service.failedProbe;
+    FailedProbe failed = service.probes.failed();
     if (failed == null) {
       return;
     }
@@ -214,7 +210,7 @@ public final class ExternalResources {
         && duties.resources().containsKey(definition.id())
         && isManaged(definition, given)
         && !isNeeded(definition, given)) {
-      service.failedProbe = failed.with(Stop.UNTRIED);
+      service.probes.beginStop();
       Duration timeout = ExternalStates.stopTime(Set.of(definition.id()), id -> definition);
       run(service, new Callback.Probe(true), timeout, now, given);
     } else if (now.nanos() - failed.againAtNanos() >= 0) {
@@ -233,7 +229,8 @@ public final class ExternalResources {
       }
     }
     for (ResourceDefinition other : watched()) {
-      if (instances(other).stream().anyMatch(one -> one.failedProbe != null || isDue(one, other))) {
+      if (instances(other).stream()
+          .anyMatch(one -> one.probes.failed() != null || isDue(one, other))) {
         active.put(other.id(), other);
       }
     }
@@ -251,7 +248,7 @@ public final class ExternalResources {
 
   private void run(
       LocalResource service, Callback.Probe probe, Duration timeout, Moment now, Conditions given) {
-    service.token = Math.max(service.token, FOUND);
+    service.prepareProbe();
     Effect.Right right = OperationStarter.right(service, given, false);
     table.run(service, probe, timeout, right, "it was found running", now);
     table.count(service, false);
@@ -265,9 +262,10 @@ public final class ExternalResources {
       @Nullable FailureReason failure,
       Moment now,
       Conditions given) {
-    ResourceDefinition definition = Objects.requireNonNull(service.external, "definition");
+    ResourceDefinition definition =
+        Objects.requireNonNull(service.probes.definition(), "definition");
     Found found = result.found();
-    service.probed = definition.agent();
+    service.probes.parametersApplied();
     if (found == Found.MISSING && leftRunning.contains(service.id)) {
       FailureReason reason =
           FailureReason.of("not installed, but an earlier JVM may have left it running");
@@ -283,13 +281,13 @@ public final class ExternalResources {
           now,
           given);
     } else {
-      Failure stopped = probe.stops() ? service.failure : null;
+      Failure stopped = probe.stops() ? service.failures.last() : null;
       if (found.isPossiblyActive() || probe.stops()) {
         table.runs.foundLate(service, now.wall());
       }
       proven(service);
       if (stopped != null) {
-        failures.recovered(service, stopped);
+        service.failures.recovered(stopped);
       }
       found(service, definition, found, failure, now, given);
     }
@@ -302,13 +300,8 @@ public final class ExternalResources {
       boolean broken,
       Moment now,
       Conditions given) {
-    FailedProbe before = service.failedProbe;
-    boolean tried = probe.stops() || (before != null && before.stop() == Stop.TRIED);
-    service.failedProbe =
-        new FailedProbe(
-            now.nanos() + PROBE_AGAIN.toNanos(),
-            tried ? Stop.TRIED : broken ? Stop.DUE : Stop.UNTRIED);
-    Failure last = before == null ? null : service.failure;
+    Failure last = service.probes.failed() == null ? null : service.failures.last();
+    service.probes.couldNotTell(now.nanos() + PROBE_AGAIN.toNanos(), probe.stops(), broken);
     if (last == null || !(probe.stops() || last.reason().equals(reason.text() + IN_PROBE))) {
       forgetFailures(service);
       failures.failed(service, Operation.MONITOR, OnFail.BLOCK, reason.plus(IN_PROBE), now, given);
@@ -319,17 +312,15 @@ public final class ExternalResources {
   private void proven(LocalResource service) {
     leftRunning.remove(service.id);
     unprobed.remove(service.id);
-    Failure failure = service.failure;
-    if (service.failedProbe != null && failure != null && failure.reason().endsWith(IN_PROBE)) {
+    Failure failure = service.failures.last();
+    boolean wasUnknown = service.probes.proven();
+    if (wasUnknown && failure != null && failure.reason().endsWith(IN_PROBE)) {
       forgetFailures(service);
     }
-    service.failedProbe = null;
   }
 
   private void forgetFailures(LocalResource service) {
-    service.failcount = 0;
-    service.failure = null;
-    service.soonFailed = 0;
+    service.failures.forget();
     table.changed();
   }
 
@@ -341,18 +332,15 @@ public final class ExternalResources {
       Moment now,
       Conditions given) {
     table.changed();
-    service.installed = found != Found.MISSING;
+    service.probes.told(found != Found.MISSING);
     if (found.isPossiblyActive()) {
-      service.phase = failure == null && found != Found.FAILED ? Phase.STARTED : Phase.FAILED;
-      service.promoted = definition.isPromotable() && found != Found.STARTED;
-      service.promotionToken = service.promoted ? service.token : 0;
-      service.lockedSince = null;
+      boolean works = failure == null && found != Found.FAILED;
+      service.becomeFound(works, definition.isPromotable() && found != Found.STARTED, now.wall());
     }
     if (failure != null) {
       failures.failed(
           service, Operation.MONITOR, OnFail.RESTART, failure.plus(IN_PROBE), now, given);
-    } else if (service.phase == Phase.STARTED) {
-      service.since = now.wall();
+    } else if (service.phase() == Phase.STARTED) {
       table.runs.started(service, now.wall());
       table.scheduleMonitors(service, definition, now);
       table.out.publish(
@@ -371,14 +359,12 @@ public final class ExternalResources {
       Moment now,
       Conditions given) {
     if (failure == null && found == Found.STARTED) {
-      service.probed = Objects.requireNonNull(service.external, "definition").agent();
-      return;
-    }
-    service.phase = Phase.FAILED;
-    if (failure == null) {
-      service.outdated = true;
+      service.probes.parametersApplied();
+    } else if (failure == null) {
+      service.becomeOutdated();
       failures.endedByItself(service, now);
     } else {
+      service.becomeFailed();
       failures.failed(
           service, Operation.MONITOR, OnFail.RESTART, failure.plus(" (in its reload)"), now, given);
     }
@@ -424,29 +410,29 @@ public final class ExternalResources {
    */
   private void keepUntilStopped(SortedMap<String, Probe> next) {
     for (LocalResource service : table.services.values()) {
-      if (service.external == null || isWatched(service.resource)) {
+      if (!service.probes.isExternal() || isWatched(service.resource)) {
         continue;
       }
       if (service.isPossiblyActive()) {
         next.putIfAbsent(service.resource, Probe.MISSING);
       } else {
-        service.external = null;
-        service.probed = null;
-        service.failedProbe = null;
+        service.probes.unwatch();
         forgetFailures(service);
       }
     }
   }
 
   private static boolean isDue(LocalResource service, ResourceDefinition definition) {
-    return service.phase == Phase.STOPPED && !Objects.equals(service.probed, definition.agent());
+    return service.phase() == Phase.STOPPED && !service.probes.isProbedAs(definition);
   }
 
   private static Probe result(List<LocalResource> instances) {
-    if (instances.stream().anyMatch(one -> one.failedProbe != null)) {
+    if (instances.stream().anyMatch(one -> one.probes.failed() != null)) {
       return Probe.PENDING;
     }
-    return instances.stream().allMatch(one -> one.installed) ? Probe.INSTALLED : Probe.MISSING;
+    return instances.stream().allMatch(one -> one.probes.isInstalled())
+        ? Probe.INSTALLED
+        : Probe.MISSING;
   }
 
   /** Returns the instances that a resource has now, and those from before that are still open. */

@@ -3,8 +3,6 @@ package io.pacekeeper.core.controller.resources;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
-import io.pacekeeper.api.Score;
-import io.pacekeeper.core.controller.AgentResult;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
 import io.pacekeeper.core.controller.state.WakeTimes;
@@ -27,18 +25,6 @@ import java.util.TreeMap;
  * other nodes that forget it by themselves.
  */
 final class FailureCounter {
-  /** A resource that fails earlier after its start fails soon. */
-  static final Duration SOON = Duration.ofSeconds(1);
-
-  /** The delay of the third start in a row. The second one is not delayed. */
-  static final Duration FIRST_DELAY = Duration.ofMillis(250);
-
-  /** The delay of the next attempt after a failed start. It doubles with each further one. */
-  private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
-
-  /** The longest such delay, and so how long a service stays down after an outage. */
-  private static final Duration MAX_RETRY = Duration.ofSeconds(30);
-
   /** How long the failures of a Java service count by default. */
   private static final Duration COUNTED = Duration.ofMinutes(5);
 
@@ -67,49 +53,30 @@ final class FailureCounter {
       FailureReason reason,
       Moment now,
       Conditions given) {
-    if (isForgettable(service, now, given)) {
-      service.failcount = 0;
-    }
+    FailureHistory history = service.failures;
+    boolean anew = isForgettable(service, now, given);
     boolean fatal = operation == Operation.START && given.failures().startFailureIsFatal();
     if (operation == Operation.START) {
-      countStart(service, given);
+      // Other nodes may have been trying until now.
+      history.countFailedStart(COUNTED.plus(given.definition(service).start().timeout()));
     }
-    service.failcount = fatal ? Score.INFINITY : Score.add(service.failcount, 1);
     String description = reason.text();
     if (operation != Operation.STOP && onFail != OnFail.IGNORE) {
-      long delay = delay(service, now);
+      long delay = history.delayNextStart(now, maxDelayNanos);
       if (delay > 0 && !fatal) {
         description =
             "%s (%s times in a row, so it is started again after %s ms)"
-                .formatted(reason.text(), service.soonFailed, Duration.ofNanos(delay).toMillis());
+                .formatted(reason.text(), history.soonFailed(), Duration.ofNanos(delay).toMillis());
       }
     }
-    service.outdated = false;
-    service.failedNanos = now.nanos();
-    service.failure = new Failure(operation, onFail, reason.timedOut(), description, now.wall());
+    Failure failure = new Failure(operation, onFail, reason.timedOut(), description, now.wall());
+    service.addFailure(failure, anew, fatal, now);
     failed.put(service.id, service);
     planRetry(service, now, given);
     table.changed();
     table.out.publish(
         new ClusterEvent.OperationFailed(
-            table.node, service.id, operation, service.failcount, description, reason.timedOut()));
-  }
-
-  /**
-   * Keeps a resource that has just failed away from this node, or from all, if its agent says so.
-   */
-  void escalate(LocalResource service, AgentResult.Recovery recovery) {
-    Failure last = service.failure;
-    if (last == null || recovery == AgentResult.Recovery.HERE || last.onFail() == OnFail.IGNORE) {
-      return;
-    }
-    service.failcount = Score.INFINITY;
-    if (recovery == AgentResult.Recovery.NOWHERE
-        && last.onFail() != OnFail.BLOCK
-        && last.operation() != Operation.STOP) {
-      service.failure =
-          new Failure(last.operation(), OnFail.STOP, last.timedOut(), last.reason(), last.at());
-    }
+            table.node, service.id, operation, history.count(), description, reason.timedOut()));
   }
 
   /**
@@ -118,122 +85,55 @@ final class FailureCounter {
    * start is delayed like one that fails.
    */
   void endedByItself(LocalResource service, Moment now) {
-    delay(service, now);
-    Failure failure = service.failure;
-    if (failure != null && failure.onFail() == OnFail.IGNORE) {
-      // The resource would count as running.
-      service.failure = null;
-      service.failcount = 0;
-    }
+    service.failures.delayNextStart(now, maxDelayNanos);
+    service.failures.forgetIgnored();
     table.changed();
-  }
-
-  /** A stop has ended a failure that blocked the resource. It still counts once. */
-  void recovered(LocalResource service, Failure last) {
-    service.failcount = 1;
-    service.failure =
-        new Failure(last.operation(), OnFail.RESTART, last.timedOut(), last.reason(), last.at());
-  }
-
-  /** Counts how often the resource has failed soon, and returns the delay of its next start. */
-  private long delay(LocalResource service, Moment now) {
-    boolean soon = now.nanos() - service.begunNanos < SOON.toNanos();
-    service.soonFailed = soon ? service.soonFailed + 1 : 0;
-    long delay = service.soonFailed < 2 ? 0 : FIRST_DELAY.toNanos();
-    for (int i = 2; i < service.soonFailed && delay < maxDelayNanos; i++) {
-      delay *= 2;
-    }
-    delay = Math.min(delay, maxDelayNanos);
-    service.startAtNanos = now.nanos() + delay;
-    return delay;
   }
 
   /** Returns whether the ordered start or promotion of a resource has to wait. */
   boolean delays(LocalResource service, Moment now) {
-    boolean delayed = service.soonFailed > 1 && now.nanos() - service.startAtNanos < 0;
-    if (delayed != service.delayed) {
-      service.delayed = delayed;
+    if (service.failures.checkDelay(now)) {
       failed.put(service.id, service);
       table.changed();
     }
-    return delayed;
-  }
-
-  private static void countStart(LocalResource service, Conditions given) {
-    Long forgotten = service.forgottenNanos;
-    if (forgotten != null) {
-      // Other nodes may have been trying until now.
-      Duration soon = COUNTED.plus(given.definition(service).start().timeout());
-      service.relapsed = service.begunNanos - forgotten < soon.toNanos();
-      service.failedStarts = service.relapsed ? service.failedStarts : 0;
-      service.forgottenNanos = null;
-    }
-    service.failedStarts = Math.min(service.failedStarts + 1, Score.INFINITY - 1);
-  }
-
-  /** A start has succeeded. Those that failed before it still count, but ban nothing any more. */
-  void started(LocalResource service) {
-    Failure failure = service.failure;
-    if (service.isAvoided()) {
-      service.failure = null;
-    } else if (failure != null && failure.retry() != null) {
-      service.failcount = service.failedStarts;
-      service.failure = failure.withRetry(null);
-    }
-    service.forgetFailedStarts();
+    return service.failures.isDelayed();
   }
 
   /** Ends delays, and forgets failures, whose time is over. */
   void advance(Moment now, Conditions given) {
     for (LocalResource service : failed.values()) {
-      if (service.delayed) {
+      if (service.failures.isDelayed()) {
         delays(service, now);
       }
       if (rests(service) && isForgettable(service, now, given)) {
-        forget(service, now);
+        service.failures.expire(now);
+        table.changed();
       }
       planRetry(service, now, given);
     }
-    failed.values().removeIf(service -> service.failure == null && !service.delayed);
-  }
-
-  private void forget(LocalResource service, Moment now) {
-    Failure failure = service.failure;
-    boolean retried = failure != null && failure.retry() != null;
-    boolean avoided = retried && service.relapsed && !service.isAvoided();
-    service.failcount = 0;
-    if (!avoided) {
-      service.failure = null;
-      service.forgottenNanos = retried ? Long.valueOf(now.nanos()) : null;
-    }
-    table.changed();
+    failed
+        .values()
+        .removeIf(service -> service.failures.last() == null && !service.failures.isDelayed());
   }
 
   /** Keeps the next attempt in the report up to date, also when the configuration changes. */
   private void planRetry(LocalResource service, Moment now, Conditions given) {
-    Failure failure = service.failure;
+    Failure failure = service.failures.last();
     if (failure == null) {
       return;
     }
 
     Failure.Retry retry = null;
-    if (FailureRules.bans(service) && endsByItself(service, given)) {
-      long delay = retryDelay(service);
+    if (service.failures.bans() && endsByItself(service, given)) {
+      long delay = service.failures.retryDelayNanos();
       boolean due = failure.retry() != null && failure.retry().due();
-      due |= rests(service) && now.nanos() - service.failedNanos - delay >= 0;
+      due |= rests(service) && now.nanos() - service.failures.failedNanos() - delay >= 0;
       retry = new Failure.Retry(failure.at().plusNanos(delay), due);
     }
     if (!Objects.equals(retry, failure.retry())) {
-      service.failure = retry == null && service.isAvoided() ? null : failure.withRetry(retry);
+      service.failures.planRetry(retry);
       table.changed();
     }
-  }
-
-  private static long retryDelay(LocalResource service) {
-    int doublings = Math.min(Math.max(service.failedStarts - 1, 0), 10);
-    long delay = Math.min(FIRST_RETRY.toNanos() << doublings, MAX_RETRY.toNanos());
-    // A longer restartDelay would hold the start back anyway.
-    return Math.max(delay, service.startAtNanos - service.failedNanos);
   }
 
   private static boolean endsByItself(LocalResource service, Conditions given) {
@@ -248,36 +148,38 @@ final class FailureCounter {
   /** Returns when the failures of a resource are forgotten; MAX_VALUE for never. */
   private static long forgetAtNanos(LocalResource service, Conditions given) {
     if (endsByItself(service, given)) {
-      boolean restarted = service.begunNanos - service.failedNanos > 0;
-      return (restarted ? service.begunNanos : service.failedNanos)
-          + (service.isAvoided() ? AVOIDED : COUNTED).toNanos();
+      return service.failures.quietSinceNanos()
+          + (service.failures.isAvoided() ? AVOIDED : COUNTED).toNanos();
     }
     Duration timeout = given.definition(service).failureTimeout();
-    Failure failure = service.failure;
+    Failure failure = service.failures.last();
     return failure == null || failure.onFail() == OnFail.BLOCK || timeout.isZero()
         ? Long.MAX_VALUE
-        : service.failedNanos + timeout.toNanos();
+        : service.failures.failedNanos() + timeout.toNanos();
   }
 
   /** Returns whether what follows from the failure is done. Until then it is needed. */
   private static boolean rests(LocalResource service) {
     return !service.isChanging()
-        && (service.phase == Phase.STARTED || service.phase == Phase.STOPPED);
+        && (service.phase() == Phase.STARTED || service.phase() == Phase.STOPPED);
   }
 
   /** Returns when a failure is to be forgotten or a delay ends; MAX_VALUE for never. */
   long wakeAtNanos(Conditions given) {
     long wake = Long.MAX_VALUE;
     for (LocalResource service : failed.values()) {
-      if (service.failure != null && rests(service)) {
+      Failure failure = service.failures.last();
+      if (failure != null && rests(service)) {
         wake = WakeTimes.earlier(wake, forgetAtNanos(service, given));
-        Failure.Retry retry = service.failure.retry();
+        Failure.Retry retry = failure.retry();
         if (retry != null && !retry.due()) {
-          wake = WakeTimes.earlier(wake, service.failedNanos + retryDelay(service));
+          wake =
+              WakeTimes.earlier(
+                  wake, service.failures.failedNanos() + service.failures.retryDelayNanos());
         }
       }
-      if (service.delayed) {
-        wake = WakeTimes.earlier(wake, service.startAtNanos);
+      if (service.failures.isDelayed()) {
+        wake = WakeTimes.earlier(wake, service.failures.startAtNanos());
       }
     }
     return wake;

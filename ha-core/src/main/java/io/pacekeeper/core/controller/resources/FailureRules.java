@@ -3,7 +3,6 @@ package io.pacekeeper.core.controller.resources;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.FailureTimeout;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Failure;
@@ -36,7 +35,7 @@ public record FailureRules(boolean startFailureIsFatal, boolean retries, boolean
 
   /** Returns whether the last failure of a service ends without a timeout or a cleanup. */
   boolean endsByItself(LocalResource service, ResourceDefinition definition) {
-    Failure failure = service.failure;
+    Failure failure = service.failures.last();
     if (failure == null || !forgets || !FailureTimeout.isLeftToCluster(definition)) {
       return false;
     }
@@ -45,11 +44,6 @@ public record FailureRules(boolean startFailureIsFatal, boolean retries, boolean
         onFail == OnFail.RESTART || onFail == OnFail.FENCE || onFail == OnFail.DEMOTE;
     return recovers
         && failure.operation() != Operation.STOP
-        && (!bans(service) || (retries && failure.operation() == Operation.START));
-  }
-
-  /** Returns whether the last failure of a service keeps it from this node. */
-  static boolean bans(LocalResource service) {
-    return service.failcount >= Score.INFINITY || service.isAvoided();
+        && (!service.failures.bans() || (retries && failure.operation() == Operation.START));
   }
 }

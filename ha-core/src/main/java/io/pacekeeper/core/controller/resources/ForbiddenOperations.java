@@ -108,20 +108,22 @@ public final class ForbiddenOperations {
 
   private boolean drop(LocalResource service) {
     boolean dropped = false;
-    if (isForbidden(service, service.start)) {
-      service.dropStart();
+    if (isForbidden(service, service.orders.start())) {
+      service.orders.dropStart();
       dropped = true;
     }
-    if (isForbidden(service, service.promote)) {
-      service.dropPromotion();
+    if (isForbidden(service, service.orders.promote())) {
+      service.orders.dropPromotion();
       dropped = true;
     }
-    if (isForbidden(service, service.stop) && !service.hasBegunToEnd(service.stop)) {
-      service.dropStop();
+    if (isForbidden(service, service.orders.stop())
+        && !service.orders.hasBegunToEnd(service.orders.stop())) {
+      service.orders.dropStop();
       dropped = true;
     }
-    if (isForbidden(service, service.demote) && !service.hasBegunToEnd(service.demote)) {
-      service.dropDemotion();
+    if (isForbidden(service, service.orders.demote())
+        && !service.orders.hasBegunToEnd(service.orders.demote())) {
+      service.orders.dropDemotion();
       dropped = true;
     }
     return dropped;
@@ -199,7 +201,7 @@ public final class ForbiddenOperations {
             ? !service.isStopping()
             : service.isHandingOver() || (service.isToEnd() && !service.isDemoting());
     return waits
-        && service.phase != Phase.BLOCKED
+        && service.phase() != Phase.BLOCKED
         && prohibitions.forbids(Operation.STOP, service.resource);
   }
 

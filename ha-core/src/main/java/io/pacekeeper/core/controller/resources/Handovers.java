@@ -46,18 +46,18 @@ final class Handovers {
    * wait.
    */
   boolean ask(LocalResource service, Moment now, Conditions given) {
-    OrderedAction stop = service.stop;
+    OrderedAction stop = service.orders.stop();
     MigrationPolicy migration = given.definition(service).handling().migration();
     if (stop == null
         || !stop.migrates()
         || migration == null
-        || service.stopReason != null
-        || service.phase != Phase.STARTED) {
+        || service.orders.stopReason() != null
+        || service.phase() != Phase.STARTED) {
       return false;
     }
     if (given.mayBegin() && table.hasRoomFor(Operation.MONITOR)) {
       asking.put(service.id, stop);
-      service.beginToEnd();
+      service.orders.beginToEnd();
       table.run(
           service,
           new Callback.MigrateTo(),
@@ -78,7 +78,7 @@ final class Handovers {
       Conditions given) {
     OrderedAction stop = Objects.requireNonNull(asking.remove(service.id), "stop");
     FailureReason problem = failure;
-    if (state != null && problem == null && service.phase == Phase.STARTED) {
+    if (state != null && problem == null && service.phase() == Phase.STARTED) {
       if (state.length() + kept.values().stream().mapToInt(one -> one.state().length()).sum()
           > MAX_KEPT) {
         problem =
@@ -97,9 +97,7 @@ final class Handovers {
           now,
           given);
     }
-    if (service.stopReason == null) {
-      service.stopReason = stop.reason();
-    }
+    service.orders.requireStop(stop.reason());
     table.changed();
   }
 

@@ -1,9 +1,8 @@
 package io.pacekeeper.core.controller.resources;
 
-import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.Operation;
-import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Callback;
+import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.PromotionState;
@@ -15,8 +14,11 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one resource or instance on this node: its phase, its orders, and the operation that
- * is running.
+ * The state of one resource or instance on this node: its phase and the operation that is running.
+ * Its orders, failures, role and probes have a class each. All of them change only through their
+ * transitions.
+ *
+ * <p>The resource counts as active unless it is STOPPED and no operation runs.
  */
 public final class LocalResource {
   /**
@@ -37,8 +39,17 @@ public final class LocalResource {
   /** The index of a monitor that an administrator asked for. */
   static final int BY_HAND = -2;
 
-  /** An operation that an administrator asked for, and the id of the request. */
-  record Asked(String request, Operation operation) {}
+  /** The token of what was found running. Every ordered token is larger. */
+  private static final long FOUND = 1;
+
+  /** How an operation came to return. */
+  enum Return {
+    UNDISTURBED,
+    /** It was interrupted for a stop or demotion, so its failure says nothing. */
+    INTERRUPTED,
+    /** It was interrupted after its timeout, so it has failed whatever it says. */
+    OVERDUE
+  }
 
   /** The name in orders and reports. */
   final String id;
@@ -46,166 +57,112 @@ public final class LocalResource {
   /** The id of the resource. */
   public final String resource;
 
-  /**
-   * STOPPED, STARTED, FAILED or BLOCKED. The other phases follow from the orders and the running
-   * operation.
-   */
-  Phase phase = Phase.STOPPED;
+  final Promotion promotion = new Promotion();
+  final ResourceOrders orders = new ResourceOrders(promotion);
+  final FailureHistory failures = new FailureHistory();
+  final ProbeState probes = new ProbeState();
+  final UnloggedRun unlogged = new UnloggedRun();
 
-  long token;
+  // phase     what may be running              next phase
+  // STOPPED   a start or a probe               STARTED or FAILED, by its result
+  // STARTED   anything but a start or a probe  FAILED; STOPPED by a stop
+  // FAILED    a stop, a demotion or a monitor  STOPPED by a stop; STARTED if a demotion repairs it
+  // BLOCKED   only what has not returned       FAILED by a cleanup, once nothing runs
+  //
+  // Each phase becomes BLOCKED if a stop fails, or an interrupted operation does not return.
+  // Notifications, reloads and requests for the state count as monitors. The other phases of the
+  // report follow from the orders and the running operation.
+  private Phase phase = Phase.STOPPED;
+  private @Nullable Run run;
 
-  /** Since when the resource is active; null if it is not. */
-  @Nullable Instant since;
+  /** The token of the last start. It outlasts the activation, but then permits nothing. */
+  private long token;
 
-  /** The same until its stop begins or it fails, when the run goes into the log. */
-  @Nullable Instant runsSince;
+  /** Since when the resource is active. Null while it is STOPPED, and after a failed start. */
+  private @Nullable Instant since;
 
-  /** When that was, until a stop has succeeded. */
-  @Nullable Instant unsureSince;
+  /** Since when the stopped resource is reserved for this node, which left; null if it is not. */
+  private @Nullable Instant lockedSince;
 
-  /** Whether a stop has failed since then. */
-  boolean stopHasFailed;
+  /** Whether the phase is FAILED only because new parameters need a restart. */
+  private boolean outdated;
 
-  /** Since when the resource is reserved for this node, which left; null if it is not. */
-  @Nullable Instant lockedSince;
+  /** When the running operation was interrupted; null if it was not, or if none runs. */
+  private @Nullable Long interruptedNanos;
 
-  /** Whether the resource is reserved for this node when the running stop has succeeded. */
-  boolean stopLocks;
-
-  int failcount;
-  @Nullable Failure failure;
-
-  /** When it failed last. */
-  long failedNanos;
-
-  /** When its last start or promotion began. */
-  long begunNanos;
-
-  /** How often in a row it has failed soon after its start or promotion. */
-  int soonFailed;
-
-  /** How many starts have failed in a row. */
-  int failedStarts;
-
-  /** When the failure of the last start was forgotten; null if it was not. */
-  @Nullable Long forgottenNanos;
-
-  /** Whether a start has failed again soon after that. */
-  boolean relapsed;
-
-  /** When it may be started or promoted again after such failures. */
-  long startAtNanos;
-
-  /** Whether an ordered start or promotion waits for that. */
-  boolean delayed;
-
-  /**
-   * Whether the resource is or may be promoted: from the start of a promotion until a demotion or
-   * stop has succeeded.
-   */
-  public boolean promoted;
-
-  /** The token of the last promotion. */
-  long promotionToken;
-
-  /** The promotion score that the service has set since its start, or null. */
-  @Nullable Integer promotionScore;
-
-  /**
-   * Whether that score is from before an ordered restart. It counts until the start has ended, so
-   * that the DC does not promote another instance meanwhile.
-   */
-  boolean scoreIsFormer;
-
-  @Nullable OrderedAction start;
-  @Nullable OrderedAction stop;
-  @Nullable OrderedAction promote;
-  @Nullable OrderedAction demote;
-
-  /**
-   * The token of the newest order of each operation that was started or dropped, so that each order
-   * runs once.
-   */
-  long startUsed;
-
-  long stopUsed;
-  long promoteUsed;
-  long demoteUsed;
-
-  /** The token of the newest start that was dropped, so that nothing may wait for it. */
-  long startGivenUp;
-
-  /** The newest stop or demotion that has interrupted an operation or asked for the state. */
-  private long endBegun;
-
-  /** The tokens of the newest stop and demotion that are done. */
-  long stopDone;
-
-  long demoteDone;
-
-  @Nullable Run run;
-
-  /** Whether the running operation has timed out and was interrupted. */
-  boolean overdue;
+  /** Whether the running operation has timed out. If so, it was interrupted. */
+  private boolean overdue;
 
   /**
    * Whether the running operation has called {@code System.exit}: it never returns, and the
    * resource counts as active until the JVM is gone.
    */
-  boolean exits;
+  private boolean exits;
 
-  /** The failure that the service reported before its start returned, or null. */
-  @Nullable String failedEarly;
-
-  /** Why this node stops the resource, whatever its orders say; null if it does not. */
-  @Nullable String stopReason;
-
-  /** Why this node demotes the resource, whatever its orders say; null if it does not. */
-  @Nullable String demoteReason;
-
-  /** Since when a stop or demotion has waited for the interrupted operation; null if none does. */
-  @Nullable Long stopBlockedSince;
-
-  /** The operation that an administrator asked for and that has no result yet, or null. */
-  @Nullable Asked asked;
+  /** The failure that the service reported during its start or promotion, until the next run. */
+  private @Nullable String failedEarly;
 
   /**
    * Counts starts, promotions and demotions. A monitor of an earlier activation or role is not run.
    */
-  int activation;
-
-  /** The newest definition if an external agent runs the resource, and otherwise null. */
-  @Nullable ResourceDefinition external;
-
-  /** The agent and parameters of the last probe or reload; null if a probe is due. */
-  @Nullable AgentDefinition probed;
-
-  /** Whether the phase is FAILED only because new parameters need a restart. */
-  boolean outdated;
-
-  /** Whether the last probe found the agent and what it needs. */
-  boolean installed;
-
-  /** The last probe if it could not tell whether the resource runs, and otherwise null. */
-  @Nullable FailedProbe failedProbe;
+  private int activation;
 
   public LocalResource(String id) {
     this.id = id;
     this.resource = InstanceName.resource(id);
   }
 
+  Phase phase() {
+    return phase;
+  }
+
+  @Nullable Run run() {
+    return run;
+  }
+
+  long token() {
+    return token;
+  }
+
+  @Nullable Long interruptedNanos() {
+    return interruptedNanos;
+  }
+
+  boolean isOverdue() {
+    return overdue;
+  }
+
+  boolean exits() {
+    return exits;
+  }
+
+  @Nullable String failedEarly() {
+    return failedEarly;
+  }
+
+  int activation() {
+    return activation;
+  }
+
+  /** Returns whether the resource is or may be promoted. */
+  public boolean isPromoted() {
+    return promotion.isPromoted();
+  }
+
   boolean isPossiblyActive() {
     return phase != Phase.STOPPED || run != null;
   }
 
+  /** Returns whether a token is that of the last start, or of a promotion that has not ended. */
+  boolean holds(long other) {
+    return token == other || (isPromoted() && promotion.token() == other);
+  }
+
   /** Returns whether an order or operation will still change the state. */
   boolean isOutstanding() {
-    return start != null
-        || stop != null
-        || promote != null
-        || demote != null
-        || (stopReason != null && isPossiblyActive() && phase != Phase.BLOCKED)
-        || (demoteReason != null && promoted && phase != Phase.BLOCKED)
+    return orders.isAnyOpen()
+        || (orders.stopReason() != null && isPossiblyActive() && phase != Phase.BLOCKED)
+        || (orders.demoteReason() != null && isPromoted() && phase != Phase.BLOCKED)
         || isChanging();
   }
 
@@ -216,43 +173,50 @@ public final class LocalResource {
 
   /** Returns whether the resource is to be stopped. */
   boolean isToStop() {
-    return stop != null || stopReason != null;
+    return orders.isToStop();
   }
 
   /** Returns whether the resource is to be stopped or demoted. */
   boolean isToEnd() {
-    return isToStop() || demote != null || demoteReason != null;
+    return orders.isToStop() || orders.isToDemote();
   }
 
   /** Returns whether a start or promotion waits because the resource has failed soon too often. */
   boolean isDelayed() {
-    return delayed && run == null && !isToEnd() && (start != null || promote != null);
+    return failures.isDelayed() && run == null && !isToEnd() && orders.isToBegin();
   }
 
   /** Returns whether a start is all that is left to do, and nothing but a thread is missing. */
   boolean onlyWaitsToStart() {
+    OrderedAction start = orders.start();
     return start != null
         && run == null
         && phase == Phase.STOPPED
-        && soonFailed == 0
-        && !delayed
-        && promote == null
+        && failures.soonFailed() == 0
+        && !failures.isDelayed()
+        && orders.promote() == null
         && !isToEnd()
         && start.after().isEmpty();
   }
 
-  /** Returns the same for a stop. */
+  /** Returns whether a stop is all that is left to do, and nothing but a thread is missing. */
   boolean onlyWaitsToStop() {
-    boolean free = stop == null ? stopReason != null : stop.after().isEmpty() && !stop.migrates();
+    OrderedAction stop = orders.stop();
+    boolean free =
+        stop == null ? orders.stopReason() != null : stop.after().isEmpty() && !stop.migrates();
     return free
         && run == null
         && phase == Phase.STARTED
-        && external == null
-        && !promoted
-        && start == null
-        && promote == null
-        && demote == null
-        && demoteReason == null;
+        && !probes.isExternal()
+        && !isPromoted()
+        && !orders.isToBegin()
+        && !orders.isToDemote();
+  }
+
+  /** Returns whether a demotion has failed, so that only a stop can end the role. */
+  boolean hasFailedToDemote() {
+    Failure failure = failures.last();
+    return phase == Phase.FAILED && failure != null && failure.operation() == Operation.DEMOTE;
   }
 
   /** Returns the state for the report. */
@@ -265,33 +229,37 @@ public final class LocalResource {
   }
 
   private ResourceState currentState() {
-    PromotionState promotion = promotion();
+    PromotionState role = promotionState();
+    int failcount = failures.count();
+    Failure failure = failures.last();
     if (phase == Phase.BLOCKED) {
-      return new ResourceState(Phase.BLOCKED, token, failcount, failure, since, promotion);
+      return new ResourceState(Phase.BLOCKED, token, failcount, failure, since, role);
     }
     if (isPossiblyActive() && (isToStop() || isStopping())) {
-      return new ResourceState(Phase.STOPPING, token, failcount, failure, since, promotion);
+      return new ResourceState(Phase.STOPPING, token, failcount, failure, since, role);
     }
     if (isStarting()) {
-      return new ResourceState(Phase.STARTING, token, failcount, failure, null, promotion);
+      return new ResourceState(Phase.STARTING, token, failcount, failure, null, role);
     }
+    OrderedAction start = orders.start();
     if (phase == Phase.STOPPED && start != null) {
-      return new ResourceState(Phase.STARTING, start.token(), failcount, failure, null, promotion);
+      return new ResourceState(Phase.STARTING, start.token(), failcount, failure, null, role);
     }
-    return new ResourceState(phase, token, failcount, failure, since, promotion, lockedSince);
+    return new ResourceState(phase, token, failcount, failure, since, role, lockedSince);
   }
 
-  private PromotionState promotion() {
-    if (promoted) {
+  private PromotionState promotionState() {
+    if (isPromoted()) {
       Stage stage =
-          isDemoting() || demote != null || demoteReason != null
+          isDemoting() || orders.isToDemote()
               ? Stage.DEMOTING
               : isRunning(Operation.PROMOTE) ? Stage.PROMOTING : Stage.PROMOTED;
-      return new PromotionState(stage, promotionToken, promotionScore);
+      return new PromotionState(stage, promotion.token(), promotion.score());
     }
+    OrderedAction promote = orders.promote();
     return promote != null
-        ? new PromotionState(Stage.PROMOTING, promote.token(), promotionScore)
-        : new PromotionState(Stage.UNPROMOTED, promotionToken, promotionScore);
+        ? new PromotionState(Stage.PROMOTING, promote.token(), promotion.score())
+        : new PromotionState(Stage.UNPROMOTED, promotion.token(), promotion.score());
   }
 
   boolean isStarting() {
@@ -300,7 +268,9 @@ public final class LocalResource {
 
   /** Returns whether the resource is being asked for its state, and its stop can wait for that. */
   boolean isHandingOver() {
-    return run != null && run.callback() instanceof Callback.MigrateTo && stopReason == null;
+    return run != null
+        && run.callback() instanceof Callback.MigrateTo
+        && orders.stopReason() == null;
   }
 
   boolean isStopping() {
@@ -315,102 +285,164 @@ public final class LocalResource {
     return run != null && run.operation() == operation;
   }
 
-  /**
-   * Returns whether a failed start does not count any more, but other nodes are still preferred.
-   */
-  boolean isAvoided() {
-    return failcount == 0 && failure != null && failure.retry() != null;
-  }
-
-  /** A start has succeeded, or an administrator has cleaned up. */
-  void forgetFailedStarts() {
-    failedStarts = 0;
-    forgottenNanos = null;
-    relapsed = false;
-  }
-
   /** Returns whether the report can leave this resource out. */
   boolean isForgettable() {
-    return phase == Phase.STOPPED
-        && run == null
-        && start == null
-        && promote == null
-        && failcount == 0
-        && failure == null
-        && lockedSince == null;
+    return !isPossiblyActive() && !orders.isToBegin() && failures.isEmpty() && lockedSince == null;
   }
 
-  /** The resource has been stopped. */
-  void stopped() {
-    outdated = false;
+  // Transitions of the running operation.
+
+  /** The ordered start is about to run, under the token of its order. */
+  void prepareStart() {
+    token = orders.useStart();
+    lockedSince = null;
+  }
+
+  /** A probe is about to run. What it finds needs a token, even if nothing was ever ordered. */
+  void prepareProbe() {
+    token = Math.max(token, FOUND);
+  }
+
+  /** An operation begins. No other may be running. */
+  void begin(Run next, Moment now) {
+    run = next;
+    overdue = false;
+    interruptedNanos = null;
+    failedEarly = null;
+    if (next.operation() == Operation.START || next.operation() == Operation.PROMOTE) {
+      failures.attemptBegins(now);
+    }
+  }
+
+  /** The running operation is interrupted, because a stop or demotion waits for it. */
+  void interruptToEnd(Moment now) {
+    interruptedNanos = now.nanos();
+    orders.beginToEnd();
+  }
+
+  /** The running operation is interrupted, because its time is over. */
+  void timeOut(Moment now) {
+    overdue = true;
+    if (interruptedNanos == null) {
+      interruptedNanos = now.nanos();
+    }
+  }
+
+  /** The running operation has called {@code System.exit}. */
+  void neverReturns() {
+    if (run != null && phase != Phase.BLOCKED) {
+      exits = true;
+    }
+  }
+
+  /** The service reports a failure before its start or promotion has returned. */
+  void failEarly(String reason) {
+    failedEarly = reason;
+  }
+
+  /** The running operation has returned. Its result decides the next phase. */
+  Return returned() {
+    Return how =
+        overdue
+            ? Return.OVERDUE
+            : interruptedNanos != null ? Return.INTERRUPTED : Return.UNDISTURBED;
+    run = null;
+    interruptedNanos = null;
+    overdue = false;
+    return how;
+  }
+
+  /** The monitors that were scheduled until now are not run any more. */
+  void restartMonitors() {
+    activation++;
+  }
+
+  // Transitions of the phase.
+
+  /** A start has succeeded. */
+  void becomeStarted(Instant now) {
+    phase = Phase.STARTED;
+    since = now;
+    failures.started();
+  }
+
+  /** A probe has found the resource active, and it works or has failed. */
+  void becomeFound(boolean works, boolean mayBePromoted, Instant now) {
+    phase = works ? Phase.STARTED : Phase.FAILED;
+    since = works ? now : since;
+    lockedSince = null;
+    promotion.found(mayBePromoted, token);
+  }
+
+  /** The resource may be active, but does not work. */
+  void becomeFailed() {
+    phase = Phase.FAILED;
+  }
+
+  /** The resource works, but has to restart with new parameters. */
+  void becomeOutdated() {
+    phase = Phase.FAILED;
+    outdated = true;
+  }
+
+  /** A demotion has succeeded. That repairs some failures. */
+  void becomeDemoted() {
+    promotion.end();
+    orders.demoted();
+    Failure failure = failures.last();
+    if (phase == Phase.FAILED && failure != null && failure.isMendedByDemotion()) {
+      phase = Phase.STARTED;
+    }
+  }
+
+  /** A stop has succeeded. */
+  void becomeStopped(Instant now) {
+    becomeInactive();
+    lockedSince = orders.stopLocks() ? now : null;
+  }
+
+  /** The start was refused before it ran. */
+  void startRefused() {
+    becomeInactive();
+  }
+
+  private void becomeInactive() {
     phase = Phase.STOPPED;
+    outdated = false;
     since = null;
-    stopDone = stopUsed;
-    demoteDone = demoteUsed;
-    stopReason = null;
-    demoteReason = null;
-    promoted = false;
-    scoreIsFormer = start != null;
-    if (!scoreIsFormer) {
-      promotionScore = null;
-    }
+    orders.stopped();
+    promotion.stopped(orders.start() != null);
   }
 
-  /** The start has ended, or will not take place. */
-  void forgetFormerScore() {
-    if (scoreIsFormer) {
-      scoreIsFormer = false;
-      promotionScore = null;
-    }
+  /** A stop has failed, or cannot begin. Only an administrator can say what is still active. */
+  void becomeBlocked() {
+    phase = Phase.BLOCKED;
+    failures.stopFailed();
+    orders.stopFailed();
+    unlogged.stopFailed();
   }
 
-  /** Drops orders that have not begun. Returns whether that changes the report. */
-  boolean drop() {
-    boolean tells = start != null || promote != null;
-    dropStart();
-    dropPromotion();
-    // The caller stops or demotes the resource itself.
-    stop = null;
-    demote = null;
-    return tells;
+  /** An administrator allows another stop. Until that succeeds, the resource may be active. */
+  void unblock() {
+    phase = Phase.FAILED;
   }
 
-  void dropStart() {
-    if (start != null) {
-      startUsed = Math.max(startUsed, start.token());
-      startGivenUp = start.token();
-      start = null;
-      forgetFormerScore();
-    }
+  /** Adds a failure to the history. From now on the resource is more than outdated. */
+  void addFailure(Failure failure, boolean anew, boolean fatal, Moment now) {
+    outdated = false;
+    failures.add(failure, anew, fatal, now);
   }
 
-  void dropPromotion() {
-    if (promote != null) {
-      promoteUsed = Math.max(promoteUsed, promote.token());
-      promote = null;
-    }
+  /** Takes over the reservation that the node had when it left. */
+  void inheritLock(ResourceState former) {
+    token = former.token();
+    lockedSince = former.lockedSince();
   }
 
-  void dropStop() {
-    if (stop != null) {
-      stopUsed = stop.token();
-      stop = null;
-    }
-  }
-
-  void dropDemotion() {
-    if (demote != null) {
-      demoteUsed = demote.token();
-      demote = null;
-    }
-  }
-
-  /** The ordered stop or demotion has affected the service, so it has to be carried out. */
-  void beginToEnd() {
-    endBegun = Math.max(stop == null ? 0 : stop.token(), demote == null ? 0 : demote.token());
-  }
-
-  boolean hasBegunToEnd(@Nullable OrderedAction action) {
-    return action != null && action.token() <= endBegun;
+  /** Ends the reservation for this node. Returns whether there was one. */
+  boolean unlock() {
+    boolean locked = lockedSince != null;
+    lockedSince = null;
+    return locked;
   }
 }

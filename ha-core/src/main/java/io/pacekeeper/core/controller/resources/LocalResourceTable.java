@@ -187,20 +187,16 @@ final class LocalResourceTable {
       Moment now) {
     long id = effect.id();
     Operation operation = effect.operation();
-    service.run =
+    service.begin(
         new LocalResource.Run(
             id,
             operation,
             monitor,
             now.nanos(),
             now.nanos() + timeout.toNanos(),
-            effect.callback());
-    service.overdue = false;
-    service.stopBlockedSince = null;
-    service.failedEarly = null;
-    if (operation == Operation.START || operation == Operation.PROMOTE) {
-      service.begunNanos = now.nanos();
-    } else if (operation == Operation.STOP) {
+            effect.callback()),
+        now);
+    if (operation == Operation.STOP) {
       runs.ended(service, now.wall());
     }
     running.put(id, service);
@@ -209,7 +205,7 @@ final class LocalResourceTable {
   }
 
   private @Nullable AgentCall external(LocalResource service, int monitor, Duration timeout) {
-    ResourceDefinition definition = service.external;
+    ResourceDefinition definition = service.probes.definition();
     if (definition == null) {
       return null;
     }
@@ -228,37 +224,38 @@ final class LocalResourceTable {
    * lease.
    */
   boolean waitsToStop(LocalResource service) {
-    return service.external != null
-        && service.stopReason != null
+    return service.probes.isExternal()
+        && service.orders.stopReason() != null
         && busy.values().stream()
-            .filter(other -> other.stopReason != null && other.isPossiblyActive())
-            .filter(other -> other.phase != Phase.BLOCKED && !other.exits)
+            .filter(other -> other.orders.stopReason() != null && other.isPossiblyActive())
+            .filter(other -> other.phase() != Phase.BLOCKED && !other.exits())
             .anyMatch(other -> stopRank(other) < stopRank(service));
   }
 
   /** Returns the resource whose operation has returned, or null if the operation is not known. */
   @Nullable LocalResource returned(long id) {
     LocalResource service = running.remove(id);
-    if (service == null || service.run == null) {
+    LocalResource.Run run = service == null ? null : service.run();
+    if (run == null) {
       return null;
     }
-    runningEnds -= isEnd(service.run.operation()) ? 1 : 0;
+    runningEnds -= isEnd(run.operation()) ? 1 : 0;
     return service;
   }
 
   /** An operation will never return, because it has called {@code System.exit}. */
   void exits(long id) {
     LocalResource service = running.get(id);
-    if (service != null && service.run != null && service.phase != Phase.BLOCKED) {
-      service.exits = true;
+    if (service != null) {
+      service.neverReturns();
     }
   }
 
   /** Schedules the monitors of an active resource for its current role. */
   void scheduleMonitors(LocalResource service, ResourceDefinition definition, Moment now) {
-    service.activation++;
+    service.restartMonitors();
     for (int i = 0; i < definition.monitors().size(); i++) {
-      if (definition.monitors().get(i).isFor(service.promoted)) {
+      if (definition.monitors().get(i).isFor(service.isPromoted())) {
         monitors.schedule(service, i, definition.monitors().get(i), now);
       }
     }
@@ -273,13 +270,13 @@ final class LocalResourceTable {
     int exiting = 0;
     if (possiblyActive > 0) {
       for (LocalResource service : services.values()) {
-        if (service.phase == Phase.BLOCKED) {
+        if (service.phase() == Phase.BLOCKED) {
           blocked.add(service.id);
-          if (service.failure != null && service.failure.onFail() == OnFail.FENCE) {
+          if (service.failures.asksFor(OnFail.FENCE)) {
             return List.of();
           }
         }
-        exiting += service.exits ? 1 : 0;
+        exiting += service.exits() ? 1 : 0;
       }
     }
     return blocked.size() + exiting == possiblyActive ? blocked : List.of();
@@ -289,15 +286,17 @@ final class LocalResourceTable {
   long wakeAtNanos(LocalResources.Conditions given) {
     long wake = Long.MAX_VALUE;
     for (LocalResource service : running.values()) {
-      if (service.run == null || service.phase == Phase.BLOCKED || service.exits) {
+      LocalResource.Run run = service.run();
+      if (run == null || service.phase() == Phase.BLOCKED || service.exits()) {
         continue;
       }
-      if (!service.overdue) {
-        wake = WakeTimes.earlier(wake, service.run.deadlineNanos());
+      if (!service.isOverdue()) {
+        wake = WakeTimes.earlier(wake, run.deadlineNanos());
       }
-      if (service.stopBlockedSince != null) {
+      Long interrupted = service.interruptedNanos();
+      if (interrupted != null) {
         Duration stopTimeout = given.definition(service).stop().timeout();
-        wake = WakeTimes.earlier(wake, service.stopBlockedSince + stopTimeout.toNanos());
+        wake = WakeTimes.earlier(wake, interrupted + stopTimeout.toNanos());
       }
     }
     return monitors.isEmpty() || !hasRoomFor(Operation.MONITOR)

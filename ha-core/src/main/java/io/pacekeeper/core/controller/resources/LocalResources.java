@@ -6,6 +6,7 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.TimingOptions;
+import io.pacekeeper.core.controller.resources.ResourceOrders.Withdrawn;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.MemberDocument.Published;
@@ -114,12 +115,7 @@ public final class LocalResources {
 
   /** Takes in the resources that were reserved for this node when it left. */
   public void keep(SortedMap<String, ResourceState> locked) {
-    locked.forEach(
-        (id, state) -> {
-          LocalResource service = table.service(id);
-          service.token = state.token();
-          service.lockedSince = state.lockedSince();
-        });
+    locked.forEach((id, state) -> table.service(id).inheritLock(state));
   }
 
   /** Returns the resources that external agents run. */
@@ -145,7 +141,7 @@ public final class LocalResources {
     if (isArmed()) {
       for (LocalResource service : table.services.values()) {
         if (service.isPossiblyActive()
-            && isExclusive(definitions.apply(service.resource), service.promoted)) {
+            && isExclusive(definitions.apply(service.resource), service.isPromoted())) {
           return true;
         }
       }
@@ -224,7 +220,7 @@ public final class LocalResources {
   /** Returns whether an instance of a resource is or may be promoted here. */
   public boolean isPromoted(String resource) {
     return all().stream()
-        .anyMatch(service -> service.promoted && service.resource.equals(resource));
+        .anyMatch(service -> service.isPromoted() && service.resource.equals(resource));
   }
 
   /** Takes in orders, if they are newer than the last ones. */
@@ -234,67 +230,21 @@ public final class LocalResources {
     }
     consumed = orders.number();
     table.changed();
-    Map<LocalResource, Long> starts = new HashMap<>();
-    Map<LocalResource, Long> promotions = new HashMap<>();
+    Map<LocalResource, Withdrawn> withdrawn = new HashMap<>();
     for (LocalResource service : table.busy.values()) {
-      if (service.start != null) {
-        starts.put(service, service.start.token());
-      }
-      if (service.promote != null) {
-        promotions.put(service, service.promote.token());
-      }
-      service.start = null;
-      service.stop = null;
-      service.promote = null;
-      service.demote = null;
+      withdrawn.put(service, service.orders.withdraw());
     }
     table.ordered.clear();
     orders.actions().forEach(this::take);
     handovers.forgetUnwanted();
     notifier.order(orders.clones().values());
-    starts.forEach(
-        (service, token) -> {
-          if (service.start == null || service.start.token() != token) {
-            service.startUsed = Math.max(service.startUsed, token);
-          }
-          if (service.start == null) {
-            service.forgetFormerScore();
-          }
-        });
-    promotions.forEach(
-        (service, token) -> {
-          if (service.promote == null || service.promote.token() != token) {
-            service.promoteUsed = Math.max(service.promoteUsed, token);
-          }
-        });
+    withdrawn.forEach((service, former) -> service.orders.dropUnlessRepeated(former));
   }
 
   private void take(OrderedAction action) {
     table.ordered.put(new After(action.operation(), action.resource()), action.token());
     LocalResource service = table.service(action.resource());
-    boolean news = false;
-    switch (action.operation()) {
-      case START -> {
-        news = action.token() > service.startUsed;
-        service.start = news ? action : service.start;
-      }
-      case STOP -> {
-        news = action.token() > service.stopUsed;
-        service.stop = news ? action : service.stop;
-      }
-      case PROMOTE -> {
-        news = action.token() > service.promoteUsed;
-        service.promote = news ? action : service.promote;
-      }
-      case DEMOTE -> {
-        news = action.token() > service.demoteUsed;
-        service.demote = news ? action : service.demote;
-      }
-      case MONITOR -> {
-        // Nodes monitor by themselves.
-      }
-    }
-    if (news) {
+    if (service.orders.take(action)) {
       table.busy.put(service.id, service);
     }
   }
@@ -309,7 +259,7 @@ public final class LocalResources {
     if (isArmed()) {
       for (LocalResource service : table.services.values()) {
         End end = service.isPossiblyActive() ? ends.apply(service) : End.NONE;
-        if (end == End.STOPPED || (end == End.DEMOTED && service.promoted)) {
+        if (end == End.STOPPED || (end == End.DEMOTED && service.isPromoted())) {
           return true;
         }
       }
@@ -320,16 +270,16 @@ public final class LocalResources {
   /** Stops or demotes resources, and drops all orders that have not begun. */
   public void endAll(String reason, Function<LocalResource, End> ends) {
     for (LocalResource service : table.services.values()) {
-      if (service.drop()) {
+      if (service.orders.dropAll()) {
         table.changed();
       }
       End end = service.isPossiblyActive() ? ends.apply(service) : End.NONE;
-      if (end == End.STOPPED && service.stopReason == null) {
-        service.stopReason = reason;
+      if (end == End.STOPPED && service.orders.requireStop(reason)) {
         table.busy.put(service.id, service);
         table.changed();
-      } else if (end == End.DEMOTED && service.promoted && service.demoteReason == null) {
-        service.demoteReason = reason;
+      } else if (end == End.DEMOTED
+          && service.isPromoted()
+          && service.orders.requireDemotion(reason)) {
         table.busy.put(service.id, service);
         table.changed();
       }
@@ -349,7 +299,7 @@ public final class LocalResources {
   public void stop(List<String> ids, String reason) {
     for (String id : ids) {
       LocalResource service = table.services.get(id);
-      if (service != null && service.stopReason == null) {
+      if (service != null && service.orders.stopReason() == null) {
         stopByHand(service, reason);
       }
     }
@@ -398,11 +348,9 @@ public final class LocalResources {
 
   /** Stops a resource for an administrator, and drops its orders that have not begun. */
   void stopByHand(LocalResource service, String reason) {
-    OperationStarter.consumeStop(service);
-    service.drop();
-    if (service.stopReason == null) {
-      service.stopReason = reason;
-    }
+    service.orders.dropStop();
+    service.orders.dropAll();
+    service.orders.requireStop(reason);
     table.busy.put(service.id, service);
     table.changed();
   }
@@ -426,8 +374,7 @@ public final class LocalResources {
   /** The service has reported its own failure; it is handled like a failed monitor. */
   public void serviceFailed(String id, long token, String reason, Moment now, Conditions given) {
     LocalResource service = table.services.get(id);
-    if (service == null
-        || (service.token != token && !(service.promoted && service.promotionToken == token))) {
+    if (service == null || !service.holds(token)) {
       return;
     }
     results.serviceFailed(service, reason, now, given);
@@ -450,7 +397,7 @@ public final class LocalResources {
     if (service != null
         && service.isPossiblyActive()
         && !service.isStopping()
-        && (service.token == token || (service.promoted && service.promotionToken == token))) {
+        && service.holds(token)) {
       releases.add(id, token, now);
       table.changed();
     }
@@ -468,13 +415,11 @@ public final class LocalResources {
         service != null
             && service.isPossiblyActive()
             && !service.isStopping()
-            && (service.token == token || service.promotionToken == token);
+            && (service.token() == token || service.promotion.token() == token);
     if (service == null || !current) {
       return;
     }
-    service.scoreIsFormer = false;
-    if (!Integer.valueOf(score).equals(service.promotionScore)) {
-      service.promotionScore = score;
+    if (service.promotion.scored(score)) {
       table.changed();
     }
   }

@@ -55,32 +55,29 @@ final class ManualOperations {
     List<String> hanging = new ArrayList<>();
     List<String> unlocked = new ArrayList<>();
     for (LocalResource service : selected(resource)) {
-      boolean blocked = service.phase == Phase.BLOCKED;
-      if (blocked && service.run != null) {
+      boolean blocked = service.phase() == Phase.BLOCKED;
+      if (blocked && service.run() != null) {
         hanging.add(service.id);
         continue;
       }
       if (blocked) {
         again.add(service.id);
-        service.phase = Phase.FAILED;
-        String wanted = service.stopReason != null ? service.stopReason : service.demoteReason;
+        service.unblock();
+        String stopReason = service.orders.stopReason();
+        String wanted = stopReason != null ? stopReason : service.orders.demoteReason();
         if (wanted != null) {
           // The report will show this as under way, so no order would start it.
           services.stopByHand(service, wanted);
         }
       }
-      if (service.failcount > 0 || service.failure != null) {
-        forgotten.add(service.id + " " + count(service.failcount));
+      if (!service.failures.isEmpty()) {
+        forgotten.add(service.id + " " + count(service.failures.count()));
       }
-      service.failcount = 0;
-      service.failure = null;
-      service.soonFailed = 0;
-      service.forgetFailedStarts();
+      service.failures.cleanUp();
       if (!service.isPossiblyActive()) {
-        service.probed = null;
+        service.probes.requestProbe();
       }
-      if (service.lockedSince != null) {
-        service.lockedSince = null;
+      if (service.unlock()) {
         unlocked.add(service.id);
         services.changed();
       }
@@ -123,7 +120,7 @@ final class ManualOperations {
     Result forgotten = cleanup(resource);
     TreeSet<String> active = new TreeSet<>();
     for (LocalResource service : selected(resource)) {
-      if (service.phase == Phase.STARTED) {
+      if (service.phase() == Phase.STARTED) {
         active.add(service.id);
       }
     }
@@ -148,14 +145,14 @@ final class ManualOperations {
       Moment now,
       LocalResources.Conditions given) {
     LocalResource service = services.find(resource);
-    if (service == null || (service.phase == Phase.STOPPED && service.run == null)) {
+    if (service == null || (service.phase() == Phase.STOPPED && service.run() == null)) {
       return new Result(operation.equals("monitor"), resource + " is not active here");
     }
-    if (service.asked != null || service.isChanging()) {
+    if (service.orders.asked() != null || service.isChanging()) {
       return new Result(
           false, "an operation of " + resource + " is running; try again when it is done");
     }
-    if (service.phase == Phase.BLOCKED) {
+    if (service.phase() == Phase.BLOCKED) {
       return new Result(
           false,
           "a stop of " + resource + " has failed, and nothing more is done before a cleanup");
@@ -163,7 +160,7 @@ final class ManualOperations {
     return switch (operation) {
       case "monitor" -> monitor(request, service, now, given);
       case "stop" -> {
-        service.asked = new LocalResource.Asked(request, Operation.STOP);
+        service.orders.ask(request, Operation.STOP);
         services.stopByHand(service, "asked for by " + by);
         yield null;
       }
@@ -174,7 +171,7 @@ final class ManualOperations {
 
   private @Nullable Result monitor(
       String request, LocalResource service, Moment now, LocalResources.Conditions given) {
-    if (service.run != null || service.isToEnd()) {
+    if (service.run() != null || service.isToEnd()) {
       return new Result(
           false, "an operation of " + service.id + " is running; try again when it is done");
     }
@@ -184,7 +181,7 @@ final class ManualOperations {
           "the node cannot start an operation now: it is cut off, or its lease is about to end");
     }
     List<MonitorDefinition> defined = given.definition(service).monitors();
-    service.asked = new LocalResource.Asked(request, Operation.MONITOR);
+    service.orders.ask(request, Operation.MONITOR);
     services.monitorByHand(
         service, defined.isEmpty() ? MONITOR_TIMEOUT : defined.get(0).timeout(), now, given);
     return null;
@@ -192,11 +189,10 @@ final class ManualOperations {
 
   /** An operation has ended; if an administrator asked for it, this is its result. */
   void ended(LocalResource service, Operation operation, @Nullable String failure, long nanos) {
-    LocalResource.Asked asked = service.asked;
-    if (asked == null || (asked.operation() != operation && failure == null)) {
+    ResourceOrders.Asked asked = service.orders.answer(operation, failure != null);
+    if (asked == null) {
       return;
     }
-    service.asked = null;
     String name = operation.name().toLowerCase(Locale.ROOT);
     String after = " after " + Duration.ofNanos(nanos).toMillis() + " ms";
     results.put(

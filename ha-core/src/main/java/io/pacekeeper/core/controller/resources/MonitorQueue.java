@@ -26,7 +26,8 @@ final class MonitorQueue {
   /** Schedules a monitor after its interval. */
   void schedule(LocalResource service, int index, MonitorDefinition monitor, Moment now) {
     queue.add(
-        new Due(now.nanos() + monitor.interval().toNanos(), service.id, index, service.activation));
+        new Due(
+            now.nanos() + monitor.interval().toNanos(), service.id, index, service.activation()));
   }
 
   /** Makes all waiting monitors of these resources due now. */

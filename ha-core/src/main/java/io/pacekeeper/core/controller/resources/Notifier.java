@@ -36,15 +36,15 @@ final class Notifier {
 
     Receiver(LocalResource service) {
       this.service = service;
-      this.token = service.token;
+      this.token = service.token();
     }
 
     boolean isGone() {
-      return service.token != token || !service.isPossiblyActive();
+      return service.token() != token || !service.isPossiblyActive();
     }
 
     boolean listens() {
-      return service.phase == Phase.STARTED && !service.isToStop() && !service.isStopping();
+      return service.phase() == Phase.STARTED && !service.isToStop() && !service.isStopping();
     }
   }
 
@@ -62,7 +62,7 @@ final class Notifier {
     for (CloneView view : views) {
       for (Peer peer : view.active()) {
         LocalResource service = table.services.get(peer.name());
-        if (peer.node().equals(table.node) && service != null && service.token == peer.token()) {
+        if (peer.node().equals(table.node) && service != null && service.token() == peer.token()) {
           receivers.computeIfAbsent(service.id, id -> new Receiver(service)).newest = view;
         }
       }
@@ -97,14 +97,14 @@ final class Notifier {
     }
     Notification next = receiver.queue.peek();
     if (next != null
-        && service.run == null
+        && service.run() == null
         && given.mayBegin()
         && table.hasRoomFor(Operation.MONITOR)) {
       table.run(
           service,
           new Callback.Notify(next),
           timeout,
-          OperationStarter.right(service, given, service.promoted),
+          OperationStarter.right(service, given, service.isPromoted()),
           "notification",
           now);
     }

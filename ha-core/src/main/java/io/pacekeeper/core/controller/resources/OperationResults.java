@@ -5,11 +5,11 @@ import io.pacekeeper.api.MonitorDefinition;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.OperationDefinition;
-import io.pacekeeper.api.Score;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.resources.LocalResource.Return;
 import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
 import io.pacekeeper.core.controller.state.PromotionPolicies;
 import io.pacekeeper.core.document.Failure;
@@ -51,28 +51,26 @@ final class OperationResults {
   /** An operation has returned, or was refused. */
   void returned(Input.OperationReturned result, boolean refused, Moment now, Conditions given) {
     LocalResource service = table.returned(result.id());
-    LocalResource.Run run = service == null ? null : service.run;
+    LocalResource.Run run = service == null ? null : service.run();
     if (service == null || run == null) {
       return;
     }
     boolean wasActive = service.isPossiblyActive();
-    boolean overdue = service.overdue;
-    boolean interrupted = service.stopBlockedSince != null && !overdue;
-    service.run = null;
-    service.stopBlockedSince = null;
+    Return how = service.returned();
+    boolean overdue = how == Return.OVERDUE;
+    boolean interrupted = how == Return.INTERRUPTED;
     FailureReason failure = overdue ? new FailureReason("timed out", true) : failureOf(result);
-    service.overdue = false;
     table.busy.put(service.id, service);
-    if (service.phase == Phase.BLOCKED) {
+    if (service.phase() == Phase.BLOCKED) {
       // The stop has already counted as failed; only an administrator can say what state it is in.
       return;
     }
-    Failure before = service.failure;
+    Failure before = service.failures.last();
     switch (run.operation()) {
       case START -> {
         if (failure != null && interrupted) {
           // The start was interrupted for a stop, so this is not a failure.
-          service.phase = Phase.FAILED;
+          service.becomeFailed();
           table.changed();
         } else {
           started(service, run, failure, refused, now, given);
@@ -118,8 +116,8 @@ final class OperationResults {
       }
     }
     // A probe that could not tell says nothing against this node.
-    if (!Objects.equals(before, service.failure) && service.failedProbe == null) {
-      failures.escalate(service, result.agent().recovery());
+    if (!Objects.equals(before, service.failures.last()) && service.probes.failed() == null) {
+      service.failures.escalate(result.agent().recovery());
     }
     table.count(service, wasActive);
   }
@@ -137,12 +135,12 @@ final class OperationResults {
       Moment now,
       Conditions given) {
     table.changed();
-    service.forgetFormerScore();
+    service.promotion.forgetFormerScore();
     if (refused) {
-      service.stopped();
+      service.startRefused();
     } else if (failure != null && run.callback() != null) {
       // The state may be at fault, so the node gets another try without it.
-      service.phase = Phase.FAILED;
+      service.becomeFailed();
       failures.failed(
           service,
           Operation.START,
@@ -151,17 +149,16 @@ final class OperationResults {
           now,
           given.withStartsThatMayFail());
     } else if (failure != null) {
-      service.phase = Phase.FAILED;
+      service.becomeFailed();
       OnFail onFail = given.definition(service).start().onFail();
       failures.failed(service, Operation.START, onFail, failure, now, given);
     } else {
-      service.phase = Phase.STARTED;
-      service.since = now.wall();
-      failures.started(service);
+      service.becomeStarted(now.wall());
       table.runs.started(service, now.wall());
       table.scheduleMonitors(service, given.definition(service), now);
       table.out.publish(
-          new ClusterEvent.ResourceStarted(table.node, service.id, service.token, took(run, now)));
+          new ClusterEvent.ResourceStarted(
+              table.node, service.id, service.token(), took(run, now)));
       failIfSaid(service, now, given);
     }
   }
@@ -177,9 +174,8 @@ final class OperationResults {
       return;
     }
     table.changed();
-    service.stopped();
+    service.becomeStopped(now.wall());
     table.runs.stopped(service, now.wall());
-    service.lockedSince = service.stopLocks ? now.wall() : null;
     manualOperations.ended(service, Operation.STOP, null, now.nanos() - run.begunNanos());
     table.out.publish(new ClusterEvent.ResourceStopped(table.node, service.id, took(run, now)));
   }
@@ -193,16 +189,16 @@ final class OperationResults {
       Conditions given) {
     table.changed();
     if (refused) {
-      service.promoted = false;
+      service.promotion.end();
     } else if (failure != null) {
-      service.phase = Phase.FAILED;
+      service.becomeFailed();
       OnFail onFail = PromotionPolicies.of(given.definition(service)).promote().onFail();
       failures.failed(service, Operation.PROMOTE, onFail, failure, now, given);
     } else {
       table.scheduleMonitors(service, given.definition(service), now);
       table.out.publish(
           new ClusterEvent.ResourcePromoted(
-              table.node, service.id, service.promotionToken, took(run, now)));
+              table.node, service.id, service.promotion.token(), took(run, now)));
       failIfSaid(service, now, given);
     }
   }
@@ -219,30 +215,17 @@ final class OperationResults {
       Conditions given) {
     table.changed();
     if (failure == null) {
-      service.promoted = false;
-      service.demoteDone = service.demoteUsed;
-      service.demoteReason = null;
-      if (isMendedByDemotion(service)) {
-        service.phase = Phase.STARTED;
-      }
-      if (service.phase == Phase.STARTED) {
+      service.becomeDemoted();
+      if (service.phase() == Phase.STARTED) {
         table.scheduleMonitors(service, given.definition(service), now);
       }
       table.out.publish(new ClusterEvent.ResourceDemoted(table.node, service.id, took(run, now)));
       return;
     }
     OperationDefinition demote = PromotionPolicies.of(given.definition(service)).demote();
-    service.phase = Phase.FAILED;
+    service.becomeFailed();
     failures.failed(service, Operation.DEMOTE, demote.onFail(), failure, now, given);
-    if (service.demoteReason != null && service.stopReason == null) {
-      service.stopReason = service.demoteReason;
-    }
-  }
-
-  /** Returns whether the resource failed in a way that a demotion repairs. */
-  private static boolean isMendedByDemotion(LocalResource service) {
-    Failure failure = service.failure;
-    return service.phase == Phase.FAILED && failure != null && failure.isMendedByDemotion();
+    service.orders.demotionFailed();
   }
 
   private static Duration took(LocalResource.Run run, Moment now) {
@@ -255,7 +238,7 @@ final class OperationResults {
       @Nullable FailureReason failure,
       Moment now,
       Conditions given) {
-    if (service.phase != Phase.STARTED) {
+    if (service.phase() != Phase.STARTED) {
       return;
     }
     List<MonitorDefinition> defined = given.definition(service).monitors();
@@ -266,7 +249,7 @@ final class OperationResults {
     if (failure != null && !service.isToEnd()) {
       monitorFailed(service, monitor, failure, now, given);
     }
-    if (service.phase == Phase.STARTED) {
+    if (service.phase() == Phase.STARTED) {
       table.monitors.schedule(service, run.monitor(), monitor, now);
     }
   }
@@ -279,7 +262,7 @@ final class OperationResults {
       Moment now,
       Conditions given) {
     if (monitor.onFail() != OnFail.IGNORE) {
-      service.phase = Phase.FAILED;
+      service.becomeFailed();
     }
     if (monitor.onFail() != OnFail.IGNORE && monitor.onFail() != OnFail.DEMOTE) {
       table.runs.ended(service, now.wall());
@@ -291,20 +274,21 @@ final class OperationResults {
   void serviceFailed(LocalResource service, String reason, Moment now, Conditions given) {
     boolean changing = service.isChanging();
     if (changing && !service.isStopping() && !service.isDemoting()) {
-      service.failedEarly = reason;
-    } else if (service.phase == Phase.STARTED && !service.isStopping()) {
+      service.failEarly(reason);
+    } else if (service.phase() == Phase.STARTED && !service.isStopping()) {
       fail(service, reason, now, given);
     }
   }
 
   private void failIfSaid(LocalResource service, Moment now, Conditions given) {
-    if (service.failedEarly != null) {
-      fail(service, service.failedEarly, now, given);
+    String reason = service.failedEarly();
+    if (reason != null) {
+      fail(service, reason, now, given);
     }
   }
 
   private void fail(LocalResource service, String reason, Moment now, Conditions given) {
-    service.phase = Phase.FAILED;
+    service.becomeFailed();
     if (releases.has(service)) {
       // It was given up and has ended: it has to be stopped, but nothing went wrong.
       table.runs.ended(service, now.wall());
@@ -312,7 +296,7 @@ final class OperationResults {
       return;
     }
     boolean demotes =
-        service.promoted
+        service.isPromoted()
             && given.definition(service).monitors().stream()
                 .anyMatch(monitor -> monitor.isFor(true) && monitor.onFail() == OnFail.DEMOTE);
     if (!demotes) {
@@ -326,14 +310,9 @@ final class OperationResults {
   void stopFailed(LocalResource service, FailureReason reason, Moment now, Conditions given) {
     OnFail onFail = given.definition(service).stop().onFail();
     failures.failed(service, Operation.STOP, onFail, reason, now, given);
-    service.phase = Phase.BLOCKED;
+    service.becomeBlocked();
     table.runs.ended(service, now.wall());
-    service.stopHasFailed = true;
     manualOperations.ended(service, Operation.STOP, reason.text(), 0);
-    service.failcount = Score.INFINITY;
-    service.drop();
-    service.stopReason = null;
-    service.demoteReason = null;
     if (onFail == OnFail.FENCE) {
       String why = "the stop of " + service.id + " failed: " + reason.text();
       table.out.publish(new ClusterEvent.Halting(table.node, why));

@@ -33,7 +33,7 @@ public final class PublishedValues {
         (id, values) -> {
           LocalResource service = services.get(id);
           values.keySet().removeIf(token -> !isHeld(service, token));
-          if (service != null && service.phase == Phase.STARTED && !service.isToStop()) {
+          if (service != null && service.phase() == Phase.STARTED && !service.isToStop()) {
             Published published = published(service, definitions.apply(service.resource), values);
             if (!published.values().isEmpty()) {
               shown.put(id, published);
@@ -45,9 +45,7 @@ public final class PublishedValues {
   }
 
   private static boolean isHeld(@Nullable LocalResource service, long token) {
-    return service != null
-        && service.isPossiblyActive()
-        && (service.token == token || (service.promoted && service.promotionToken == token));
+    return service != null && service.isPossiblyActive() && service.holds(token);
   }
 
   private static Published published(

@@ -31,7 +31,7 @@ final class ReleasedResources {
   /** Returns whether the current activation of a resource was released. */
   boolean has(LocalResource service) {
     Release release = releases.get(service.id);
-    return release != null && release.token() == service.token;
+    return release != null && release.token() == service.token();
   }
 
   /** Returns the tokens of the released activations, for the report. */
@@ -59,7 +59,8 @@ final class ReleasedResources {
   private static boolean isBack(@Nullable LocalResource service, Release release) {
     // An instance that was promoted and is started again is not promoted yet.
     return service != null
-        && (service.promotionToken == 0 ? service.token : service.promotionToken) > release.token();
+        && (service.promotion.token() == 0 ? service.token() : service.promotion.token())
+            > release.token();
   }
 
   long wakeAtNanos() {

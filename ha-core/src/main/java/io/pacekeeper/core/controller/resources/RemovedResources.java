@@ -68,7 +68,7 @@ public final class RemovedResources {
     if (table.services.remove(service.id, service) && !service.isForgettable()) {
       table.changed();
     }
-    service.failure = null; // So that the counter of failures lets go of it, too.
+    service.failures.forget(); // So that the counter of failures lets go of it, too.
     return true;
   }
 }

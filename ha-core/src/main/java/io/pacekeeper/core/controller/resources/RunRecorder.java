@@ -62,27 +62,23 @@ public final class RunRecorder {
   /** A start has succeeded. */
   void started(LocalResource service, Instant now) {
     ended(service, now);
-    service.runsSince = now;
+    service.unlogged.begin(now);
   }
 
   /** A stop begins, or the resource has failed. */
   void ended(LocalResource service, Instant now) {
-    Instant since = service.runsSince;
+    Instant since = service.unlogged.end(now);
     if (since != null) {
-      service.runsSince = null;
-      service.unsureSince = now;
       add(new Run(service.id, since, now, now));
     }
   }
 
   /** A stop has succeeded. If an earlier one has failed, the resource may have run until now. */
   void stopped(LocalResource service, Instant now) {
-    Instant unsure = service.unsureSince;
-    if (service.stopHasFailed && unsure != null) {
+    Instant unsure = service.unlogged.stopped();
+    if (unsure != null) {
       add(Run.possible(service.id, unsure, now));
     }
-    service.stopHasFailed = false;
-    service.unsureSince = null;
   }
 
   /** A probe shows that the resource may have run on this host, and nobody knows since when. */
@@ -104,13 +100,15 @@ public final class RunRecorder {
     for (LocalResource service : services) {
       boolean affected =
           service.isPossiblyActive()
-              && service.stopReason == null
-              && service.phase != Phase.BLOCKED
-              && (service.phase != Phase.STOPPED || service.isStarting());
+              && service.orders.stopReason() == null
+              && service.phase() != Phase.BLOCKED
+              && (service.phase() != Phase.STOPPED || service.isStarting());
       End end = affected ? ends.apply(service) : End.NONE;
       if (end == End.STOPPED) {
         stopped.add(service.id);
-      } else if (end == End.DEMOTED && service.promoted && service.demoteReason == null) {
+      } else if (end == End.DEMOTED
+          && service.isPromoted()
+          && service.orders.demoteReason() == null) {
         demoted.add(service.id);
       }
     }

@@ -1,0 +1,78 @@
+package io.pacekeeper.core.controller.resources;
+
+import org.jspecify.annotations.Nullable;
+
+/** The role of one instance on this node, and how much it wants to be promoted. */
+final class Promotion {
+  /**
+   * Whether the resource is or may be promoted: from the start of a promotion until a demotion or
+   * stop has succeeded. A stopped resource is never promoted.
+   */
+  private boolean promoted;
+
+  /** The token of the last promotion, or 0. It outlasts the role, but then permits nothing. */
+  private long token;
+
+  /** The promotion score that the service has set since its start, or null. */
+  private @Nullable Integer score;
+
+  /**
+   * Whether the score is from before an ordered restart. It counts until the start has ended, so
+   * that the DC does not promote another instance meanwhile.
+   */
+  private boolean scoreIsFormer;
+
+  boolean isPromoted() {
+    return promoted;
+  }
+
+  long token() {
+    return token;
+  }
+
+  @Nullable Integer score() {
+    return score;
+  }
+
+  /** A promotion begins. */
+  void begin(long orderedToken) {
+    promoted = true;
+    token = orderedToken;
+  }
+
+  /** A demotion has succeeded, or the promotion was refused before it ran. */
+  void end() {
+    promoted = false;
+  }
+
+  /** A probe has found the resource active. */
+  void found(boolean mayBePromoted, long foundToken) {
+    promoted = mayBePromoted;
+    token = mayBePromoted ? foundToken : 0;
+  }
+
+  /** The resource has stopped. It keeps its score only if a start is ordered. */
+  void stopped(boolean restarts) {
+    promoted = false;
+    scoreIsFormer = restarts;
+    if (!restarts) {
+      score = null;
+    }
+  }
+
+  /** The service has set its score. Returns whether that changes the report. */
+  boolean scored(int next) {
+    boolean news = !Integer.valueOf(next).equals(score);
+    scoreIsFormer = false;
+    score = next;
+    return news;
+  }
+
+  /** The start has ended, or will not take place. */
+  void forgetFormerScore() {
+    if (scoreIsFormer) {
+      scoreIsFormer = false;
+      score = null;
+    }
+  }
+}
