@@ -337,7 +337,7 @@ public final class Controller {
 
   private void advance(Moment now) {
     NodeLifecycle.Phase before = lifecycle.phase();
-    services.external().follow(self, documents, profile);
+    services.follow(self, documents, profile);
     agentDevices.advance();
     keeper.advance(now);
     staleReports.advance(now);

@@ -159,16 +159,10 @@ public final class ExternalResources {
 
   private void update(
       LocalResource service, ResourceDefinition definition, Moment now, Conditions given) {
-    ResourceDefinition before = service.probes.definition();
-    if (before == null && service.isPossiblyActive()) {
+    if (!service.probes.isExternal() && service.isPossiblyActive()) {
       return; // Java code with the same id has to stop first.
     }
     service.probes.watch(definition);
-    if (before != null
-        && service.phase() == Phase.STARTED
-        && !before.monitors().equals(definition.monitors())) {
-      table.scheduleMonitors(service, definition, now);
-    }
     if (service.phase() != Phase.STOPPED) {
       proven(service); // An order from before a probe may have started it.
     }
@@ -342,7 +336,7 @@ public final class ExternalResources {
           service, Operation.MONITOR, OnFail.RESTART, failure.plus(IN_PROBE), now, given);
     } else if (service.phase() == Phase.STARTED) {
       table.runs.started(service, now.wall());
-      table.scheduleMonitors(service, definition, now);
+      table.monitors.restart(service, now, given);
       table.out.publish(
           new ClusterEvent.Warned(
               table.node,

@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.resources;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.resources.ResourceMonitors.Check;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.PromotionState;
@@ -15,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one resource or instance on this node: its phase and the operation that is running.
- * Its orders, failures, role and probes have a class each. All of them change only through their
- * transitions.
+ * Its orders, failures, role, probes and monitors have a class each. All of them change only
+ * through their transitions.
  *
  * <p>The resource counts as active unless it is STOPPED and no operation runs.
  */
@@ -24,20 +25,16 @@ public final class LocalResource {
   /**
    * An operation that has not returned.
    *
-   * @param monitor the index of the monitor, {@link #BY_HAND} for one that was asked for, -1 for
-   *     every other operation
+   * @param check the recurring monitor, or null for every other operation
    * @param callback what is called in place of the usual method, or null
    */
   record Run(
       long id,
       Operation operation,
-      int monitor,
+      @Nullable Check check,
       long begunNanos,
       long deadlineNanos,
       @Nullable Callback callback) {}
-
-  /** The index of a monitor that an administrator asked for. */
-  static final int BY_HAND = -2;
 
   /** The token of what was found running. Every ordered token is larger. */
   private static final long FOUND = 1;
@@ -61,6 +58,7 @@ public final class LocalResource {
   final ResourceOrders orders = new ResourceOrders(promotion);
   final FailureHistory failures = new FailureHistory();
   final ProbeState probes = new ProbeState();
+  final ResourceMonitors monitors = new ResourceMonitors();
   final UnloggedRun unlogged = new UnloggedRun();
 
   // phase     what may be running              next phase
@@ -102,11 +100,6 @@ public final class LocalResource {
   /** The failure that the service reported during its start or promotion, until the next run. */
   private @Nullable String failedEarly;
 
-  /**
-   * Counts starts, promotions and demotions. A monitor of an earlier activation or role is not run.
-   */
-  private int activation;
-
   public LocalResource(String id) {
     this.id = id;
     this.resource = InstanceName.resource(id);
@@ -138,10 +131,6 @@ public final class LocalResource {
 
   @Nullable String failedEarly() {
     return failedEarly;
-  }
-
-  int activation() {
-    return activation;
   }
 
   /** Returns whether the resource is or may be promoted. */
@@ -350,11 +339,6 @@ public final class LocalResource {
     interruptedNanos = null;
     overdue = false;
     return how;
-  }
-
-  /** The monitors that were scheduled until now are not run any more. */
-  void restartMonitors() {
-    activation++;
   }
 
   // Transitions of the phase.

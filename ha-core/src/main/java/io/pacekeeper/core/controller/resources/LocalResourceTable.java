@@ -7,6 +7,7 @@ import io.pacekeeper.core.controller.AgentCall;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.resources.ResourceMonitors.Check;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.OrderedAction.After;
@@ -133,7 +134,7 @@ final class LocalResourceTable {
   void run(
       LocalResource service,
       Operation operation,
-      int monitor,
+      @Nullable Check check,
       Duration timeout,
       Effect.Right right,
       String reason,
@@ -147,8 +148,8 @@ final class LocalResourceTable {
             right,
             reason,
             null,
-            external(service, monitor, timeout)),
-        monitor,
+            external(service, check, timeout)),
+        check,
         timeout,
         now);
   }
@@ -173,8 +174,8 @@ final class LocalResourceTable {
             right,
             reason,
             callback,
-            external(service, -1, timeout)),
-        -1,
+            external(service, null, timeout)),
+        null,
         timeout,
         now);
   }
@@ -182,19 +183,14 @@ final class LocalResourceTable {
   private void run(
       LocalResource service,
       Effect.RunOperation effect,
-      int monitor,
+      @Nullable Check check,
       Duration timeout,
       Moment now) {
     long id = effect.id();
     Operation operation = effect.operation();
     service.begin(
         new LocalResource.Run(
-            id,
-            operation,
-            monitor,
-            now.nanos(),
-            now.nanos() + timeout.toNanos(),
-            effect.callback()),
+            id, operation, check, now.nanos(), now.nanos() + timeout.toNanos(), effect.callback()),
         now);
     if (operation == Operation.STOP) {
       runs.ended(service, now.wall());
@@ -204,13 +200,13 @@ final class LocalResourceTable {
     out.add(effect);
   }
 
-  private @Nullable AgentCall external(LocalResource service, int monitor, Duration timeout) {
+  private @Nullable AgentCall external(
+      LocalResource service, @Nullable Check check, Duration timeout) {
     ResourceDefinition definition = service.probes.definition();
     if (definition == null) {
       return null;
     }
-    boolean recurs = monitor >= 0 && monitor < definition.monitors().size();
-    Duration interval = recurs ? definition.monitors().get(monitor).interval() : Duration.ZERO;
+    Duration interval = check == null ? Duration.ZERO : check.definition().interval();
     return new AgentCall(definition, timeout, interval, stopRank(service), members);
   }
 
@@ -248,16 +244,6 @@ final class LocalResourceTable {
     LocalResource service = running.get(id);
     if (service != null) {
       service.neverReturns();
-    }
-  }
-
-  /** Schedules the monitors of an active resource for its current role. */
-  void scheduleMonitors(LocalResource service, ResourceDefinition definition, Moment now) {
-    service.restartMonitors();
-    for (int i = 0; i < definition.monitors().size(); i++) {
-      if (definition.monitors().get(i).isFor(service.isPromoted())) {
-        monitors.schedule(service, i, definition.monitors().get(i), now);
-      }
     }
   }
 

@@ -3,10 +3,14 @@ package io.pacekeeper.core.controller.resources;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.TimingOptions;
 import io.pacekeeper.core.controller.resources.ResourceOrders.Withdrawn;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.MemberDocument.Published;
@@ -80,6 +84,11 @@ public final class LocalResources {
   private final ManualOperations manualOperations = new ManualOperations(this);
   private OrderNumber consumed = OrderNumber.NONE;
 
+  // What the definitions in force follow from, so that a step at rest looks at no resource.
+  private @Nullable EffectiveResources effective;
+  private long declarations;
+  private boolean redefined;
+
   /**
    * Creates the resources of a node.
    *
@@ -116,6 +125,22 @@ public final class LocalResources {
   /** Takes in the resources that were reserved for this node when it left. */
   public void keep(SortedMap<String, ResourceState> locked) {
     locked.forEach((id, state) -> table.service(id).inheritLock(state));
+  }
+
+  /** Takes in the definitions in force. Call this in each step, before {@link #advance}. */
+  @SuppressWarnings("ReferenceEquality") // Comparing all definitions would take too long.
+  public void follow(NodeIdentity self, ClusterDocuments documents, NodeProfile profile) {
+    if (documents.effective() != effective || profile.declarations() != declarations) {
+      effective = documents.effective();
+      declarations = profile.declarations();
+      definitionsChanged();
+    }
+    external.follow(self, documents, profile);
+  }
+
+  /** Any definition may have changed. The next {@link #advance} compares them. */
+  void definitionsChanged() {
+    redefined = true;
   }
 
   /** Returns the resources that external agents run. */
@@ -426,6 +451,10 @@ public final class LocalResources {
 
   /** Starts operations that are ordered or due, and interrupts those that take too long. */
   public void advance(Moment now, Conditions given) {
+    if (redefined) {
+      redefined = false;
+      table.monitors.follow(table.services.values(), now, given);
+    }
     failures.advance(now, given);
     if (releases.advance(table.services, now)) {
       table.changed();

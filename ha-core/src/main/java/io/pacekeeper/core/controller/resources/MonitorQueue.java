@@ -2,45 +2,85 @@ package io.pacekeeper.core.controller.resources;
 
 import io.pacekeeper.api.MonitorDefinition;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
+import io.pacekeeper.core.controller.resources.ResourceMonitors.Recurring;
+import io.pacekeeper.core.document.ResourceState.Phase;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** The recurring monitors that are due, soonest first. A monitor that is running has no entry. */
 final class MonitorQueue {
-  /**
-   * The next run of a monitor.
-   *
-   * @param monitor its index among those of the resource
-   * @param activation which activation of the resource it is for
-   */
-  record Due(long atNanos, String resource, int monitor, int activation) {}
+  /** The next run of a monitor. Its position is a copy, because the order must not change. */
+  record Due(long atNanos, LocalResource service, Recurring monitor, int position) {
+    /**
+     * Returns whether the resource still works, and has this monitor in its activation and role.
+     */
+    boolean isWanted() {
+      return service.phase() == Phase.STARTED && service.monitors.has(monitor);
+    }
+  }
 
   private final PriorityQueue<Due> queue =
       new PriorityQueue<>(
           Comparator.comparingLong(Due::atNanos)
-              .thenComparing(Due::resource)
-              .thenComparingInt(Due::monitor));
+              .thenComparing(due -> due.service().id)
+              .thenComparingInt(Due::position));
 
-  /** Schedules a monitor after its interval. */
-  void schedule(LocalResource service, int index, MonitorDefinition monitor, Moment now) {
-    queue.add(
-        new Due(
-            now.nanos() + monitor.interval().toNanos(), service.id, index, service.activation()));
+  /** Schedules the monitors of a resource that has started or changed its role. */
+  void restart(LocalResource service, Moment now, Conditions given) {
+    List<MonitorDefinition> defined = given.definition(service).monitors();
+    for (Recurring monitor : service.monitors.restart(defined, service.isPromoted(), now)) {
+      schedule(service, monitor, now);
+    }
+  }
+
+  /**
+   * Makes the schedule follow the definitions in force. A monitor that stays keeps its time. A new
+   * one is due an interval after the resource was last checked or got its role. So frequent changes
+   * cannot put checks off, and a service that has just started still has a whole interval.
+   */
+  void follow(Collection<LocalResource> services, Moment now, Conditions given) {
+    boolean changed = false;
+    for (LocalResource service : services) {
+      if (service.phase() != Phase.STARTED) {
+        continue;
+      }
+      List<MonitorDefinition> defined = given.definition(service).monitors();
+      if (!service.monitors.follows(defined)) {
+        changed = true;
+        long unchecked = now.nanos() - service.monitors.checkedNanos();
+        for (Recurring monitor : service.monitors.follow(defined)) {
+          add(service, monitor, now.nanos() + Math.max(0, monitor.intervalNanos() - unchecked));
+        }
+      }
+    }
+    if (changed) {
+      queue.removeIf(due -> !due.service().monitors.has(due.monitor()));
+    }
+  }
+
+  /** Schedules a monitor after its interval, unless the resource no longer has it. */
+  void schedule(LocalResource service, Recurring monitor, Moment now) {
+    if (service.monitors.has(monitor)) {
+      add(service, monitor, now.nanos() + monitor.intervalNanos());
+    }
+  }
+
+  private void add(LocalResource service, Recurring monitor, long atNanos) {
+    queue.add(new Due(atNanos, service, monitor, monitor.position()));
   }
 
   /** Makes all waiting monitors of these resources due now. */
   void runNow(Set<String> resources, Moment now) {
-    Set<Due> hastened = new TreeSet<>(queue.comparator());
-    for (Due due : queue) {
-      if (resources.contains(due.resource()) && now.nanos() - due.atNanos() < 0) {
-        hastened.add(due);
-      }
-    }
-    queue.removeAll(hastened);
-    hastened.forEach(
-        due -> queue.add(new Due(now.nanos(), due.resource(), due.monitor(), due.activation())));
+    Predicate<Due> waits =
+        due -> resources.contains(due.service().id) && now.nanos() - due.atNanos() < 0;
+    List<Due> hastened = queue.stream().filter(waits).toList();
+    queue.removeIf(waits);
+    hastened.forEach(due -> add(due.service(), due.monitor(), now.nanos()));
   }
 
   boolean isEmpty() {

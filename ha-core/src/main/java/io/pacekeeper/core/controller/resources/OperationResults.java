@@ -11,11 +11,11 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.LocalResource.Return;
 import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
+import io.pacekeeper.core.controller.resources.ResourceMonitors.Check;
 import io.pacekeeper.core.controller.state.PromotionPolicies;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +87,7 @@ final class OperationResults {
       }
       case DEMOTE -> demoted(service, run, refused ? NOT_STARTED : failure, now, given);
       case MONITOR -> {
+        Check check = run.check();
         if (run.callback() instanceof Callback.Probe probe) {
           if (!refused) {
             external.probed(
@@ -103,7 +104,8 @@ final class OperationResults {
           if (!refused) {
             notifier.told(service, interrupted || failure == null ? null : failure.text());
           }
-        } else if (run.monitor() == LocalResource.BY_HAND) {
+        } else if (check == null) {
+          // An administrator asked for it.
           String problem = failure == null ? null : failure.text();
           String outcome =
               refused ? "it was not started, because the lease is about to end" : problem;
@@ -111,7 +113,7 @@ final class OperationResults {
               service, Operation.MONITOR, outcome, now.nanos() - run.begunNanos());
         } else {
           // The timeout was counted when it happened.
-          monitored(service, run, refused || overdue ? null : failure, now, given);
+          monitored(service, check, refused || overdue ? null : failure, now, given);
         }
       }
     }
@@ -155,7 +157,7 @@ final class OperationResults {
     } else {
       service.becomeStarted(now.wall());
       table.runs.started(service, now.wall());
-      table.scheduleMonitors(service, given.definition(service), now);
+      table.monitors.restart(service, now, given);
       table.out.publish(
           new ClusterEvent.ResourceStarted(
               table.node, service.id, service.token(), took(run, now)));
@@ -195,7 +197,7 @@ final class OperationResults {
       OnFail onFail = PromotionPolicies.of(given.definition(service)).promote().onFail();
       failures.failed(service, Operation.PROMOTE, onFail, failure, now, given);
     } else {
-      table.scheduleMonitors(service, given.definition(service), now);
+      table.monitors.restart(service, now, given);
       table.out.publish(
           new ClusterEvent.ResourcePromoted(
               table.node, service.id, service.promotion.token(), took(run, now)));
@@ -217,7 +219,7 @@ final class OperationResults {
     if (failure == null) {
       service.becomeDemoted();
       if (service.phase() == Phase.STARTED) {
-        table.scheduleMonitors(service, given.definition(service), now);
+        table.monitors.restart(service, now, given);
       }
       table.out.publish(new ClusterEvent.ResourceDemoted(table.node, service.id, took(run, now)));
       return;
@@ -234,23 +236,19 @@ final class OperationResults {
 
   private void monitored(
       LocalResource service,
-      LocalResource.Run run,
+      Check check,
       @Nullable FailureReason failure,
       Moment now,
       Conditions given) {
     if (service.phase() != Phase.STARTED) {
       return;
     }
-    List<MonitorDefinition> defined = given.definition(service).monitors();
-    if (run.monitor() >= defined.size()) {
-      return;
-    }
-    MonitorDefinition monitor = defined.get(run.monitor());
+    service.monitors.checked(now);
     if (failure != null && !service.isToEnd()) {
-      monitorFailed(service, monitor, failure, now, given);
+      monitorFailed(service, check.definition(), failure, now, given);
     }
     if (service.phase() == Phase.STARTED) {
-      table.monitors.schedule(service, run.monitor(), monitor, now);
+      table.monitors.schedule(service, check.monitor(), now);
     }
   }
 

@@ -9,6 +9,7 @@ import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
+import io.pacekeeper.core.controller.resources.ResourceMonitors.Check;
 import io.pacekeeper.core.controller.state.PromotionPolicies;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.ResourceState.Phase;
@@ -96,12 +97,9 @@ final class OperationStarter {
 
   private void monitorIsLate(
       LocalResource service, LocalResource.Run run, Moment now, Conditions given) {
-    List<MonitorDefinition> defined = given.definition(service).monitors();
-    if (run.monitor() >= 0
-        && service.phase() == Phase.STARTED
-        && !service.isToEnd()
-        && run.monitor() < defined.size()) {
-      MonitorDefinition monitor = defined.get(run.monitor());
+    Check check = run.check();
+    if (check != null && service.phase() == Phase.STARTED && !service.isToEnd()) {
+      MonitorDefinition monitor = check.definition();
       results.monitorFailed(service, monitor, FailureReason.timeout(monitor.timeout()), now, given);
     }
   }
@@ -141,7 +139,7 @@ final class OperationStarter {
     service.orders.beginDemotion();
     table.out.add(new Effect.RevokeActivation(service.id, service.promotion.token()));
     Duration timeout = PromotionPolicies.of(given.definition(service)).demote().timeout();
-    table.run(service, Operation.DEMOTE, -1, timeout, right(service, given, true), reason, now);
+    table.run(service, Operation.DEMOTE, null, timeout, right(service, given, true), reason, now);
   }
 
   private static String reason(
@@ -200,7 +198,7 @@ final class OperationStarter {
     table.run(
         service,
         Operation.STOP,
-        -1,
+        null,
         given.definition(service).stop().timeout(),
         right(service, given, false),
         reason,
@@ -240,7 +238,13 @@ final class OperationStarter {
     String state = ordered.state();
     if (state == null || migration == null) {
       table.run(
-          service, Operation.START, -1, definition.start().timeout(), right, ordered.reason(), now);
+          service,
+          Operation.START,
+          null,
+          definition.start().timeout(),
+          right,
+          ordered.reason(),
+          now);
     } else {
       table.run(
           service,
@@ -277,7 +281,7 @@ final class OperationStarter {
     table.run(
         service,
         Operation.PROMOTE,
-        -1,
+        null,
         timeout,
         right(service, given, true),
         ordered.reason(),
@@ -290,24 +294,22 @@ final class OperationStarter {
         return;
       }
       MonitorQueue.Due due = table.monitors.remove();
-      LocalResource service = table.service(due.resource());
-      ResourceDefinition definition = given.definition(service);
-      if (service.phase() != Phase.STARTED
-          || service.activation() != due.activation()
-          || due.monitor() >= definition.monitors().size()) {
+      if (!due.isWanted()) {
         continue;
       }
-      MonitorDefinition monitor = definition.monitors().get(due.monitor());
+      LocalResource service = due.service();
+      ResourceDefinition definition = given.definition(service);
+      MonitorDefinition monitor = due.monitor().definition();
       boolean held = service.run() != null || service.isToEnd();
       if (held || !given.mayBegin() || given.leftAlone().apply(definition)) {
-        table.monitors.schedule(service, due.monitor(), monitor, now);
+        table.monitors.schedule(service, due.monitor(), now);
         continue;
       }
       table.busy.put(service.id, service);
       table.run(
           service,
           Operation.MONITOR,
-          due.monitor(),
+          new Check(due.monitor(), monitor),
           monitor.timeout(),
           right(service, given, service.isPromoted()),
           "recurring",
@@ -320,7 +322,7 @@ final class OperationStarter {
     table.run(
         service,
         Operation.MONITOR,
-        LocalResource.BY_HAND,
+        null,
         timeout,
         right(service, given, service.isPromoted()),
         "by hand",

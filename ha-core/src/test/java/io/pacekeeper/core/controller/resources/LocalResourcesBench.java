@@ -39,6 +39,10 @@ public final class LocalResourcesBench {
   final Set<String> leftAlone = new HashSet<>();
   boolean mayBegin = true;
   boolean startFailureIsFatal = true;
+
+  /** How often a definition was looked up. */
+  int lookups;
+
   private long nanos;
 
   public LocalResourcesBench() {
@@ -115,6 +119,7 @@ public final class LocalResourcesBench {
 
   void define(ResourceDefinition definition) {
     definitions.put(definition.id(), definition);
+    services.definitionsChanged();
   }
 
   List<Effect> order(int number, OrderedAction... actions) {
@@ -197,11 +202,16 @@ public final class LocalResourcesBench {
     return out.drain();
   }
 
+  private ResourceDefinition lookUp(String id) {
+    lookups++;
+    return definitions.getOrDefault(id, resource(id, OnFail.FENCE));
+  }
+
   private LocalResources.Conditions conditions() {
     return new LocalResources.Conditions(
         mayBegin,
         new FailureRules(startFailureIsFatal, false, false),
-        id -> definitions.getOrDefault(id, resource(id, OnFail.FENCE)),
+        this::lookUp,
         definition -> leftAlone.contains(definition.id()));
   }
 }
