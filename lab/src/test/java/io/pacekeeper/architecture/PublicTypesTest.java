@@ -45,8 +45,9 @@ class PublicTypesTest {
           "io.pacekeeper.testkit.ScriptedFencingDevice",
           "io.pacekeeper.zookeeper.ZooKeeperNode");
 
-  /** Shared with other modules. In a package of their own, they would make a cycle. */
-  private static final Set<String> INTERNAL_TYPES = Set.of("io.pacekeeper.api.fencing.FenceCall");
+  /** Other modules or packages need them, but applications do not. */
+  private static final Set<String> INTERNAL_TYPES =
+      Set.of("io.pacekeeper.api.fencing.FenceCall", "io.pacekeeper.core.policy.rule.Comparisons");
 
   private static final Set<String> NOT_PUBLISHED =
       Set.of("io.pacekeeper.benchmarks", "io.pacekeeper.examples", "io.pacekeeper.lab");
