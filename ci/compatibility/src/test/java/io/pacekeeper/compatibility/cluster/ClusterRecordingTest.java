@@ -182,6 +182,7 @@ class ClusterRecordingTest {
   private Process startJvm(Class<?> main, String servers, String node) throws IOException {
     return new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Xmx256m",
             "-cp",
             System.getProperty("java.class.path"),
             main.getName(),
