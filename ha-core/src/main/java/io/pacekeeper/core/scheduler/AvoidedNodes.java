@@ -1,6 +1,7 @@
 package io.pacekeeper.core.scheduler;
 
 import com.google.common.collect.Maps;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.PromotionState;
@@ -20,10 +21,17 @@ import java.util.stream.IntStream;
  * more would get a node without the avoidance.
  */
 final class AvoidedNodes {
-  /** For so many services it is asked, with one decision each, whether they need to give way. */
-  private static final int MAX_SPARED = 8;
+  /** After so many decisions the search ends with what it has. */
+  private static final int MAX_DECISIONS = 64;
 
-  private AvoidedNodes() {}
+  private final Retries avoiding;
+  private final Function<Cib, SchedulingResult> decider;
+  private int decisions;
+
+  private AvoidedNodes(Retries avoiding, Function<Cib, SchedulingResult> decider) {
+    this.avoiding = avoiding;
+    this.decider = decider;
+  }
 
   /** Decides about a cluster, without those avoidances that keep other instances from a node. */
   static Retries decide(Cib cib, Function<Cib, SchedulingResult> decider) {
@@ -34,8 +42,12 @@ final class AvoidedNodes {
     Cib unordered = withoutOpenOrders(cib);
     Retries avoiding =
         unordered.equals(cib) ? decided : new Retries(unordered, decider.apply(unordered));
-    List<List<Ban>> lifted = inTheWay(avoiding, decider);
-    return lifted.isEmpty() ? decided : without(decided, lifted, decider);
+    List<Ban> lifted = new AvoidedNodes(avoiding, decider).inTheWay();
+    if (lifted.isEmpty()) {
+      return decided;
+    }
+    Cib freed = decided.without(lifted);
+    return new Retries(freed, decider.apply(freed));
   }
 
   /**
@@ -55,42 +67,69 @@ final class AvoidedNodes {
         || state.promotion().stage() == PromotionState.Stage.UNKNOWN;
   }
 
-  /** Returns the avoidances that have to end, by resource. */
-  private static List<List<Ban>> inTheWay(
-      Retries avoiding, Function<Cib, SchedulingResult> decider) {
-    List<List<Ban>> lifted = avoiding.avoidances();
-    if (lifted.isEmpty() || !avoiding.lacksAnything()) {
+  /** Returns the avoidances that have to end. */
+  private List<Ban> inTheWay() {
+    List<List<Ban>> all = avoiding.avoidances();
+    if (all.isEmpty() || !avoiding.lacksAnything()) {
       return List.of();
     }
-    Retries best = without(avoiding, lifted, decider);
-    if (!placesAllOf(best, avoiding) || placesAllOf(avoiding, best)) {
-      return List.of();
-    }
-
-    // Each service that gives way is interrupted, and goes to a node that may still be broken.
-    for (List<Ban> ofService : lifted.stream().limit(MAX_SPARED).toList()) {
-      List<List<Ban>> others = new ArrayList<>(lifted);
-      others.remove(ofService);
-      if (!others.isEmpty() && placesAllOf(without(avoiding, others, decider), best)) {
-        lifted = others;
+    Decision free = without(List.of(), all);
+    Decision best = avoiding.decided().decision();
+    List<Ban> lifted = List.of();
+    for (int r = 0; r < resources().size() && decisions < MAX_DECISIONS; r++) {
+      int possible = free.assigned(r).size();
+      if (possible > best.assigned(r).size()) {
+        List<Ban> more = needed(r, possible, lifted, all);
+        Decision next = without(more, List.of());
+        if (isWorthIt(r, best, next)) {
+          lifted = more;
+          best = next;
+        }
       }
     }
     return lifted;
   }
 
-  private static Retries without(
-      Retries avoiding, List<List<Ban>> lifted, Function<Cib, SchedulingResult> decider) {
-    Cib cib = avoiding.without(lifted.stream().flatMap(List::stream).toList());
-    return new Retries(cib, decider.apply(cib));
+  /**
+   * Adds to the lifted avoidances those of as few services as it takes to place so many instances
+   * of a resource. Each of them is interrupted, and goes to a node that may still be broken.
+   */
+  private List<Ban> needed(int r, int instances, List<Ban> lifted, List<List<Ban>> all) {
+    List<Ban> needed = new ArrayList<>(lifted);
+    // Together with the first "enough" services, the needed ones always place them.
+    int enough = all.size();
+    while (enough > 0 && without(needed, List.of()).assigned(r).size() < instances) {
+      int tooFew = 0;
+      while (enough - tooFew > 1 && decisions < MAX_DECISIONS) {
+        int middle = (tooFew + enough) / 2;
+        if (without(needed, all.subList(0, middle)).assigned(r).size() < instances) {
+          tooFew = middle;
+        } else {
+          enough = middle;
+        }
+      }
+      int first = decisions < MAX_DECISIONS ? enough - 1 : 0;
+      all.subList(first, enough).forEach(needed::addAll);
+      enough = first;
+    }
+    return needed;
   }
 
-  /** Returns whether one decision places as many instances of each resource as the other. */
-  private static boolean placesAllOf(Retries one, Retries other) {
-    return IntStream.range(0, other.decided().decisionIndex().resources.size())
-        .allMatch(r -> placed(one, r) >= placed(other, r));
+  /** Returns whether only resources of a lower priority lose a node to this one. */
+  private boolean isWorthIt(int r, Decision before, Decision after) {
+    return IntStream.range(0, resources().size())
+        .filter(other -> after.assigned(other).size() < before.assigned(other).size())
+        .allMatch(other -> resources().get(other).priority() < resources().get(r).priority());
   }
 
-  private static int placed(Retries retries, int r) {
-    return retries.decided().decision().assigned(r).size();
+  private Decision without(List<Ban> lifted, List<List<Ban>> more) {
+    decisions++;
+    List<Ban> all = new ArrayList<>(lifted);
+    more.forEach(all::addAll);
+    return decider.apply(avoiding.without(all)).decision();
+  }
+
+  private List<ResourceDefinition> resources() {
+    return avoiding.decided().decisionIndex().resources;
   }
 }

@@ -144,7 +144,7 @@ record Retries(Cib cib, SchedulingResult decided) {
     List<Ban> lifted = new ArrayList<>();
     for (int r = 0; r < decisionIndex.resources.size(); r++) {
       for (List<Ban> bans : bans(decisionIndex, decided.history(), decided.nodes(), r)) {
-        long missing = missing(decisionIndex, decided.decision(), r, bans.get(0).name());
+        int missing = missing(decisionIndex, decided.decision(), r, bans.get(0).name());
         if (missing > 0 && bans.stream().allMatch(ban -> ban.retry().due())) {
           bans.stream()
               .filter(ban -> ban.stopped() && allowed.test(ban))
@@ -223,7 +223,7 @@ record Retries(Cib cib, SchedulingResult decided) {
   }
 
   /** Returns how many instances of this name have no node. */
-  private static long missing(DecisionIndex decisionIndex, Decision decision, int r, String name) {
+  private static int missing(DecisionIndex decisionIndex, Decision decision, int r, String name) {
     ResourceDefinition definition = decisionIndex.resources.get(r);
     ClonePolicy cloning = definition.cloning();
     if (cloning == null || cloning.globallyUnique()) {

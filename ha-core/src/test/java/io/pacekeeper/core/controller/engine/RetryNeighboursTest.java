@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the attempts to start one service mean for the healthy services around it. */
@@ -135,14 +136,38 @@ class RetryNeighboursTest {
 
   @Test
   void otherServicesGoOnAvoidingThatNode() {
-    broken.add("mailer@n1");
-    breakThePoolForTenMinutes(
-        service("mailer", it -> it.prefers("n1", 100)),
-        service("pool", it -> it.group("g", 1)),
-        service("api", it -> it.group("g", 2).avoids("n2")));
+    List<ResourceDefinition> all = new ArrayList<>();
+    for (char first = 'a'; first <= 'z'; first++) {
+      broken.add(first + "-mailer@n1");
+      all.add(service(first + "-mailer", it -> it.prefers("n1", 100)));
+    }
+    all.add(service("pool", it -> it.group("g", 1)));
+    all.add(service("api", it -> it.group("g", 2).avoids("n2")));
+    breakThePoolForTenMinutes(all.toArray(ResourceDefinition[]::new));
 
     assertThat(cluster.node("n1").active).containsOnlyKeys("pool", "api");
-    assertThat(stops).doesNotContain("mailer");
+    assertThat(stops).containsOnly("pool");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, report", "1, export"})
+  void anAvoidanceStaysIfItsEndWouldCostAServiceOfNoLowerPriority(int priority, String running) {
+    broken.add("store@n1");
+    start(
+        service("store", it -> it.prefers("n1", 100)),
+        service(
+            "export", it -> it.colocate("store", Score.INFINITY).avoids("n2").priority(priority)),
+        service("report", it -> it.colocate("store", Score.INFINITY).avoids("n1")),
+        service("pool", it -> it.group("g", 1)),
+        service("api", it -> it.group("g", 2).avoids("n2")));
+    broken.add("pool@n1");
+    Node first = cluster.node("n1");
+    first.tell(new Input.ServiceFailed("pool", first.active.get("pool"), "it broke"));
+    pass(600);
+    broken.clear();
+    pass(360);
+
+    assertThat(cluster.activeTimes()).containsOnlyKeys("store", running, "pool", "api");
   }
 
   @Test
