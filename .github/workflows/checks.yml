@@ -50,6 +50,10 @@ jobs:
           path: .thorough
           key: thorough-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: thorough-
+      - uses: gradle/actions/setup-gradle@v4
+        if: env.THOROUGH == 'true'
+        with:
+          gradle-version: current
       - name: Thorough checks
         if: env.THOROUGH == 'true'
         run: .ci/run thorough
