@@ -32,6 +32,7 @@ import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DeclaredDocument;
+import io.pacekeeper.core.document.DeclaredKinds;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
@@ -58,6 +59,7 @@ import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.RequestsDocument;
+import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.TermDocument;
@@ -66,6 +68,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -144,7 +147,9 @@ public final class SampleDocuments {
         "this node is behind",
         amounts("cpu", 8),
         new MemberDocument.LeftAlone(true, new TreeSet<>(List.of("ledger"))),
-        published());
+        published(),
+        new DeclaredKinds(
+            3, ImmutableSortedMap.of("mail", new ResourceKind(true, true, 4, false))));
   }
 
   private static SortedMap<String, MemberDocument.Published> published() {
@@ -212,7 +217,9 @@ public final class SampleDocuments {
     resources.put("mail", mail());
     SortedMap<String, ConfigDocument.Application> applications = new TreeMap<>();
     applications.put(
-        "default", new ConfigDocument.Application(3_000_000_000L, resources, devices()));
+        "default",
+        new ConfigDocument.Application(3_000_000_000L, resources, devices())
+            .withholding(Set.of(resources.firstKey())));
     SortedMap<String, SortedMap<String, String>> overrides = new TreeMap<>();
     overrides.put("mail", sorted("target-role", "Stopped"));
     SortedMap<String, Integer> nodes = new TreeMap<>();

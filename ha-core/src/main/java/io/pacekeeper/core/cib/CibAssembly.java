@@ -64,7 +64,7 @@ public final class CibAssembly {
   public static Cib assemble(
       EffectiveResources effective, Map<String, NodeFacts> nodes, Instant now) {
     ImmutableSortedMap.Builder<String, NodeState> states = ImmutableSortedMap.naturalOrder();
-    nodes.forEach((name, facts) -> states.put(name, state(name, facts, now)));
+    nodes.forEach((name, facts) -> states.put(name, state(name, facts, effective.kinds(), now)));
     return new Cib(
         effective.options(),
         effective.definitions(),
@@ -73,7 +73,7 @@ public final class CibAssembly {
         effective.tickets());
   }
 
-  private static NodeState state(String name, NodeFacts facts, Instant now) {
+  private static NodeState state(String name, NodeFacts facts, KindsInForce kinds, Instant now) {
     NodeDocument node = facts.node() == null ? NodeDocument.EMPTY : facts.node();
     MemberDocument member = facts.member();
     SortedMap<String, String> attributes = new TreeMap<>();
@@ -93,7 +93,7 @@ public final class CibAssembly {
         node.isMaintenance(now),
         facts.leaving(),
         attributes,
-        member == null ? ImmutableSortedSet.of() : member.agents(),
+        member == null ? ImmutableSortedSet.of() : kinds.runnableOn(member),
         facts.resources(),
         member == null ? null : member.obstacle(),
         capacity,

@@ -8,6 +8,7 @@ import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Changes the parts of a definition that overrides cannot, such as its agent and its group. */
@@ -34,6 +35,22 @@ public final class DefinitionChanges {
       ResourceDefinition definition, ResourceConstraints constraints) {
     EditedDefinition edited = new EditedDefinition(definition);
     edited.constraints = constraints;
+    return edited.build();
+  }
+
+  /** Returns a copy of a clone with as many instances as another, in all and on each node. */
+  public static ResourceDefinition withNumbers(ResourceDefinition definition, ClonePolicy other) {
+    ClonePolicy clone = Objects.requireNonNull(definition.cloning(), "cloning");
+    EditedDefinition edited = new EditedDefinition(definition);
+    edited.cloning =
+        new ClonePolicy(
+            other.max(),
+            other.nodeMax(),
+            other.min(),
+            clone.interleave(),
+            clone.ordered(),
+            clone.globallyUnique(),
+            clone.promotion());
     return edited.build();
   }
 

@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param nextEnd when something of this ends by itself, so that it has to be made anew; null for
  *     never
  * @param tickets the tickets that were granted at some time, by name
+ * @param kinds whose code may run each resource
  */
 public record EffectiveResources(
     ClusterOptions options,
@@ -44,7 +45,8 @@ public record EffectiveResources(
     SortedMap<String, String> circles,
     List<String> warnings,
     @Nullable Instant nextEnd,
-    SortedMap<String, TicketStatus> tickets) {
+    SortedMap<String, TicketStatus> tickets,
+    KindsInForce kinds) {
 
   public EffectiveResources {
     definitions = ImmutableSortedMap.copyOfSorted(definitions);
@@ -96,7 +98,8 @@ public record EffectiveResources(
             "config cannot be applied (%s), so all resources are left alone: undo its last change, and report this error"
                 .formatted(problem)),
         null,
-        config.tickets());
+        config.tickets(),
+        KindsInForce.of(config));
   }
 
   private static EffectiveResources assemble(
@@ -164,7 +167,8 @@ public record EffectiveResources(
         order.circles(),
         warnings,
         nextEnd,
-        config.tickets());
+        config.tickets(),
+        KindsInForce.of(config));
   }
 
   /** A node without support for clones could not carry out orders for them. */

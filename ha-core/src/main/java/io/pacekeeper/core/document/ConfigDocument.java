@@ -1,6 +1,8 @@
 package io.pacekeeper.core.document;
 
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingTopology;
@@ -70,15 +72,28 @@ public record ConfigDocument(
    * @param resources the definitions, by id
    * @param fencing the fencing devices and their topology
    * @param properties the cluster properties that it declares, by name
+   * @param withheld the resources that no node may run, such as those that have to stop before they
+   *     are dropped or get another kind. A node's own declarations have none
    */
   public record Application(
       long version,
       SortedMap<String, ResourceDefinition> resources,
       FencingDefinition fencing,
-      SortedMap<String, String> properties) {
+      SortedMap<String, String> properties,
+      Set<String> withheld) {
     public Application {
       resources = ImmutableSortedMap.copyOfSorted(resources);
       properties = ImmutableSortedMap.copyOfSorted(properties);
+      withheld = ImmutableSortedSet.copyOf(Sets.filter(withheld, resources::containsKey));
+    }
+
+    /** Creates declarations of which nothing is withheld. */
+    public Application(
+        long version,
+        SortedMap<String, ResourceDefinition> resources,
+        FencingDefinition fencing,
+        SortedMap<String, String> properties) {
+      this(version, resources, fencing, properties, Set.of());
     }
 
     /** Creates declarations without cluster properties. */
@@ -101,7 +116,12 @@ public record ConfigDocument(
     public Application without(Set<String> ids) {
       SortedMap<String, ResourceDefinition> others = new TreeMap<>(resources);
       others.keySet().removeIf(ids::contains);
-      return new Application(version, others, fencing, properties);
+      return new Application(version, others, fencing, properties, withheld);
+    }
+
+    /** Returns the same in which just these resources are withheld. */
+    public Application withholding(Set<String> ids) {
+      return new Application(version, resources, fencing, properties, ids);
     }
 
     /** Returns the fencing topologies by what they are for, in words. */

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param capacity the capacity that it declares
  * @param leftAlone what it leaves as it is, as the DC
  * @param published what the services have published that are active on it, by resource or instance
+ * @param kinds the kinds that its Java code is written for; null if its version does not say
  */
 public record MemberDocument(
     String incarnation,
@@ -49,7 +50,8 @@ public record MemberDocument(
     @Nullable String notice,
     SortedMap<String, Integer> capacity,
     LeftAlone leftAlone,
-    SortedMap<String, Published> published)
+    SortedMap<String, Published> published,
+    @Nullable DeclaredKinds kinds)
     implements Document {
 
   /**
@@ -87,6 +89,44 @@ public record MemberDocument(
     devices = ImmutableSortedMap.copyOfSorted(devices);
     capacity = ImmutableSortedMap.copyOfSorted(capacity);
     published = ImmutableSortedMap.copyOfSorted(published);
+  }
+
+  /** Makes one that says nothing of the kinds of its code. */
+  public MemberDocument(
+      String incarnation,
+      String host,
+      long pid,
+      String version,
+      Instant joined,
+      SortedSet<String> agents,
+      SortedMap<String, String> attributes,
+      @Nullable String obstacle,
+      SortedMap<String, String> devices,
+      String process,
+      int featureSet,
+      @Nullable String unguarded,
+      @Nullable String notice,
+      SortedMap<String, Integer> capacity,
+      LeftAlone leftAlone,
+      SortedMap<String, Published> published) {
+    this(
+        incarnation,
+        host,
+        pid,
+        version,
+        joined,
+        agents,
+        attributes,
+        obstacle,
+        devices,
+        process,
+        featureSet,
+        unguarded,
+        notice,
+        capacity,
+        leftAlone,
+        published,
+        null);
   }
 
   /** Makes one of a node that leaves nothing as it is. */
@@ -186,23 +226,29 @@ public record MemberDocument(
 
   /** Returns the same without what is said of fencing devices. */
   public MemberDocument withoutDevices() {
-    return with(agents, ImmutableSortedMap.of(), published);
+    return with(agents, ImmutableSortedMap.of(), published, kinds);
   }
 
   /** Returns the same with other published values. */
   public MemberDocument withPublished(SortedMap<String, Published> others) {
-    return with(agents, devices, others);
+    return with(agents, devices, others, kinds);
   }
 
   /** Returns the same with code for other resources. */
   public MemberDocument withAgents(SortedSet<String> others) {
-    return with(others, devices, published);
+    return with(others, devices, published, kinds);
+  }
+
+  /** Returns the same with other kinds of its code. */
+  public MemberDocument withKinds(DeclaredKinds others) {
+    return with(agents, devices, published, others);
   }
 
   private MemberDocument with(
       SortedSet<String> otherAgents,
       SortedMap<String, String> otherDevices,
-      SortedMap<String, Published> others) {
+      SortedMap<String, Published> others,
+      @Nullable DeclaredKinds otherKinds) {
     return new MemberDocument(
         incarnation,
         host,
@@ -219,6 +265,7 @@ public record MemberDocument(
         notice,
         capacity,
         leftAlone,
-        others);
+        others,
+        otherKinds);
   }
 }

@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * The resources that are not active because no node has their code.
  *
  * @param removed those that no node declares any more, so that they are not wanted
- * @param withoutCode those that are wanted
+ * @param withoutCode those with an external agent that are wanted
  */
 record IdleResources(Set<String> removed, Set<String> withoutCode) {
   static IdleResources of(Cib cib, ConfigDocument config, DocumentSet documents) {
@@ -32,7 +32,11 @@ record IdleResources(Set<String> removed, Set<String> withoutCode) {
     if (cib.nodes().values().stream().allMatch(IdleResources::isOnline)) {
       for (String id : inactive(cib)) {
         if (!hasCode(cib, id)) {
-          (isDeclared(id, cib, config, documents) ? withoutCode : removed).add(id);
+          if (!isDeclared(id, cib, config, documents)) {
+            removed.add(id);
+          } else if (isExternal(id, cib)) {
+            withoutCode.add(id);
+          }
         }
       }
     }
@@ -45,11 +49,15 @@ record IdleResources(Set<String> removed, Set<String> withoutCode) {
     if (config.administered().resources().containsKey(id)) {
       return true;
     }
-    ResourceDefinition definition = cib.resources().get(id);
-    boolean external = definition != null && definition.agent() != null;
+    boolean external = isExternal(id, cib);
     return cib.nodes().keySet().stream()
         .map(node -> documents.get(DocumentKey.declared(node), DeclaredDocument.class))
         .anyMatch(one -> one == null ? external : one.declarations().resources().containsKey(id));
+  }
+
+  private static boolean isExternal(String id, Cib cib) {
+    ResourceDefinition definition = cib.resources().get(id);
+    return definition != null && definition.agent() != null;
   }
 
   /** Returns the resources that are enabled, and active nowhere. */

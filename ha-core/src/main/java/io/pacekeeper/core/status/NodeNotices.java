@@ -1,21 +1,24 @@
 package io.pacekeeper.core.status;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
-import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.status.Warning.Kind;
-import io.pacekeeper.core.cib.Agreement;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.MemberDocument.LeftAlone;
+import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.protocol.FeatureSet;
+import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.release.Differences;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Makes warnings of what nodes declare, and of what members say about that and their decisions. */
@@ -25,8 +28,6 @@ final class NodeNotices {
 
   /** Nodes of one release share one document, which has to be looked at only once. */
   private final IdentityHashMap<DeclaredDocument, Kind> kinds = new IdentityHashMap<>();
-
-  private @Nullable Agreement agreement;
 
   NodeNotices(DocumentSet documents, ConfigDocument config) {
     this.documents = documents;
@@ -42,6 +43,33 @@ final class NodeNotices {
     }
     if (config.featureSet() >= FeatureSet.UNATTENDED) {
       addAbsent(warnings);
+    }
+    addWithheld(warnings);
+  }
+
+  /** Names what a release waits for. That can take long, as in maintenance. */
+  private void addWithheld(Warnings warnings) {
+    Set<String> withheld = new HashSet<>();
+    config.applications().values().forEach(one -> withheld.addAll(one.withheld()));
+    if (withheld.isEmpty()) {
+      return;
+    }
+    for (DocumentKey key : documents.keys(DocumentKey.Kind.REPORT)) {
+      ReportDocument report = documents.get(key, ReportDocument.class);
+      if (report != null && !documents.isGone(key.node())) {
+        Set<String> active = new TreeSet<>();
+        Maps.filterValues(report.resources(), state -> state.phase().isPossiblyActive())
+            .keySet()
+            .forEach(name -> active.add(InstanceName.resource(name)));
+        active.retainAll(withheld);
+        if (!active.isEmpty()) {
+          warnings.add(
+              Kind.ROLLOUT,
+              key.node(),
+              "a release removes or changes the kind of %s, and waits for the stop on %s: if that does not come, see pk resource explain"
+                  .formatted(String.join(", ", active), key.node()));
+        }
+      }
     }
   }
 
@@ -62,7 +90,7 @@ final class NodeNotices {
       }
       String effect =
           declared == null
-              ? "its declarations are unknown, so the cluster changes and drops none"
+              ? "its declarations are unknown, so the cluster drops no service"
               : "the cluster keeps what it has declared, though no running node declares the same";
       warnings.add(
           Kind.MEMBERSHIP,
@@ -94,32 +122,6 @@ final class NodeNotices {
 
   /** Returns whether only nodes with another release keep declarations from being in force. */
   private boolean isRollout(DeclaredDocument declared) {
-    Application ours = declared.declarations();
-    Application agreed = agreement().applications().get(declared.application());
-    if (agreed == null || ours.version() != agreed.version()) {
-      return agreed != null && ours.version() < agreed.version();
-    }
-    for (ResourceDefinition one : ours.resources().values()) {
-      ResourceDefinition inForce = agreed.resources().get(one.id());
-      if ((inForce != null && Agreement.renumbers(inForce, one))
-          || Agreement.rival(config, declared.application(), one) != null) {
-        return false;
-      }
-    }
-    return !contains(agreed.resources(), ours.resources())
-        || !contains(agreed.fencing().devices(), ours.fencing().devices())
-        || !contains(agreed.topologies(), ours.topologies())
-        || !contains(agreed.properties(), ours.properties());
-  }
-
-  private static <T> boolean contains(Map<String, T> all, Map<String, T> some) {
-    return all.entrySet().containsAll(some.entrySet());
-  }
-
-  private Agreement agreement() {
-    if (agreement == null) {
-      agreement = Agreement.of(config, documents.declarations());
-    }
-    return agreement;
+    return new Differences(config, declared).endWithRollout(documents.declarations());
   }
 }

@@ -21,6 +21,7 @@ import io.pacekeeper.core.document.FencingOptions;
 import io.pacekeeper.core.document.NoQuorumPolicy;
 import io.pacekeeper.core.document.TransitionOptions;
 import io.pacekeeper.core.protocol.FeatureSet;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -196,7 +197,8 @@ final class ConfigFormat {
     out.number("version", application.version())
         .objects("resources", older, ConfigFormat::resource)
         .objectUnlessEmpty("fencing", FencingFormats.definition(application.fencing()))
-        .texts("properties", application.properties());
+        .texts("properties", application.properties())
+        .textArray("withheld", application.withheld());
     if (!newer.isEmpty()) {
       out.objects(NEWER_RESOURCES, newer, ConfigFormat::resource);
     }
@@ -215,7 +217,8 @@ final class ConfigFormat {
         version,
         resources,
         FencingFormats.definition(fields.objectOrNull("fencing")),
-        fields.texts("properties"));
+        fields.texts("properties"),
+        Set.copyOf(fields.textArray("withheld")));
   }
 
   private static void resource(JsonWriter out, ResourceDefinition resource) {

@@ -2,12 +2,14 @@ package io.pacekeeper.store.json;
 
 import io.pacekeeper.api.Role;
 import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.core.document.DeclaredKinds;
 import io.pacekeeper.core.document.ElectedDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.MemberDocument.LeftAlone;
 import io.pacekeeper.core.document.MemberDocument.Published;
 import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.List;
@@ -75,6 +77,34 @@ final class NodeFormats {
     if (!member.published().isEmpty()) {
       out.objects("published", member.published(), NodeFormats::published);
     }
+    DeclaredKinds kinds = member.kinds();
+    if (kinds != null) {
+      out.object(
+          "kinds",
+          JsonWriter.empty()
+              .number("version", kinds.version())
+              .objects("clones", kinds.clones(), NodeFormats::cloneKind));
+    }
+  }
+
+  private static void cloneKind(JsonWriter out, ResourceKind kind) {
+    out.flag("promotable", kind.promotable(), false)
+        .number("numbers", kind.numbers(), ResourceKind.UNNUMBERED);
+  }
+
+  private static ResourceKind cloneKind(JsonReader fields) {
+    return new ResourceKind(
+        true,
+        fields.flag("promotable", false),
+        fields.integer("numbers", ResourceKind.UNNUMBERED),
+        false);
+  }
+
+  private static @Nullable DeclaredKinds kinds(@Nullable JsonReader fields) {
+    return fields == null
+        ? null
+        : new DeclaredKinds(
+            fields.number("version"), fields.objects("clones", (id, kind) -> cloneKind(kind)));
   }
 
   private static void published(JsonWriter out, Published published) {
@@ -121,7 +151,8 @@ final class NodeFormats {
         fields.textOrNull("notice"),
         fields.integers("capacity"),
         leftAlone(fields.objectOrNull("leftAlone")),
-        fields.objects("published", (service, published) -> published(published)));
+        fields.objects("published", (service, published) -> published(published)),
+        kinds(fields.objectOrNull("kinds")));
   }
 
   static void write(JsonWriter out, LeaseDocument lease) {

@@ -82,7 +82,8 @@ public final class SavedInputFormat {
                 of.version(),
                 Maps.transformValues(of.resources(), SavedInputFormat::withoutParameters),
                 FencingDefinition.NONE,
-                of.properties()));
+                of.properties(),
+                of.withheld()));
     return config.withApplications(applications);
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ClonePolicy;
-import io.pacekeeper.api.MultipleActive;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import java.time.Duration;
@@ -21,7 +20,6 @@ class ClusterPolicyTest {
   private static final Duration REST = Duration.ofSeconds(30);
 
   private final List<String> calls = new CopyOnWriteArrayList<>();
-  private volatile int version = 1;
 
   private final class Recorder implements ResourceAgent {
     private String name = "";
@@ -131,41 +129,6 @@ class ClusterPolicyTest {
                 line.contains(
                     "the utilization of mail has no effect: set the cluster property placement-strategy"))
         .hasSize(1);
-  }
-
-  @Test
-  void whatIsActiveTwiceIsRestartedOnceByDefault(TestCluster cluster) {
-    unclone(cluster, MultipleActive.STOP_START);
-    assertThat(cluster.activeOn("mail")).hasSize(1);
-  }
-
-  @Test
-  void stopOnlyKeepsItStopped(TestCluster cluster) {
-    unclone(cluster, MultipleActive.STOP_ONLY);
-    assertThat(cluster.activeOn("mail")).isEmpty();
-    assertThat(cluster.node("node1").status().toText()).contains("multiple-active is stop-only");
-  }
-
-  @Test
-  void blockLeavesItAlone(TestCluster cluster) {
-    unclone(cluster, MultipleActive.BLOCK);
-    assertThat(cluster.activeOn("mail")).contains("node1", "node2");
-    assertThat(warnings(cluster)).contains("mail is active on node1, node2");
-  }
-
-  /** Deploys a version in which a running clone may run only once. */
-  private void unclone(TestCluster cluster, MultipleActive response) {
-    cluster.start(
-        node -> {
-          Resource.Builder mail = service("mail").multipleActive(response);
-          node.application("shop", version)
-              .resource((version == 1 ? mail.cloned(clone -> {}) : mail).build());
-        });
-    cluster.advance(REST);
-    version = 2;
-    cluster.node("node3").leave();
-    cluster.restart("node3");
-    cluster.advance(REST);
   }
 
   private static String warnings(TestCluster cluster) {

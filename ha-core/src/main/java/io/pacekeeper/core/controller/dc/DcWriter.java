@@ -29,6 +29,7 @@ final class DcWriter {
   private final Runnable changed;
   private boolean underWay;
   private boolean uncertain;
+  private boolean configRefused;
   private @Nullable String lastProblem;
 
   /** The last write of this DC's election record that it knows the consequences of. */
@@ -60,6 +61,13 @@ final class DcWriter {
 
   boolean isUnderWay() {
     return underWay;
+  }
+
+  /** Returns whether the store has refused a change of the configuration since the last call. */
+  boolean takeConfigRefused() {
+    boolean refused = configRefused;
+    configRefused = false;
+    return refused;
   }
 
   /**
@@ -159,6 +167,7 @@ final class DcWriter {
             if (written != null) {
               return; // Perhaps for its sake: the next goes without it, and at once.
             }
+            configRefused |= steps.stream().anyMatch(step -> step.key().equals(DocumentKey.CONFIG));
           }
           reads.reread();
         });

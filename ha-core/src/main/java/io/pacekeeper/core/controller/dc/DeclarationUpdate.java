@@ -1,172 +1,159 @@
 package io.pacekeeper.core.controller.dc;
 
+import com.google.common.base.Equivalence;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
-import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.core.cib.Agreement;
 import io.pacekeeper.core.cib.DeclaredProperties;
-import io.pacekeeper.core.cib.Overrides;
+import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.roster.AbandonedReleases;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
+import io.pacekeeper.core.document.DeclaredKinds;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.node.Documents;
 import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.release.Declaration;
+import io.pacekeeper.core.release.Declaration.Presence;
+import io.pacekeeper.core.release.InForce;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Puts in force what all nodes {@linkplain Agreement agree} on, and drops the resources that none
- * declares any more once they are stopped everywhere.
- */
+/** Writes what is to be {@linkplain InForce in force}, and keeps the times that this depends on. */
 final class DeclarationUpdate {
-  /**
-   * How long an undeclared resource stays as it is if others depend on it, or other hosts run its
-   * agent. A node that has just been restarted may be about to add it again.
-   */
+  /** How long a node may take to restart, and to declare its services again. */
   private static final long GRACE = Duration.ofSeconds(30).toNanos();
 
   private final NodeIdentity self;
   private final Documents documents;
-  private final AbandonedReleases abandoned = new AbandonedReleases();
 
-  /** The transactions that wrote the documents from which the agreement was made. */
-  private List<Long> basis = List.of();
-
-  private @Nullable Agreement agreement;
-  private boolean inForce;
+  /** When each node that is down counts as lost. */
+  private final Map<String, Long> absenceEnds = new HashMap<>();
 
   /** When the grace of each undeclared resource ends. */
   private final Map<String, Long> graceEnds = new HashMap<>();
 
+  /** What was read when nothing was left to do. */
+  private List<Seen> settled = List.of();
+
+  /** What was read for the last steps. */
+  private List<Seen> proposed = List.of();
+
   private long wakeAtNanos = Long.MAX_VALUE;
+
+  /** A version of a document, and the state of its node. */
+  private record Seen(long modified, Presence presence, boolean mayBeActive) {}
 
   DeclarationUpdate(NodeIdentity self, Documents documents) {
     this.self = self;
     this.documents = documents;
   }
 
-  /** Returns the steps that change the configuration; none if it is as it should be. */
-  @SuppressWarnings("JdkObsolete") // The configuration takes a SortedMap.
-  List<Transaction.Step> steps(SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
+  /**
+   * Returns the steps that change the configuration; none if it is as it should be.
+   *
+   * @param refused whether the store has refused the last steps, so that they are not sent again
+   */
+  List<Transaction.Step> steps(
+      SortedMap<String, NodeTracker.Entry> nodes, boolean refused, Moment now) {
     wakeAtNanos = Long.MAX_VALUE;
+    settled = refused ? proposed : settled;
     Stored stored = documents.get(DocumentKey.CONFIG);
     ConfigDocument config = stored == null ? null : stored.as(ConfigDocument.class);
     if (stored == null || config == null || config.featureSet() < FeatureSet.UNATTENDED) {
       return List.of();
     }
-    SortedMap<String, Application> lowered = abandoned.advance(documents, config, now);
-    wakeAtNanos = abandoned.wakeAtNanos();
-    if (!lowered.isEmpty()) {
-      String what =
-          "runs the services of an older version of %s again, because all newer nodes are down"
-              .formatted(String.join(", ", lowered.keySet()));
-      config.applications().forEach(lowered::putIfAbsent);
-      return List.of(write(stored, config, lowered, what, now));
-    }
-    List<Stored> declared = declarations(nodes);
-    if (declared == null) {
-      return List.of();
-    }
-    Agreement agreed = agreement(stored, config, declared, now);
-    if (inForce && agreed.undeclared().isEmpty()) {
-      return List.of();
-    }
-    SortedMap<String, Application> next = new TreeMap<>(agreed.applications());
-    Set<String> kept = possiblyActive(nodes);
-    Set<String> waiting = Maps.filterValues(graceEnds, end -> now.nanos() - end < 0).keySet();
-    if (!waiting.isEmpty()) {
-      kept.addAll(Sets.intersection(waiting, agreed.needed()));
-    }
-    for (long end : Maps.filterKeys(graceEnds, waiting::contains).values()) {
-      wakeAtNanos = WakeTimes.earlier(wakeAtNanos, end);
-    }
-    agreed
-        .undeclared()
-        .forEach(
-            (name, ids) ->
-                next.computeIfPresent(
-                    name,
-                    (same, application) ->
-                        stopping(application, Sets.difference(ids, waiting))
-                            .without(Sets.difference(ids, kept))));
-    if (next.equals(config.applications())) {
-      return List.of();
-    }
     List<Transaction.Step> steps = new ArrayList<>();
-    declared.forEach(one -> steps.add(new Transaction.Check(one.key(), one.version())));
-    steps.add(write(stored, config, next, describe(config, next), now));
+    List<Declaration> declarations = new ArrayList<>();
+    List<Seen> seen = new ArrayList<>(List.of(new Seen(stored.modified(), Presence.UP, true)));
+    absenceEnds.keySet().retainAll(nodes.keySet());
+    nodes.forEach(
+        (node, entry) -> {
+          if (!entry.reading().ended() || documents.has(DocumentKey.report(node))) {
+            Stored declared = documents.get(DocumentKey.declared(node));
+            Declaration one = declaration(node, entry, declared, now);
+            declarations.add(one);
+            seen.add(
+                new Seen(
+                    declared == null ? 0 : declared.modified(), one.presence(), one.mayBeActive()));
+            if (declared != null) {
+              steps.add(new Transaction.Check(declared.key(), declared.version()));
+            }
+          }
+        });
+    if (seen.equals(settled)) {
+      return List.of();
+    }
+    Set<String> overdue = Maps.filterValues(graceEnds, end -> now.nanos() - end >= 0).keySet();
+    InForce next = InForce.of(config, distinct(declarations), possiblyActive(nodes), overdue);
+    graceEnds.keySet().retainAll(next.undeclared());
+    next.undeclared().forEach(id -> isOver(graceEnds, id, now));
+    if (next.applications().equals(config.applications())) {
+      settled = next.waits() ? List.of() : seen;
+      return List.of();
+    }
+    proposed = seen;
+    String what = describe(config, next.applications());
+    ChangeNote note = new ChangeNote(self.node(), "the DC", now.wall(), self.node(), what);
+    ConfigDocument changed = DeclaredProperties.apply(config, next.applications()).with(note);
+    steps.add(new Transaction.Set(DocumentKey.CONFIG, stored.version(), changed));
     return steps;
   }
 
-  private Transaction.Step write(
-      Stored stored,
-      ConfigDocument config,
-      SortedMap<String, Application> next,
-      String what,
-      Moment now) {
-    ChangeNote note = new ChangeNote(self.node(), "the DC", now.wall(), self.node(), what);
-    return new Transaction.Set(
-        DocumentKey.CONFIG, stored.version(), DeclaredProperties.apply(config, next).with(note));
+  private Declaration declaration(
+      String node, NodeTracker.Entry entry, @Nullable Stored stored, Moment now) {
+    DeclaredDocument declared = stored == null ? null : stored.as(DeclaredDocument.class);
+    Membership membership = entry.facts().membership();
+    if (entry.reading().ended()) {
+      Presence presence = isOver(absenceEnds, node, now) ? Presence.LOST : Presence.AWAY;
+      return new Declaration(declared, presence, membership != Membership.OFFLINE);
+    }
+    absenceEnds.remove(node);
+    MemberDocument member = entry.facts().member();
+    DeclaredKinds kinds = member == null ? null : member.kinds();
+    // A JVM that has just joined finds the declarations of the former one there.
+    boolean outdated =
+        declared != null && kinds != null && kinds.version() != declared.declarations().version();
+    return new Declaration(
+        declared, member == null || outdated ? Presence.AWAY : Presence.UP, true);
   }
 
-  /** Returns what each node that has ever joined declares, or null if that is unknown for one. */
-  private @Nullable List<Stored> declarations(SortedMap<String, NodeTracker.Entry> nodes) {
-    List<Stored> declared = new ArrayList<>();
-    for (Map.Entry<String, NodeTracker.Entry> node : nodes.entrySet()) {
-      if (!node.getValue().reading().ended() || documents.has(DocumentKey.report(node.getKey()))) {
-        Stored stored = documents.get(DocumentKey.declared(node.getKey()));
-        if (stored == null || stored.document() == null) {
-          return null;
-        }
-        declared.add(stored);
-      }
+  /** Returns whether a grace is over. It begins with the first call. */
+  private boolean isOver(Map<String, Long> ends, String name, Moment now) {
+    long end = ends.computeIfAbsent(name, any -> now.nanos() + GRACE);
+    if (now.nanos() - end >= 0) {
+      return true;
     }
-    return declared;
+    wakeAtNanos = WakeTimes.earlier(wakeAtNanos, end);
+    return false;
   }
 
-  private Agreement agreement(
-      Stored stored, ConfigDocument config, List<Stored> declared, Moment now) {
-    List<Long> read = new ArrayList<>(List.of(stored.modified()));
-    declared.forEach(one -> read.add(one.modified()));
-    Agreement before = agreement;
-    if (before != null && read.equals(basis)) {
-      return before;
+  /** Nodes of one release share one document, which has to be looked at only once. */
+  private static List<Declaration> distinct(List<Declaration> all) {
+    Map<List<Object>, Declaration> first = new LinkedHashMap<>();
+    for (Declaration one : all) {
+      first.putIfAbsent(
+          List.of(Equivalence.identity().wrap(one.document()), one.presence(), one.mayBeActive()),
+          one);
     }
-    // Nodes of one release share one document, which has to be looked at only once.
-    Set<DeclaredDocument> distinct = Sets.newIdentityHashSet();
-    Agreement agreed =
-        Agreement.of(
-            config,
-            declared.stream()
-                .map(one -> Objects.requireNonNull(one.as(DeclaredDocument.class)))
-                .filter(distinct::add)
-                .toList());
-    Set<String> undeclared = new HashSet<>();
-    agreed.undeclared().values().forEach(undeclared::addAll);
-    graceEnds.keySet().retainAll(undeclared);
-    undeclared.forEach(id -> graceEnds.putIfAbsent(id, now.nanos() + GRACE));
-    basis = read;
-    agreement = agreed;
-    inForce = agreed.applications().equals(config.applications());
-    return agreed;
+    return List.copyOf(first.values());
   }
 
   private static Set<String> possiblyActive(SortedMap<String, NodeTracker.Entry> nodes) {
@@ -185,30 +172,10 @@ final class DeclarationUpdate {
     return active;
   }
 
-  /** Java services stop because no node has their code, but other hosts can run an agent. */
-  private static Application stopping(Application application, Set<String> ids) {
-    SortedMap<String, ResourceDefinition> resources = new TreeMap<>(application.resources());
-    for (String id : ids) {
-      ResourceDefinition definition = Objects.requireNonNull(resources.get(id));
-      if (definition.agent() != null) {
-        resources.put(id, Overrides.apply(definition, "target-role", "Stopped"));
-      }
-    }
-    return new Application(
-        application.version(), resources, application.fencing(), application.properties());
-  }
-
   private static String describe(ConfigDocument config, SortedMap<String, Application> next) {
-    List<String> names = new ArrayList<>();
-    config
-        .applications()
-        .forEach(
-            (name, before) -> {
-              if (!before.equals(next.get(name))) {
-                names.add(name);
-              }
-            });
-    return "takes over what all nodes declare for application " + String.join(", ", names);
+    Set<String> names = new TreeSet<>(Sets.union(config.applications().keySet(), next.keySet()));
+    names.removeIf(name -> Objects.equals(config.applications().get(name), next.get(name)));
+    return "takes over what the nodes declare for application " + String.join(", ", names);
   }
 
   long wakeAtNanos() {

@@ -352,7 +352,7 @@ public final class DesignatedController {
     List<Transaction.Step> steps = new ArrayList<>(draft.fenced.withdrawals());
     steps.addAll(ExpiryCleanup.steps(documents, now.wall()));
     if (steps.isEmpty()) {
-      steps.addAll(declarations.steps(draft.nodes, now));
+      steps.addAll(declarations.steps(draft.nodes, writer.takeConfigRefused(), now));
       dueAtNanos = WakeTimes.earlier(dueAtNanos, declarations.wakeAtNanos());
     }
     if (!steps.isEmpty()) {

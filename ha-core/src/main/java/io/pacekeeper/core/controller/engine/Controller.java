@@ -105,7 +105,7 @@ public final class Controller {
             options.settings().operationThreads(),
             options.settings().timing(),
             out);
-    forbidden = new ForbiddenOperations(self, documents, out, reads, services);
+    forbidden = new ForbiddenOperations(self, documents, out, reads, profile, services);
     removed = new RemovedResources(documents, profile, services);
     keeper = new LeaseKeeper(self, documents, out, reads, lifecycle, profile, services);
     joining =

@@ -1,7 +1,9 @@
 package io.pacekeeper.core.controller.membership;
 
+import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.controller.ApplicationVersion;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.membership.Reporter.Compared;
@@ -17,15 +19,29 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.protocol.FeatureSet;
+import io.pacekeeper.core.release.Declaration;
+import io.pacekeeper.core.release.Differences;
+import io.pacekeeper.core.release.InForce;
+import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Stores what this node declares, and {@linkplain MergedDeclarations merges} it into config. */
+/**
+ * Stores what this node declares, and says what of it is not in force. The DC puts declarations
+ * {@linkplain InForce in force}. A node does so itself only where no DC can.
+ */
 final class Declarer {
+  /** How long the DC may take to put declarations in force before this node warns. */
+  private static final long PATIENCE = Duration.ofSeconds(1).toNanos();
+
   private final NodeIdentity self;
   private final ClusterDocuments documents;
   private final Outbox out;
@@ -44,7 +60,14 @@ final class Declarer {
   /** The version of the declarations that the store has refused; -1 for none. */
   private long refused = -1;
 
+  /** The configuration with which the declarations were compared. */
+  private @Nullable Compared checked;
+
+  /** What is wrong with the declarations, or null. */
+  private @Nullable String notice;
+
   private @Nullable String lastNotice;
+  private long tellAtNanos = Long.MAX_VALUE;
 
   Declarer(
       NodeIdentity self,
@@ -69,14 +92,46 @@ final class Declarer {
     }
     Stored read = documents.get(DocumentKey.CONFIG);
     ConfigDocument config = read == null ? null : read.as(ConfigDocument.class);
-    // First, because the DC would undo a change of config that no node's document backs.
+    // First, because a DC would undo a change of config that no node's document backs.
     if (config != null && config.featureSet() >= FeatureSet.UNATTENDED) {
       store();
     }
     // An unreadable configuration is not changed.
-    if (!underWay && (read == null || config != null)) {
+    if (!underWay && (read == null || (config != null && !dcDecides(config)))) {
       merge(read, config, now);
     }
+    if (read != null && config != null && !compared(read).equals(checked)) {
+      checked = compared(read);
+      notice = new Differences(config, declared()).notice();
+      boolean waits = notice != null && tellAtNanos == Long.MAX_VALUE;
+      tellAtNanos = waits ? now.nanos() + PATIENCE : tellAtNanos;
+      tell(now);
+    }
+  }
+
+  /** An older DC expects nodes to add their declarations, and an older cluster stores none. */
+  private boolean dcDecides(ConfigDocument config) {
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
+    MemberDocument dc =
+        term == null ? null : documents.get(DocumentKey.member(term.node()), MemberDocument.class);
+    return config.featureSet() >= FeatureSet.UNATTENDED && (dc == null || dc.kinds() != null);
+  }
+
+  /** Shows and logs the notice, once it is due. */
+  void tell(Moment now) {
+    if (notice != null && (tellAtNanos == Long.MAX_VALUE || now.nanos() - tellAtNanos < 0)) {
+      return;
+    }
+    tellAtNanos = Long.MAX_VALUE;
+    notices.setNotice(notice);
+    if (notice != null && !notice.equals(lastNotice)) {
+      lastNotice = notice;
+      out.publish(new ClusterEvent.Warned(self.node(), notice, Warning.Kind.CONFIGURATION));
+    }
+  }
+
+  long wakeAtNanos() {
+    return tellAtNanos;
   }
 
   private void store() {
@@ -113,29 +168,37 @@ final class Declarer {
     if (compared.equals(merged)) {
       return;
     }
-    MergedDeclarations declarations =
-        MergedDeclarations.of(
-            config == null ? empty() : config,
-            declared(),
-            new ChangeNote(self.node(), "join of " + self.node(), now.wall()));
-    String notice = declarations.notice();
-    notices.setNotice(notice);
-    if (notice != null && !notice.equals(lastNotice)) {
-      lastNotice = notice;
-      out.publish(new ClusterEvent.Warned(self.node(), notice, Warning.Kind.CONFIGURATION));
-    }
-    ConfigDocument next = declarations.config();
-    if (next == null && read != null) {
+    ConfigDocument before = config == null ? empty() : config;
+    SortedMap<String, Application> applications = withOwn(before);
+    boolean same = applications.equals(before.applications());
+    if (same && read != null) {
       merged = compared;
       return;
     }
     if (vanished) {
       warn("the configuration was missing: it is created again from the declarations of this node");
     }
-    write(
-        Transaction.write(DocumentKey.CONFIG, read, next == null ? empty() : next),
-        answer -> {},
-        () -> merged = compared);
+    ChangeNote note = new ChangeNote(self.node(), "join of " + self.node(), now.wall());
+    ConfigDocument next = same ? before : DeclaredProperties.apply(before, applications).with(note);
+    write(Transaction.write(DocumentKey.CONFIG, read, next), answer -> {}, () -> merged = compared);
+  }
+
+  /**
+   * Returns what is to be in force, as far as this node can tell. It knows neither what the others
+   * declare nor what is active, so it changes no kind. An older DC knows nothing of withholding.
+   */
+  private SortedMap<String, Application> withOwn(ConfigDocument config) {
+    return released(
+        InForce.of(
+                config.withApplications(released(config.applications())),
+                List.of(Declaration.ofRunning(null), Declaration.ofRunning(declared())),
+                profile.declared().keySet(),
+                Set.of())
+            .applications());
+  }
+
+  private static SortedMap<String, Application> released(SortedMap<String, Application> all) {
+    return Maps.transformValues(all, application -> application.withholding(Set.of()));
   }
 
   /**

@@ -1,8 +1,6 @@
 package io.pacekeeper.core.controller.membership;
 
 import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.ImmutableSortedSet;
-import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.Requires;
@@ -38,7 +36,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -415,12 +412,6 @@ public final class Joining {
     out.publish(new ClusterEvent.Warned(self.node(), warning, Warning.Kind.CONFIGURATION));
   }
 
-  /** Returns the resources that this node has Java code for. The report names the others. */
-  SortedSet<String> code() {
-    return ImmutableSortedSet.copyOf(
-        Maps.filterValues(profile.declared(), one -> one.agent() == null).keySet());
-  }
-
   /** Returns the member document of this incarnation. */
   MemberDocument member(Moment now) {
 
@@ -430,7 +421,7 @@ public final class Joining {
         self.options.pid(),
         self.options.version(),
         now.wall(),
-        code(),
+        profile.code(),
         profile.attributes().all(),
         profile.obstacle(),
         profile.devices(),
@@ -440,7 +431,8 @@ public final class Joining {
         notices.notice(),
         self.options.settings().capacity(),
         notices.leftAlone(),
-        ImmutableSortedMap.of());
+        ImmutableSortedMap.of(),
+        profile.kinds());
   }
 
   /** Returns the steps that show that this JVM waits, if it will have to wait after it has left. */

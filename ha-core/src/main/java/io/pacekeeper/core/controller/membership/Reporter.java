@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -89,6 +90,9 @@ public final class Reporter {
   /** The member document that lists the declared resources. */
   private @Nullable Compared named;
 
+  /** The declared services that it leaves out. */
+  private Set<String> unnamed = Set.of();
+
   private @Nullable ReportDocument written;
   private @Nullable String lastRefusal;
 
@@ -119,6 +123,7 @@ public final class Reporter {
   public void advance(Moment now) {
     noticeChanges(now);
     burst.advance(profile.declarations(), now);
+    declarer.tell(now);
     if (!lifecycle.takesPart()
         || !reads.isConnected()
         || !reads.hasRead()
@@ -330,8 +335,10 @@ public final class Reporter {
 
   private boolean names(Stored stored, MemberDocument shown) {
     Compared compared = new Compared(stored.modified(), profile.declarations());
-    if (!compared.equals(named) && shown.agents().equals(joining.code())) {
-      named = compared;
+    if (!compared.equals(named) || !profile.misfits().equals(unnamed)) {
+      unnamed = profile.misfits();
+      boolean same = shown.agents().equals(profile.code()) && profile.kinds().equals(shown.kinds());
+      named = same ? compared : null;
     }
     return compared.equals(named);
   }
@@ -376,8 +383,9 @@ public final class Reporter {
             && reads.hasRead()
             && !lifecycle.isReleasing();
     long wake = waits ? dirtySince + wait : Long.MAX_VALUE;
+    long declaring = WakeTimes.earlier(burst.wakeAtNanos(), declarer.wakeAtNanos());
     return lifecycle.takesPart()
-        ? WakeTimes.earlier(wake, WakeTimes.earlier(showAtNanos, burst.wakeAtNanos()))
+        ? WakeTimes.earlier(wake, WakeTimes.earlier(showAtNanos, declaring))
         : wake;
   }
 }

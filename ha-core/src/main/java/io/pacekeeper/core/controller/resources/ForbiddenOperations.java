@@ -7,6 +7,7 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.document.DocumentKey;
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Drops the ordered operations that administrators have forbidden, and confirms in the report which
- * of their changes this node obeys. Commands wait for that confirmation.
+ * of their changes this node obeys. Commands wait for that confirmation. It also drops the start of
+ * code that was declared as another kind than the one in force.
  */
 public final class ForbiddenOperations {
   /** Two drops within this time mean that the DC orders what this node takes for forbidden. */
@@ -33,6 +35,7 @@ public final class ForbiddenOperations {
   private final ClusterDocuments documents;
   private final Outbox out;
   private final ReadState reads;
+  private final NodeProfile profile;
   private final LocalResourceTable table;
   private final DocumentKey settingsKey;
 
@@ -75,11 +78,13 @@ public final class ForbiddenOperations {
       ClusterDocuments documents,
       Outbox out,
       ReadState reads,
+      NodeProfile profile,
       LocalResources services) {
     this.self = self;
     this.documents = documents;
     this.out = out;
     this.reads = reads;
+    this.profile = profile;
     this.table = services.table;
     this.settingsKey = DocumentKey.node(self.node());
   }
@@ -87,7 +92,7 @@ public final class ForbiddenOperations {
   /** Drops what is forbidden. Call this before operations are started. */
   public void drop(Moment now) {
     update(now);
-    if (prohibitions.isEmpty()) {
+    if (prohibitions.isEmpty() && profile.misfits().isEmpty()) {
       return;
     }
     boolean dropped = false;
@@ -108,7 +113,8 @@ public final class ForbiddenOperations {
 
   private boolean drop(LocalResource service) {
     boolean dropped = false;
-    if (isForbidden(service, service.orders.start())) {
+    if (isForbidden(service, service.orders.start())
+        || (service.orders.start() != null && profile.misfits().contains(service.resource))) {
       service.orders.dropStart();
       dropped = true;
     }

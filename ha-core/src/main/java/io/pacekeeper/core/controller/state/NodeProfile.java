@@ -1,9 +1,16 @@
 package io.pacekeeper.core.controller.state;
 
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.KindsInForce;
 import io.pacekeeper.core.controller.ControllerOptions;
+import io.pacekeeper.core.document.DeclaredKinds;
+import io.pacekeeper.core.document.ResourceKind;
 import java.util.Collections;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -13,14 +20,23 @@ public final class NodeProfile {
   private final NodeAttributes attributes;
   private final SortedMap<String, ResourceDefinition> declared = new TreeMap<>();
   private final SortedMap<String, String> devices = new TreeMap<>();
+  private final SortedMap<String, ResourceKind> clones = new TreeMap<>();
+  private final long version;
   private long declarations;
+
+  // What the misfits were found from.
+  private @Nullable KindsInForce compared;
+  private long comparedDeclarations;
+  private Set<String> misfits = Set.of();
+
   private @Nullable String obstacle;
   private @Nullable String unguarded;
 
   public NodeProfile(ControllerOptions options, ClusterDocuments documents) {
     this.documents = documents;
     this.attributes = new NodeAttributes(options.settings().attributes());
-    options.resources().forEach(definition -> declared.put(definition.id(), definition));
+    this.version = options.settings().application().version();
+    options.resources().forEach(this::put);
     options.fencing().devices().keySet().forEach(this::addDevice);
   }
 
@@ -50,13 +66,50 @@ public final class NodeProfile {
   }
 
   public void declare(ResourceDefinition definition) {
-    declared.put(definition.id(), definition);
+    put(definition);
     declarations++;
+  }
+
+  private void put(ResourceDefinition definition) {
+    declared.put(definition.id(), definition);
+    clones.remove(definition.id());
+    if (definition.cloning() != null && definition.agent() == null) {
+      clones.put(definition.id(), ResourceKind.of(definition));
+    }
   }
 
   public void withdraw(String resource) {
     declared.remove(resource);
+    clones.remove(resource);
     declarations++;
+  }
+
+  /** Returns the kinds that this node's Java code is written for. */
+  public DeclaredKinds kinds() {
+    return new DeclaredKinds(version, clones);
+  }
+
+  /** Returns the Java services that this node must not start, because another kind is in force. */
+  @SuppressWarnings("ReferenceEquality") // Comparing all kinds would take too long.
+  public Set<String> misfits() {
+    KindsInForce inForce = documents.effective().kinds();
+    if (inForce != compared || declarations != comparedDeclarations) {
+      compared = inForce;
+      comparedDeclarations = declarations;
+      misfits = inForce.misfits(kinds(), this::hasCode);
+    }
+    return misfits;
+  }
+
+  private boolean hasCode(String id) {
+    ResourceDefinition own = declared.get(id);
+    return own != null && own.agent() == null;
+  }
+
+  /** Returns the Java services that this node can run. Its report names the other resources. */
+  public SortedSet<String> code() {
+    return ImmutableSortedSet.copyOf(
+        Sets.difference(Sets.filter(declared.keySet(), this::hasCode), misfits()));
   }
 
   /** Returns why nothing can run on this node, or null if it can. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.controller.ApplicationVersion;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.LeaseOptions;
@@ -18,6 +19,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
@@ -77,14 +79,16 @@ class AgreedDeclarationsTest {
   }
 
   @Test
-  void aNodeThatIsDownCountsWithWhatItDeclaredLast() {
+  void aNodeThatIsDownHoldsUpAChangeForHalfAMinuteAndKeepsItsServicesWanted() {
     shop.start(release(LEDGER, LEGACY), "n1", "n2");
     shop.crash("n2");
     shop.pass(10);
 
     shop.roll(release(NEW_LEDGER), "n1");
-    shop.pass(40);
+    shop.pass(20);
     assertThat(shop.inForce()).containsExactly(LEDGER, LEGACY);
+    shop.pass(20);
+    assertThat(shop.inForce()).containsExactly(NEW_LEDGER, LEGACY);
 
     shop.start(release(NEW_LEDGER), "n2");
     assertThat(shop.inForce()).containsExactly(NEW_LEDGER);
@@ -101,7 +105,7 @@ class AgreedDeclarationsTest {
     assertThat(shop.active()).as("it may be restarting").containsExactly("ledger");
     shop.pass(12);
     assertThat(shop.active()).containsExactly("ledger", "legacy");
-    assertThat(shop.inForce()).containsExactly(NEW_LEDGER, LEGACY, SEARCH);
+    assertThat(shop.inForce()).containsExactly(LEDGER, LEGACY, SEARCH);
     assertThat(warnings())
         .contains(
             "canary is down, and the cluster keeps what it has declared, though no running node"
@@ -152,7 +156,7 @@ class AgreedDeclarationsTest {
   }
 
   @Test
-  void shardsThatADeadCanaryHasRenumberedRunWithItsNumbersButWithoutItsDependency() {
+  void shardsThatADeadCanaryHasRenumberedRunAsTheOtherNodesDeclareThem() {
     shop.start(
         release(service("shard", it -> it.cloned(c -> c.max(1).nodeMax(2).globallyUnique(true)))),
         "n1");
@@ -167,7 +171,7 @@ class AgreedDeclarationsTest {
         "canary");
     shop.crash("canary");
     shop.pass(42);
-    assertThat(shop.active()).containsExactly("shard:0", "shard:1");
+    assertThat(shop.active()).containsExactly("shard:0");
   }
 
   @Test
@@ -216,14 +220,75 @@ class AgreedDeclarationsTest {
   }
 
   @Test
-  void nothingChangesWhileTheDeclarationsOfANodeAreUnknown() {
+  void nothingIsDroppedWhileTheDeclarationsOfANodeAreUnknown() {
     shop.start(release(LEDGER, LEGACY), "n1", "n2");
     shop.crash("n2");
     shop.cluster.corrupt(DocumentKey.declared("n2"));
 
     shop.roll(release(NEW_LEDGER), "n1");
-    shop.pass(40);
-    assertThat(shop.inForce()).containsExactly(LEDGER, LEGACY);
+    shop.pass(60);
+    assertThat(shop.inForce()).containsExactly(NEW_LEDGER, LEGACY);
+  }
+
+  @Test
+  void aNewDcDoesNotBringBackALostRelease() {
+    shop.start(release(LEDGER, LEGACY), "n1", "n2");
+    shop.start(new Release("shop", 2, NEW_LEDGER), "canary");
+    shop.crash("canary");
+    shop.pass(42);
+    long version = shop.cluster.store.get(DocumentKey.CONFIG).version();
+
+    shop.roll(release(LEDGER, LEGACY), "n1", "n2");
+
+    assertThat(shop.cluster.store.get(DocumentKey.CONFIG).version()).isEqualTo(version);
+  }
+
+  @Test
+  void norDoesItsNodeWhenItReturnsWithTheOlderVersion() {
+    shop.start(release(LEDGER, LEGACY), "n1");
+    shop.start(new Release("shop", 2, NEW_LEDGER), "canary");
+    shop.crash("canary");
+    shop.pass(42);
+    long version = shop.cluster.store.get(DocumentKey.CONFIG).version();
+
+    shop.cluster.application = new ApplicationVersion("shop", 1);
+    TinyCluster.Node back = shop.cluster.add("canary", LEDGER, LEGACY);
+    back.fate =
+        write ->
+            TinyStore.keys(write).contains(DocumentKey.declared("canary"))
+                ? Fate.REFUSED
+                : Fate.DONE;
+    back.connect();
+    shop.pass(5);
+
+    assertThat(shop.cluster.store.get(DocumentKey.CONFIG).version()).isEqualTo(version);
+  }
+
+  @Test
+  void aChangeThatTheStoreRefusesIsNotSentAgainAndAgain() {
+    shop.start(release(LEDGER), "n1");
+    TinyCluster.Node dc = shop.cluster.node("n1");
+    List<Object> refused = new ArrayList<>();
+    dc.fate =
+        write ->
+            TinyStore.keys(write).contains(DocumentKey.CONFIG) && refused.add(write)
+                ? Fate.REFUSED
+                : Fate.DONE;
+
+    dc.tell(new Input.ResourceAdded(SEARCH));
+    shop.pass(30);
+
+    assertThat(refused).hasSizeBetween(1, 2);
+    assertThat(notice("n1")).contains("search");
+  }
+
+  @Test
+  void theLastNodeOfARolloutDoesNotWarn() {
+    shop.start(release(LEDGER), "n1", "n2");
+    shop.roll(release(NEW_LEDGER), "n1", "n2");
+
+    assertThat(shop.cluster.node("n2").events)
+        .noneMatch(event -> event.describe().contains("differently"));
   }
 
   @Test
@@ -283,11 +348,11 @@ class AgreedDeclarationsTest {
   }
 
   @Test
-  void anotherApplicationNeedsAHigherVersionToRenumberAClone() {
+  void anotherApplicationNeedsAnotherVersionToRenumberAClone() {
     shop.start(release(shards(2)), "n1");
 
     shop.start(new Release("billing", 1, shards(4)), "n2");
-    assertThat(shop.inForce()).containsExactly(shards(2));
+    assertThat(shop.inForce()).containsOnly(shards(2));
     assertThat(notice("n2")).contains("only a higher version");
 
     shop.roll(new Release("store", 2, shards(4)), "n1", "n2");

@@ -70,7 +70,7 @@ class LeavingTest {
     started();
     Node node = cluster.add("n3", a, ResourceDefinition.ofDefaults("b"));
     node.fate =
-        transaction -> new Write("", transaction).touches(Kind.CONFIG) ? Fate.REFUSED : Fate.DONE;
+        transaction -> new Write("", transaction).touches(Kind.DECLARED) ? Fate.REFUSED : Fate.DONE;
     node.connect();
     pass(2000);
     assertThat(node.events)

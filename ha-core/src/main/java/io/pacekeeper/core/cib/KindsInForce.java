@@ -1,0 +1,101 @@
+package io.pacekeeper.core.cib;
+
+import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.DeclaredKinds;
+import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.ResourceKind;
+import io.pacekeeper.core.protocol.FeatureSet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Says whose code may run a service: only code that was declared with the kind that is in force.
+ * The declared kind counts, so neither a group nor an administrator's {@code clone-max} makes
+ * another one.
+ *
+ * @param kinds the kind of every resource
+ * @param versions the version that has declared each resource that is not single
+ * @param withheld the resources that no node may run
+ */
+public record KindsInForce(
+    Map<String, ResourceKind> kinds, Map<String, Long> versions, Set<String> withheld) {
+
+  public static KindsInForce of(ConfigDocument config) {
+    Map<String, ResourceKind> kinds = new HashMap<>();
+    Map<String, Long> versions = new HashMap<>();
+    Set<String> withheld = new HashSet<>();
+    for (Application application : config.applications().values()) {
+      for (ResourceDefinition definition : application.resources().values()) {
+        String id = definition.id();
+        boolean single = definition.cloning() == null && definition.agent() == null;
+        ResourceKind kind = single ? ResourceKind.SINGLE : ResourceKind.of(definition);
+        if (kinds.putIfAbsent(id, kind) == null) {
+          if (!single) {
+            versions.put(id, application.version());
+          }
+          if (application.withheld().contains(id)) {
+            withheld.add(id);
+          }
+        }
+      }
+    }
+    return new KindsInForce(kinds, versions, withheld);
+  }
+
+  /** Returns the kinds that resources have once their groups are cloned as a whole. */
+  public static Map<String, ResourceKind> inGroups(Map<String, ResourceDefinition> definitions) {
+    SortedMap<String, ResourceDefinition> unified = new TreeMap<>(definitions);
+    ClonedGroups.unify(unified, FeatureSet.NEWEST, new ArrayList<>());
+    Map<String, ResourceKind> kinds = new HashMap<>();
+    unified.forEach((id, definition) -> kinds.put(id, ResourceKind.of(definition)));
+    return kinds;
+  }
+
+  /**
+   * Returns the services whose Java code on a node was declared as another kind.
+   *
+   * @param hasCode whether the node has Java code for a service
+   */
+  public Set<String> misfits(DeclaredKinds declared, Predicate<String> hasCode) {
+    Set<String> misfits = new HashSet<>();
+    for (String id : Sets.union(versions.keySet(), declared.clones().keySet())) {
+      ResourceKind inForce = kinds.get(id);
+      if (inForce != null && hasCode.test(id)) {
+        ResourceKind own = declared.kind(id);
+        // Under the same version, nodes go on with the number that is in force.
+        boolean sameVersion = Long.valueOf(declared.version()).equals(versions.get(id));
+        if (!inForce.equals(sameVersion ? own.withNumbersOf(inForce) : own)) {
+          misfits.add(id);
+        }
+      }
+    }
+    return misfits;
+  }
+
+  /** Returns the resources that a member may run. */
+  SortedSet<String> runnableOn(MemberDocument member) {
+    DeclaredKinds declared = member.kinds();
+    SortedSet<String> agents = member.agents();
+    Set<String> misfits =
+        declared == null
+            ? Set.of()
+            : misfits(
+                declared,
+                id ->
+                    agents.contains(id) && !kinds.getOrDefault(id, ResourceKind.SINGLE).external());
+    return misfits.isEmpty() && withheld.stream().noneMatch(agents::contains)
+        ? agents
+        : ImmutableSortedSet.copyOf(Sets.difference(agents, Sets.union(misfits, withheld)));
+  }
+}

@@ -1,0 +1,135 @@
+package io.pacekeeper.core.release;
+
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.DeclaredDocument;
+import io.pacekeeper.core.release.Declaration.Presence;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The releases that count, the one with the best claim first. Of each application, the highest
+ * version that runs counts. A node that is down can keep declarations in force, but brings none.
+ */
+final class Candidates {
+  /** The releases of which a node runs, or has just run. */
+  final List<Release> running = new ArrayList<>();
+
+  /** The releases of the other nodes, unless a higher version has replaced them. */
+  final List<Release> down = new ArrayList<>();
+
+  /** Those of {@link #down} on whose nodes something may still be active. */
+  final List<Release> unconfirmed = new ArrayList<>();
+
+  private final ConfigDocument config;
+  private final Selection inForce;
+  private final Map<String, Long> versions = new HashMap<>();
+
+  Candidates(ConfigDocument config, Selection inForce, Collection<Declaration> nodes) {
+    this.config = config;
+    this.inForce = inForce;
+    List<Release> unknown = new ArrayList<>();
+    for (Declaration node : nodes) {
+      DeclaredDocument document = node.document();
+      if (document != null) {
+        add(node, Numbers.asInForce(config, document));
+      } else if (node.presence() == Presence.LOST) {
+        standIns().forEach(release -> add(node, release));
+      } else {
+        unknown = standIns();
+      }
+    }
+    rank();
+    running.addAll(0, unknown);
+    running.forEach(one -> versions.merge(one.application(), one.version(), Math::max));
+    running.removeIf(one -> one.version() < version(one.application()));
+    List<Release> known = List.copyOf(down);
+    down.removeIf(one -> isReplaced(one, known));
+    unconfirmed.removeIf(one -> isReplaced(one, known));
+  }
+
+  /** Returns the version that is to be in force. */
+  long version(String application) {
+    Application before = config.applications().get(application);
+    return versions.getOrDefault(application, before == null ? 1 : before.version());
+  }
+
+  /** A node whose declarations are unknown could have anything that is in force. */
+  private List<Release> standIns() {
+    List<Release> releases = new ArrayList<>();
+    config
+        .applications()
+        .forEach(
+            (name, application) -> {
+              if (!name.equals(ConfigDocument.ADMINISTRATOR)) {
+                releases.add(new Release(name, application.without(application.withheld())));
+              }
+            });
+    return releases;
+  }
+
+  private void add(Declaration node, Release release) {
+    if (node.presence() == Presence.UP
+        || (node.presence() == Presence.AWAY && isInForce(release))) {
+      running.add(release);
+    } else {
+      down.add(release);
+      if (node.mayBeActive()) {
+        unconfirmed.add(release);
+      }
+    }
+  }
+
+  private boolean isInForce(Release release) {
+    Application own = config.applications().get(release.application());
+    return own != null
+        && own.version() == release.version()
+        && own.resources().entrySet().containsAll(release.services().entrySet())
+        && own.withheld().stream().noneMatch(release.services()::containsKey)
+        && missingProperties(release) == 0;
+  }
+
+  private boolean isReplaced(Release release, List<Release> known) {
+    String application = release.application();
+    return release.version() < version(application)
+        && (versions.containsKey(application)
+            || known.stream()
+                .anyMatch(
+                    other ->
+                        other.application().equals(application)
+                            && other.version() == version(application)));
+  }
+
+  /** What is in force stays while a node runs it. Otherwise the order of the nodes decides. */
+  private void rank() {
+    record Ranked(Release release, boolean differs, long missingProperties, int properties) {}
+    List<Release> ranked =
+        running.stream()
+            .map(
+                one ->
+                    new Ranked(
+                        one,
+                        inForce.contradicts(one),
+                        missingProperties(one),
+                        one.properties().size()))
+            .sorted(
+                Comparator.comparing(Ranked::differs)
+                    .thenComparingLong(Ranked::missingProperties)
+                    .thenComparingInt(one -> -one.properties()))
+            .map(Ranked::release)
+            .toList();
+    running.clear();
+    running.addAll(ranked);
+  }
+
+  private long missingProperties(Release release) {
+    Map<String, String> known = inForce.properties(release.application());
+    return release.properties().entrySet().stream()
+        .filter(property -> !known.entrySet().contains(property))
+        .count();
+  }
+}

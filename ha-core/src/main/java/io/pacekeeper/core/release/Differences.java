@@ -1,0 +1,120 @@
+package io.pacekeeper.core.release;
+
+import com.google.common.collect.Iterables;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.DeclaredDocument;
+import io.pacekeeper.core.protocol.FeatureSet;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** What a node declares that is not in force, and why. */
+public final class Differences {
+  private static final int MAX_NAMES = 10;
+
+  private final ConfigDocument config;
+  private final DeclaredDocument document;
+  private final Application ours;
+  private final Application inForce;
+  private final SortedSet<String> different = new TreeSet<>();
+
+  /** The services whose declaration is that of another application. */
+  private final SortedSet<String> foreign = new TreeSet<>();
+
+  public Differences(ConfigDocument config, DeclaredDocument document) {
+    this.config = config;
+    this.document = document;
+    this.ours = document.declarations();
+    this.inForce =
+        config
+            .applications()
+            .getOrDefault(document.application(), new Application(ours.version(), new TreeMap<>()));
+    compare("", inForce.resources(), ours.resources());
+    for (Application other : config.applications().values()) {
+      different.stream()
+          .filter(id -> other.resources().containsKey(id) && !inForce.resources().containsKey(id))
+          .forEach(foreign::add);
+    }
+    compare("fencing device ", inForce.fencing().devices(), ours.fencing().devices());
+    compare("fencing topology of ", inForce.topologies(), ours.topologies());
+    compare("cluster property ", inForce.properties(), ours.properties());
+  }
+
+  private <T> void compare(String kind, Map<String, T> there, Map<String, T> own) {
+    own.forEach(
+        (id, declaration) -> {
+          if (!declaration.equals(there.get(id))) {
+            different.add(kind + id);
+          }
+        });
+  }
+
+  /** Returns what the node is to be told, or null if all that it declares is in force. */
+  public @Nullable String notice() {
+    if (ours.version() < inForce.version()) {
+      return behind();
+    }
+    if (different.isEmpty()) {
+      return null;
+    }
+    if (!foreign.isEmpty() && Numbers.disputed(config, ours).isEmpty()) {
+      return "this node declares %s, and so does another application, whose declaration is used while one of its nodes runs: finish the rollout, or rename one of them"
+          .formatted(list(foreign));
+    }
+    return "this node declares %s differently from version %s of application %s in the cluster: the cluster's declaration is used%s"
+        .formatted(list(different), inForce.version(), document.application(), remedy());
+  }
+
+  private String behind() {
+    Set<String> missing = new TreeSet<>(ours.resources().keySet());
+    missing.removeIf(inForce.resources()::containsKey);
+    return "this node declares version %s of application %s, the cluster runs version %s%s: upgrade this node, or %s"
+        .formatted(
+            ours.version(),
+            document.application(),
+            inForce.version(),
+            missing.isEmpty() ? "" : ", which does not have " + list(missing),
+            config.featureSet() < FeatureSet.UNATTENDED
+                ? "give its release a higher version"
+                : "roll back the others");
+  }
+
+  private String remedy() {
+    if (config.featureSet() < FeatureSet.UNATTENDED) {
+      return "; raise the version to replace it";
+    }
+    Set<String> renumbered = Numbers.disputed(config, ours).keySet();
+    if (!renumbered.isEmpty()) {
+      return "; only a higher version changes the numbered instances of " + list(renumbered);
+    }
+    return ours.version() > inForce.version()
+        ? " until what changes its kind has stopped"
+        : " until all nodes declare the same";
+  }
+
+  /** The notice is in the member document, which has to stay small. */
+  private static String list(Set<String> names) {
+    return String.join(", ", Iterables.limit(names, MAX_NAMES))
+        + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
+  }
+
+  /** Returns whether the differences end when all nodes have this release. */
+  public boolean endWithRollout(Collection<DeclaredDocument> all) {
+    if (!foreign.isEmpty() || !Numbers.disputed(config, ours).isEmpty()) {
+      return false;
+    }
+    return different.isEmpty()
+        || !inForce.withheld().isEmpty()
+        || all.stream()
+            .anyMatch(
+                other ->
+                    other.application().equals(document.application())
+                        && !Objects.equals(other, document));
+  }
+}

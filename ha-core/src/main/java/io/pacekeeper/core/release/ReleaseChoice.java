@@ -1,0 +1,132 @@
+package io.pacekeeper.core.release;
+
+import io.pacekeeper.api.GroupMembership;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.DefinitionChanges;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.ConfigDocument.Application;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Chooses the services and properties of the applications.
+ *
+ * <ol>
+ *   <li>Each running release that contradicts no better one is taken whole.
+ *   <li>Of the other running releases, only independent services are added, and those go on that
+ *       only they have.
+ *   <li>The services that only nodes have which are down stay wanted.
+ * </ol>
+ */
+final class ReleaseChoice {
+  final Selection chosen = new Selection();
+
+  /** The chosen services that no node may run, because they are not as their code declares. */
+  final Set<String> withheld = new HashSet<>();
+
+  private final ConfigDocument config;
+  private final Selection inForce;
+  private final Candidates candidates;
+
+  /**
+   * Makes the choice.
+   *
+   * @param held what has to stay as it is, whatever the nodes declare
+   */
+  ReleaseChoice(
+      ConfigDocument config, Selection inForce, Candidates candidates, List<Release> held) {
+    this.config = config;
+    this.inForce = inForce;
+    this.candidates = candidates;
+    held.forEach(chosen::add);
+    List<Release> waiting = new ArrayList<>();
+    for (Release release : candidates.running) {
+      if (chosen.contradicts(release)) {
+        waiting.add(release);
+      } else {
+        chosen.add(release);
+      }
+    }
+    // What is in force comes first, so that two waiting releases do not take turns.
+    waiting.forEach(one -> addParts(one, service -> service.equals(inForce.service(service.id()))));
+    waiting.forEach(one -> addParts(one, service -> true));
+    waiting.forEach(this::keepProperties);
+    Map<String, Set<String>> disputed = new HashMap<>();
+    config
+        .applications()
+        .forEach((name, all) -> disputed.put(name, chosen.disputedGroups(new Release(name, all))));
+    for (Release release : candidates.down) {
+      keepServices(release, disputed.getOrDefault(release.application(), Set.of()));
+      if (release.version() == candidates.version(release.application()) && isMissed(release)) {
+        keepProperties(release);
+      }
+    }
+  }
+
+  private void addParts(Release release, Predicate<ResourceDefinition> isTaken) {
+    Set<String> disputed = chosen.disputedGroups(release);
+    for (List<ResourceDefinition> tied : release.tiedSets()) {
+      List<ResourceDefinition> own = tied.stream().filter(one -> !chosen.has(one.id())).toList();
+      boolean goesOn = own.stream().anyMatch(one -> inForce.has(one.id()) && !isIn(one, disputed));
+      if (own.stream().allMatch(isTaken)
+          && (goesOn || chosen.isIndependent(release.application(), tied))) {
+        own.forEach(service -> add(release, service, disputed));
+      }
+    }
+  }
+
+  private void keepServices(Release release, Set<String> disputed) {
+    Application before = config.applications().get(release.application());
+    if (before == null) {
+      return;
+    }
+    for (String id : release.services().keySet()) {
+      ResourceDefinition service = before.resources().get(id);
+      if (service != null && !chosen.has(id)) {
+        add(release, service, disputed);
+        if (before.withheld().contains(id)
+            || release.version() > candidates.version(release.application())) {
+          withheld.add(id);
+        }
+      }
+    }
+  }
+
+  private void add(Release release, ResourceDefinition service, Set<String> disputed) {
+    if (isIn(service, disputed)) {
+      chosen.add(release.application(), DefinitionChanges.withGroup(service, null));
+      withheld.add(service.id());
+    } else {
+      chosen.add(release.application(), service);
+    }
+  }
+
+  private static boolean isIn(ResourceDefinition service, Set<String> groups) {
+    GroupMembership group = service.group();
+    return group != null && groups.contains(group.name());
+  }
+
+  /** Returns whether no running node stands in for those of a release. */
+  private boolean isMissed(Release release) {
+    return candidates.running.stream()
+        .noneMatch(
+            one -> release.services().keySet().stream().anyMatch(one.services()::containsKey));
+  }
+
+  private void keepProperties(Release release) {
+    Map<String, String> next = chosen.properties(release.application());
+    inForce
+        .properties(release.application())
+        .forEach(
+            (name, value) -> {
+              if (release.properties().containsKey(name)) {
+                next.putIfAbsent(name, value);
+              }
+            });
+  }
+}

@@ -1,0 +1,167 @@
+package io.pacekeeper.core.release;
+
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Table;
+import io.pacekeeper.api.GroupMembership;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.document.ConfigDocument;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Services and properties that are in force together, and what contradicts them. */
+final class Selection {
+  private final Map<String, ResourceDefinition> byId = new HashMap<>();
+  private final Map<String, SortedMap<String, ResourceDefinition>> services = new HashMap<>();
+  private final Map<String, SortedMap<String, String>> properties = new HashMap<>();
+
+  /** The ids of the members, by group and application. */
+  private final Table<String, String, Set<String>> groups = HashBasedTable.create();
+
+  /** The services and groups that the services of each application have or name. */
+  private final SetMultimap<String, String> names = HashMultimap.create();
+
+  private final List<Release> whole = new ArrayList<>();
+
+  /** Returns what the applications of a configuration have in force. */
+  static Selection of(ConfigDocument config) {
+    Selection inForce = new Selection();
+    config
+        .applications()
+        .forEach(
+            (name, application) -> {
+              if (!name.equals(ConfigDocument.ADMINISTRATOR)) {
+                Release release = new Release(name, application);
+                release.services().values().forEach(service -> inForce.add(name, service));
+                inForce.properties(name).putAll(release.properties());
+              }
+            });
+    return inForce;
+  }
+
+  @Nullable ResourceDefinition service(String id) {
+    return byId.get(id);
+  }
+
+  boolean has(String id) {
+    return byId.containsKey(id);
+  }
+
+  Map<String, ResourceDefinition> services() {
+    return byId;
+  }
+
+  SortedMap<String, ResourceDefinition> services(String application) {
+    return services.computeIfAbsent(application, name -> new TreeMap<>());
+  }
+
+  SortedMap<String, String> properties(String application) {
+    return properties.computeIfAbsent(application, name -> new TreeMap<>());
+  }
+
+  boolean hasGroup(String name) {
+    return groups.containsRow(name);
+  }
+
+  void add(Release release) {
+    release.services().values().forEach(service -> add(release.application(), service));
+    properties(release.application()).putAll(release.properties());
+    whole.add(release);
+  }
+
+  void add(String application, ResourceDefinition service) {
+    if (services(application).putIfAbsent(service.id(), service) == null) {
+      byId.putIfAbsent(service.id(), service);
+      names.put(application, service.id());
+      names.putAll(application, Release.namedBy(service));
+      GroupMembership group = service.group();
+      if (group != null) {
+        groups
+            .row(group.name())
+            .computeIfAbsent(application, name -> new HashSet<>())
+            .add(service.id());
+      }
+    }
+  }
+
+  /** Returns whether a release declares a service, a group's members or a property differently. */
+  boolean contradicts(Release release) {
+    return differ(byId, release.services())
+        || differ(properties(release.application()), release.properties())
+        || !disputedGroups(release).isEmpty()
+        || whole.stream().anyMatch(other -> differOnlyInProperties(other, release));
+  }
+
+  private static <T> boolean differ(Map<String, T> known, Map<String, T> others) {
+    return others.entrySet().stream()
+        .anyMatch(one -> !known.getOrDefault(one.getKey(), one.getValue()).equals(one.getValue()));
+  }
+
+  /** Only a node with other services can leave a property to the others. */
+  private static boolean differOnlyInProperties(Release one, Release other) {
+    return !one.services().isEmpty()
+        && !one.properties().equals(other.properties())
+        && one.services().keySet().equals(other.services().keySet());
+  }
+
+  /** Returns the groups to which a release gives other members. */
+  Set<String> disputedGroups(Release release) {
+    Set<String> disputed = new HashSet<>();
+    release
+        .groups()
+        .forEach(
+            (name, members) -> {
+              Set<String> ids = new HashSet<>();
+              members.forEach(member -> ids.add(member.id()));
+              groups
+                  .row(name)
+                  .forEach(
+                      (application, others) -> {
+                        boolean apart = !application.equals(release.application());
+                        if (!ids.equals(others) && !(apart && canJoin(members, ids, others))) {
+                          disputed.add(name);
+                        }
+                      });
+            });
+    return disputed;
+  }
+
+  /** Two applications can share a group, unless it would need the Java code of both. */
+  private boolean canJoin(List<ResourceDefinition> members, Set<String> ids, Set<String> others) {
+    return Collections.disjoint(ids, others)
+        && (areExternal(members) || areExternal(others.stream().map(byId::get).toList()));
+  }
+
+  private static boolean areExternal(List<ResourceDefinition> members) {
+    return members.stream().allMatch(member -> member.agent() != null);
+  }
+
+  /** Returns whether services are new, and tied to none that their application has here. */
+  boolean isIndependent(String application, Collection<ResourceDefinition> tied) {
+    Set<String> known = names.get(application);
+    for (ResourceDefinition service : tied) {
+      GroupMembership group = service.group();
+      if (has(service.id())
+          || known.contains(service.id())
+          || (group != null && (known.contains(group.name()) || hasGroup(group.name())))
+          || Release.needs(service).stream().anyMatch(name -> owns(application, name))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean owns(String application, String name) {
+    return services(application).containsKey(name) || groups.contains(name, application);
+  }
+}
