@@ -25,7 +25,7 @@ import javax.tools.ToolProvider;
 /** The library of an earlier commit, compiled from the history in git and kept below target. */
 final class ReleasedLibrary {
   private static final List<String> MODULES =
-      List.of("ha-api", "ha-policy", "ha-core", "ha-runtime", "ha-zookeeper");
+      List.of("ha-api", "ha-policy", "ha-core", "ha-runtime", "ha-store", "ha-zookeeper");
 
   private ReleasedLibrary() {}
 
@@ -59,7 +59,8 @@ final class ReleasedLibrary {
   private static void export(String commit, Path zip) throws IOException, InterruptedException {
     List<String> command =
         new ArrayList<>(List.of("git", "-C", "..", "archive", "-o", zip.toString(), commit));
-    MODULES.forEach(module -> command.add(module + "/src/main"));
+    // A pattern, because not every commit has all modules.
+    command.add(":(glob)ha-*/src/main/**");
     Path log = zip.resolveSibling("git.log");
     Process git =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();

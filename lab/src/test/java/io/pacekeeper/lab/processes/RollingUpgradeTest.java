@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.io.CleanupMode.ON_SUCCESS;
 
+import java.util.ArrayList;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Real JVMs of version 0.2.0 are upgraded one by one. The application changes, too: its second
+ * Real JVMs of earlier releases are upgraded one by one. The application changes, too: its second
  * release monitors all services less often.
  */
 @Tag("thorough")
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class RollingUpgradeTest {
   private static final String RELEASED_COMMIT = "12b1cc4";
   private static final int RELEASED_FEATURE_SET = 7;
+  private static final String LATEST_COMMIT = "e3706f9";
   private static final String TODAY = System.getProperty("java.class.path");
 
   private static final Duration OFTEN = Duration.ofMillis(500);
@@ -47,8 +49,6 @@ class RollingUpgradeTest {
   private static final String FIRST = "--shards 6 --stickiness 1000";
 
   private static final String SECOND = FIRST + " --monitor " + RARELY.toSeconds() + "s";
-  private static final List<String> SERVICES =
-      List.of("r0", "r1", "r2", "shard:0", "shard:1", "shard:2", "shard:3", "shard:4", "shard:5");
 
   /** From the new feature set on, a node that has left is forgotten after 30 s. */
   private static final Duration LONGER_THAN_A_NODE_IS_EXPECTED_BACK = Duration.ofSeconds(40);
@@ -57,6 +57,9 @@ class RollingUpgradeTest {
   Path folder;
 
   private final Set<String> living = new TreeSet<>();
+  private final List<String> services =
+      new ArrayList<>(
+          List.of("r0", "r1", "r2", "shard:0", "shard:1", "shard:2", "shard:3", "shard:4", "shard:5"));
   private String released;
   private EvidenceCluster cluster;
   private ZooKeeperClusterClient client;
@@ -82,6 +85,38 @@ class RollingUpgradeTest {
         restart("node3", TODAY);
         awaitTheNewRules();
         failOverAndRefuseTheOldVersion();
+      }
+    }
+  }
+
+  @Test
+  void theLatestReleaseKeepsItsServicesAndTokensAndItsDcStartsANewService() throws Exception {
+    System.out.println("the logs are in " + folder);
+    released = ReleasedLibrary.classPath(LATEST_COMMIT);
+    try (EvidenceCluster started = EvidenceCluster.withoutNodes(folder, SHAPE)) {
+      cluster = started;
+      for (String node : List.of("node1", "node2", "node3")) {
+        join(node, released, FIRST);
+      }
+      try (ZooKeeperClusterClient connected = cluster.client()) {
+        client = connected;
+        String dc = cluster.dc();
+        String first = dc.equals("node1") ? "node2" : "node1";
+        leave(first);
+        services.add("r3");
+        join(first, TODAY, SECOND + " --resources 4");
+        assertThat(cluster.dc()).isEqualTo(dc);
+        patiently().untilAsserted(() -> assertThat(monitorIntervals()).anyMatch(this::isOften));
+
+        // The old DC goes next, so that a new one has an old node in its cluster.
+        List<String> others = new ArrayList<>(living);
+        others.removeAll(List.of(first, dc));
+        for (String node : List.of(dc, others.get(0))) {
+          leave(node);
+          join(node, TODAY, SECOND + " --resources 4");
+        }
+        awaitTheNewRules();
+        kill(active().get(0).node());
       }
     }
   }
@@ -176,7 +211,7 @@ class RollingUpgradeTest {
         .untilAsserted(
             () -> {
               List<Activation> active = active();
-              assertThat(active).extracting(Activation::resource).hasSameElementsAs(SERVICES);
+              assertThat(active).extracting(Activation::resource).hasSameElementsAs(services);
               assertThat(active).extracting(Activation::node).isSubsetOf(living);
             });
     assertThat(active()).as("after the change of %s", node).containsAll(elsewhere);
