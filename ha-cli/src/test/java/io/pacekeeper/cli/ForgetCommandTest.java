@@ -70,6 +70,29 @@ class ForgetCommandTest {
   }
 
   @Test
+  void aGroupIsForgottenWithItsMembersAndWhatWasSetForIt() {
+    try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder)) {
+      zooKeeper.start();
+      Map<String, String> environment = Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString());
+      try (HaNode node =
+          ZooKeeperNode.builder(zooKeeper.connectString())
+              .cluster("shop")
+              .node("node1")
+              .companion(Companion.OFF)
+              .resource(Resource.whileOpen("mail", activation -> () -> {}).group("post", 1).build())
+              .join()) {
+        await().atMost(TIMEOUT).until(() -> node.isActive("mail"));
+        Run.pk(environment, "resource", "ban", "post", "node1");
+        assertThat(Run.pk(environment, "constraint").out()).contains("cli-ban-post-on-node1");
+      }
+
+      assertThat(Run.pk(environment, "resource", "forget", "post").out())
+          .isEqualTo("mail is forgotten\npost is forgotten\n");
+      assertThat(Run.pk(environment, "constraint").out()).doesNotContain("post");
+    }
+  }
+
+  @Test
   void aNodeThatIsGoneAlreadyCanBeDeletedButAnUnknownOneCannot() {
     try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder)) {
       zooKeeper.start();

@@ -122,15 +122,55 @@ class GroupCommandTest {
     assertThat(done("resource", "ban", "books")).contains("cli-ban-books-on-node");
     assertThat(done("resource", "clear", "database")).startsWith("removed cli-ban-books-on-node");
     done("resource", "meta", "books", "priority=5");
-    assertThat(done("config", "show")).containsPattern("(?s)database.*priority.*disk.*priority");
+    assertThat(done("config", "show")).containsPattern("(?s)books.*priority");
     done("resource", "meta", "books", "priority=");
     done("constraint", "location", "add", "l1", "books", "node1", "10");
-    assertThat(done("constraint", "list", "books")).contains("'disk' prefers node 'node1'");
+    assertThat(done("constraint", "list", "books")).contains("'books' prefers node 'node1'");
     done("constraint", "location", "remove", "l1");
     assertThat(pk("resource", "debug", "monitor", "books").err())
         .isEqualTo(
             "pk: books is a group, which has no monitor of its own: name one of its members: disk,"
                 + " database\n");
+  }
+
+  @Test
+  void theSettingOfAGroupIsStoredOnceAndShownWithEachMember() {
+    assertThat(done("resource", "meta", "books", "migration-threshold=4"))
+        .contains("Resource: database (these settings override its code)\n  migration-threshold=4");
+    assertThat(done("config", "show")).containsOnlyOnce("migration-threshold");
+    assertThat(done("resource", "config", "database"))
+        .contains("migration-threshold=4 (from an administrator)");
+
+    done("resource", "meta", "books", "migration-threshold=");
+    assertThat(done("config", "show")).doesNotContain("migration-threshold");
+  }
+
+  @Test
+  void aLocationOfAGroupReplacesTheOneThatItsFirstMemberHolds() throws IOException {
+    done("constraint", "location", "disk", "prefers", "node1=1");
+    done("constraint", "location", "books", "prefers", "node1=2");
+    Path saved = Files.writeString(folder.resolve("location.json"), done("config", "show"));
+    done("constraint", "remove", "location-books-node1");
+
+    assertThat(done("config", "restore", saved.toString())).doesNotContain("left out");
+    assertThat(done("constraint", "list", "database")).contains("'books' prefers node 'node1'");
+    done("constraint", "remove", "location-books-node1");
+    assertThat(done("constraint", "list")).doesNotContain("prefers");
+  }
+
+  @Test
+  void anExplanationNamesTheBanOfTheGroup() {
+    String there = other("disk");
+    done("resource", "ban", "books", there);
+
+    assertThat(done("resource", "explain", "disk")).contains("(cli-ban-books-on-" + there + ")");
+    done("resource", "clear", "books");
+  }
+
+  @Test
+  void aGroupIsNotForgottenWhileNodesHaveItsCode() {
+    assertThat(pk("resource", "forget", "books").err())
+        .startsWith("pk: disk is not forgotten, because node1, node2 have code for it");
   }
 
   @Test
@@ -162,8 +202,8 @@ class GroupCommandTest {
     assertThat(done("constraint", "list", "--full"))
         .contains(
             "start resource 'books' then start resource 'billing' (from code of application",
-            "start resource 'cache' then start resource 'disk' kind=optional (id: o1, from an",
-            "'disk' with resource 'cache' with score 10 (id: colocation-books-cache-10, from an");
+            "start resource 'cache' then start resource 'books' kind=optional (id: o1, from an",
+            "'books' with resource 'cache' with score 10 (id: colocation-books-cache-10, from an");
     assertThat(done("constraint", "list", "cache", "--json"))
         .contains("\"orderKind\" : \"optional\"", "\"source\" : \"administrator\"");
     assertThat(pk("constraint", "order", "add", "billing", "then", "disk").err())

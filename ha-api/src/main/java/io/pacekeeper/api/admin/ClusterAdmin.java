@@ -12,9 +12,10 @@ package io.pacekeeper.api.admin;
  * <p>A value that is never valid, such as a negative duration, throws a {@link
  * io.pacekeeper.api.ChangeRefusedException} as soon as you pass it.
  *
- * <p>A resource can be named by its id or by its group. A change has the rights of the credentials
- * that the node or client was built with. Objects of this type are immutable and thread-safe.
- * Applications use this interface and do not implement it: later versions add methods.
+ * <p>A resource can be named by its id or by its group. A change of a group also holds for the
+ * members that it gets later. A change has the rights of the credentials that the node or client
+ * was built with. Objects of this type are immutable and thread-safe. Applications use this
+ * interface and do not implement it: later versions add methods.
  */
 public interface ClusterAdmin {
   /**

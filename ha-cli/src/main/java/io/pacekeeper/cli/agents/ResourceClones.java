@@ -6,6 +6,7 @@ import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ConfigEdit;
 import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.cib.DefinitionChanges;
+import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.status.ClusterView;
 import java.util.ArrayList;
@@ -128,7 +129,9 @@ public final class ResourceClones {
                   DefinitionChanges.withCloning(edit.administered(id), null, null);
               requireStopped(view, id);
               edit.put(plain);
-              edit.settings(id).forEach((name, value) -> dropIfForClones(edit, plain, name, value));
+              GroupSettings.of(edit.config())
+                  .overrides(id)
+                  .forEach((name, value) -> dropIfForClones(edit, plain, name, value));
             }
           });
     }

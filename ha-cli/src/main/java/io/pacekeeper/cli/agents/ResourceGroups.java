@@ -69,8 +69,8 @@ public final class ResourceGroups extends CommandGroup {
   }
 
   /**
-   * Prepares a group for the removal of members. Its constraints are stored with its first member,
-   * so they move to the next one, or are deleted if no member is left.
+   * Prepares a group for the removal of members. Imports and older versions store its constraints
+   * with its first member, so they move to the next one, or are deleted if no member is left.
    */
   public static void leave(ConfigEdit edit, ResourceTarget group, Collection<String> leaving) {
     keepTickets(edit, group, leaving);

@@ -8,11 +8,13 @@ import io.pacekeeper.core.admin.ConfigChecks;
 import io.pacekeeper.core.admin.MoveConstraints;
 import io.pacekeeper.core.admin.SetProperties;
 import io.pacekeeper.core.cib.DeclaredProperties;
+import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterClient;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,6 +36,7 @@ final class ConfigChange {
         .keySet()
         .forEach(name -> properties.putIfAbsent(name, ""));
     ConfigDocument withProperties = SetProperties.changed(before, properties);
+    GroupSettings groups = GroupSettings.of(before);
     wanted
         .resources()
         .forEach(
@@ -41,7 +44,7 @@ final class ConfigChange {
               if (resource.equals(ConfigDocument.ADMINISTRATOR)) {
                 ResourceDefaults.check(overrides);
               } else if (!overrides.equals(before.overrides().get(resource))) {
-                ResourceEdit.requirePossible(ClusterLookup.resource(view, resource), overrides);
+                requirePossible(view, groups, resource, overrides);
               }
             });
     Set<String> ids = new HashSet<>();
@@ -51,7 +54,7 @@ final class ConfigChange {
         throw new HaException("duplicate constraint id " + constraint.id());
       }
       if (!before.constraints().contains(constraint)) {
-        ClusterLookup.resource(view, constraint.resource());
+        ClusterLookup.resource(view, groups.first(constraint.resource()));
         String node = constraint.location().node();
         if (node != null) {
           ClusterLookup.requireNode(view, node);
@@ -65,5 +68,14 @@ final class ConfigChange {
     return ConfigChecks.options(
         client.documents(),
         withProperties.withOverrides(wanted.resources()).withConstraints(wanted.constraints()));
+  }
+
+  private static void requirePossible(
+      ClusterView view, GroupSettings groups, String name, SortedMap<String, String> overrides) {
+    List<String> members = groups.members(name);
+    for (String id : members.isEmpty() ? List.of(name) : members) {
+      ResourceEdit.requirePossible(
+          ClusterLookup.resource(view, id), groups.share(overrides, name, id));
+    }
   }
 }

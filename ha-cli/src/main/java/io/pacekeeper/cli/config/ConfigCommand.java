@@ -19,6 +19,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -260,10 +261,10 @@ public final class ConfigCommand extends CommandGroup {
 
     @Override
     ConfigFile possible(ConfigFile wanted, ClusterView view, PrintWriter out) {
+      Set<String> known = new TreeSet<>(view.cib().resources().keySet());
+      known.addAll(view.groups().names());
       return wanted.of(
-          view.cib().resources().keySet(),
-          view.cib().nodes().keySet(),
-          left -> out.println("left out: " + left));
+          known, view.cib().nodes().keySet(), left -> out.println("left out: " + left));
     }
   }
 }

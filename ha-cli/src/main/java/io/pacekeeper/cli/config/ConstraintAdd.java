@@ -16,6 +16,7 @@ import io.pacekeeper.core.admin.ConfigChecks;
 import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.cib.AttributeValue;
+import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.status.ClusterView;
@@ -203,8 +204,7 @@ final class ConstraintAdd {
                     .formatted(of, on, whole.name()));
       }
       ConstraintEntry.requireNew(view, id, null);
-      // Store it on the group's first member, where nodes of every version preserve it.
-      String resource = target.first().id();
+      String holder = target.holder(view);
       SortedMap<String, String> override = new TreeMap<>();
       override.put(AddedConstraint.PREFIX + id, value);
       ResourceEdit.requirePossible(target.first(), override);
@@ -216,11 +216,11 @@ final class ConstraintAdd {
               throw new HaException(
                   "there can be at most " + ConstraintCommand.MAX_CONSTRAINTS + " constraints");
             }
-            SortedMap<String, SortedMap<String, String>> all =
-                ResourceEdit.edited(before.overrides(), resource, override);
-            return all.equals(before.overrides())
+            ConfigDocument after =
+                GroupSettings.of(before).withOverrides(List.of(holder), override);
+            return after.equals(before)
                 ? before
-                : ConfigChecks.withoutNewWarnings(before, before.withOverrides(all))
+                : ConfigChecks.withoutNewWarnings(before, after)
                     .with(CommandAuthor.note(spec, "constraint " + id));
           });
     }

@@ -137,7 +137,7 @@ public final class ConstraintCommand extends CommandGroup {
     @Parameters(index = "0", paramLabel = "ID", description = "A new id for the constraint.")
     private String id;
 
-    @Parameters(index = "1", paramLabel = "RESOURCE", description = "The resource.")
+    @Parameters(index = "1", paramLabel = "RESOURCE", description = "The resource or group.")
     private String resource;
 
     @Parameters(index = "2", paramLabel = "NODE", description = "The node.")
@@ -161,8 +161,7 @@ public final class ConstraintCommand extends CommandGroup {
       location(id, Instant.now());
       try (ClusterClient client = parent.parent.pk.connectToUpToDate()) {
         ClusterView view = client.view();
-        // Constrain the group's first member, which nodes of every version understand.
-        String of = ResourceTarget.of(view, resource).first().id();
+        String of = ResourceTarget.of(view, resource).holder(view);
         ResourceLocation location = location(of, Instant.now());
         ClusterLookup.requireNode(view, node);
         ConstraintEntry.requireNew(view, id, location);

@@ -3,7 +3,6 @@ package io.pacekeeper.cli.config;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.Names;
-import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Rule;
 import io.pacekeeper.cli.shared.CommandGroup;
@@ -45,19 +44,19 @@ final class ConstraintForms {
         spec,
         "added the location " + String.join(" ", words),
         (edit, view) -> {
-          ResourceDefinition target = ResourceTarget.of(view, words.get(0)).first();
+          ResourceTarget target = ResourceTarget.of(view, words.get(0));
           Role role =
               CommandInput.value(
                   "role",
                   values.getOrDefault("role", "started"),
                   word -> AttributeValue.word(Role.class, word));
-          if (role != Role.STARTED && !target.isPromotable()) {
+          if (role != Role.STARTED && !target.first().isPromotable()) {
             throw new HaException(words.get(0) + " is not promotable: leave the role out");
           }
           String score = values.getOrDefault("score", "INFINITY");
           if (words.get(1).equals("rule")) {
             Rule rule = Rule.parse(String.join(" ", rest));
-            add(edit, view, target.id(), new LocationConstraint(null, rule, score(score), role));
+            add(edit, view, target, new LocationConstraint(null, rule, score(score), role));
             return;
           }
           for (String word : rest) {
@@ -67,7 +66,7 @@ final class ConstraintForms {
             add(
                 edit,
                 view,
-                target.id(),
+                target,
                 new LocationConstraint(
                     parts[0], null, words.get(1).equals("avoids") ? -wanted : wanted, role));
           }
@@ -80,24 +79,34 @@ final class ConstraintForms {
 
   /** As in pcs, a new score for the same place replaces the old one. */
   private static void add(
-      ConfigEdit edit, ClusterView view, String resource, LocationConstraint location) {
+      ConfigEdit edit, ClusterView view, ResourceTarget target, LocationConstraint location) {
+    String holder = target.holder(view);
+    String id = id(holder, location);
+    List<ResourceLocation> others = new ArrayList<>(edit.config().constraints());
+    if (!others.removeIf(one -> isFor(one, holder, location))) {
+      ConstraintEntry.requireNew(view, id, null);
+    }
+    // An older version has stored that of a group with its first member.
+    others.removeIf(one -> isFor(one, target.first().id(), location));
+    requireRoom(others.size());
+    edit.update(config -> config.withConstraints(others));
+    edit.add(new ResourceLocation(id, holder, location, null));
+  }
+
+  private static boolean isFor(ResourceLocation one, String holder, LocationConstraint place) {
+    return one.resource().equals(holder) && one.id().equals(id(holder, place));
+  }
+
+  private static String id(String resource, LocationConstraint location) {
     String place =
         location.node() != null
             ? location.node()
             : "rule-" + Integer.toHexString(String.valueOf(location.rule()).hashCode());
-    String id =
-        "location-"
-            + resource
-            + "-"
-            + place
-            + (location.role() == Role.STARTED ? "" : "-" + AttributeValue.wordOf(location.role()));
-    List<ResourceLocation> others = new ArrayList<>(edit.config().constraints());
-    if (!others.removeIf(one -> one.id().equals(id) && one.resource().equals(resource))) {
-      ConstraintEntry.requireNew(view, id, null);
-    }
-    requireRoom(others.size());
-    edit.update(config -> config.withConstraints(others));
-    edit.add(new ResourceLocation(id, resource, location, null));
+    return "location-"
+        + resource
+        + "-"
+        + place
+        + (location.role() == Role.STARTED ? "" : "-" + AttributeValue.wordOf(location.role()));
   }
 
   private static void add(
@@ -106,7 +115,7 @@ final class ConstraintForms {
     requireRoom(ConstraintEntry.added(edit.config()).size());
     String value = CommandInput.value("constraint", text, AddedConstraint::parse).format();
     edit.set(
-        ResourceTarget.of(view, resource).first().id(), Map.of(AddedConstraint.PREFIX + id, value));
+        ResourceTarget.of(view, resource).holder(view), Map.of(AddedConstraint.PREFIX + id, value));
   }
 
   private static void requireRoom(int constraints) {

@@ -82,10 +82,12 @@ final class ConstraintList implements Callable<Integer> {
     ResourceTarget target = ResourceTarget.of(view, resource);
     Set<String> names = new HashSet<>(target.ids());
     names.add(target.name());
+    String group = target.whole(view).name();
     return all.stream()
         .filter(
             one ->
                 names.contains(one.resource())
+                    || group.equals(one.resource())
                     || names.contains(one.json().path("with").asText())
                     || names.contains(one.json().path("first").asText()))
         .toList();

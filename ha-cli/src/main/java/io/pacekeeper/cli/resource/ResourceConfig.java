@@ -11,6 +11,7 @@ import io.pacekeeper.cli.resource.DeclaredSettings.Setting;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.admin.ResourceTarget;
+import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
@@ -21,7 +22,6 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -60,13 +60,14 @@ final class ResourceConfig implements Callable<Integer> {
     try (ClusterClient client = parent.connectToAny()) {
       ClusterView view = client.view();
       ConfigDocument config = ClusterLookup.config(view);
+      GroupSettings groups = view.groups();
       List<ResourceTarget> targets = ResourceList.targets(view, resources);
       List<FencingConfig> devices = resources == null ? FencingConfig.of(config) : List.of();
       PrintWriter out = spec.commandLine().getOut();
       if (json) {
-        out.println(StatusJson.pretty(json(config, targets, devices)));
+        out.println(StatusJson.pretty(json(config, groups, targets, devices)));
       } else {
-        targets.forEach(target -> show(config, target, out));
+        targets.forEach(target -> show(config, groups, target, out));
         devices.forEach(device -> device.show(out));
       }
       out.flush();
@@ -74,14 +75,15 @@ final class ResourceConfig implements Callable<Integer> {
     return ExitStatus.DONE;
   }
 
-  private static void show(ConfigDocument config, ResourceTarget target, PrintWriter out) {
+  private static void show(
+      ConfigDocument config, GroupSettings groups, ResourceTarget target, PrintWriter out) {
     String indent = "";
     if (target.isGroup()) {
       out.println("Group: " + target.name());
       indent = "  ";
     }
     for (ResourceDefinition definition : target.members()) {
-      DeclaredSettings settings = settings(config, definition);
+      DeclaredSettings settings = settings(config, groups, definition);
       out.println(
           "%s%s: %s (%s)"
               .formatted(
@@ -122,7 +124,8 @@ final class ResourceConfig implements Callable<Integer> {
     };
   }
 
-  private static DeclaredSettings settings(ConfigDocument config, ResourceDefinition effective) {
+  private static DeclaredSettings settings(
+      ConfigDocument config, GroupSettings groups, ResourceDefinition effective) {
     Application application = config.applications().get(application(config, effective.id()));
     ResourceDefinition declared =
         application == null ? null : application.resources().get(effective.id());
@@ -133,7 +136,7 @@ final class ResourceConfig implements Callable<Integer> {
                 ? Overrides.withDefaults(declared, config)
                 : declared,
         effective,
-        config.overrides().getOrDefault(effective.id(), new TreeMap<>()));
+        groups.overrides(effective.id()));
   }
 
   /** Returns the application whose declaration applies: the first by name. */
@@ -146,7 +149,10 @@ final class ResourceConfig implements Callable<Integer> {
   }
 
   private static ObjectNode json(
-      ConfigDocument config, List<ResourceTarget> targets, List<FencingConfig> devices) {
+      ConfigDocument config,
+      GroupSettings groups,
+      List<ResourceTarget> targets,
+      List<FencingConfig> devices) {
     ObjectNode root = JsonNodeFactory.instance.objectNode().put("schema", SCHEMA);
     ArrayNode all = root.putArray("resources");
     for (ResourceTarget target : targets) {
@@ -161,7 +167,7 @@ final class ResourceConfig implements Callable<Integer> {
           ObjectNode parameters = one.put("agent", agent.name()).putObject("parameters");
           agent.masked().parameters().forEach(parameters::put);
         }
-        DeclaredSettings settings = settings(config, definition);
+        DeclaredSettings settings = settings(config, groups, definition);
         ArrayNode attributes = one.putArray("attributes");
         for (Setting each : settings.attributes()) {
           attributes

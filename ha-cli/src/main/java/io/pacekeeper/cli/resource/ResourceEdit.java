@@ -13,6 +13,7 @@ import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.admin.ConfigChecks;
 import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.cib.AddedConstraint;
+import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -47,12 +48,19 @@ public final class ResourceEdit {
       SortedMap<String, String> wanted) {
     boolean known = wanted.keySet().stream().noneMatch(name -> name.startsWith("op."));
     try (ClusterClient client = known ? parent.connectToAny() : parent.connect()) {
-      ResourceTarget target = ResourceTarget.of(client.view(), resource);
+      ClusterView view = client.view();
+      ResourceTarget target = ResourceTarget.of(view, resource);
       if (wanted.keySet().stream().anyMatch(name -> name.startsWith(Overrides.UTILIZATION))) {
         target.single("whose capacity is that of its members");
       }
       List<ResourceDefinition> members = target.members();
-      members.forEach(declared -> requirePossible(declared, wanted));
+      GroupSettings groups = view.groups();
+      for (ResourceDefinition member : members) {
+        // What is stored can be removed, even if it does not fit a member that came later.
+        SortedMap<String, String> checked = new TreeMap<>(wanted);
+        groups.overrides(member.id()).keySet().forEach(name -> checked.remove(name, ""));
+        requirePossible(member, checked);
+      }
       ChangeNote note = CommandAuthor.note(command, resource + ": " + DisplayText.settings(wanted));
       boolean changed =
           !wanted.isEmpty()
@@ -60,17 +68,13 @@ public final class ResourceEdit {
                   DocumentKey.CONFIG,
                   ConfigDocument.EMPTY,
                   before -> {
-                    SortedMap<String, SortedMap<String, String>> all = before.overrides();
-                    for (ResourceDefinition member : members) {
-                      all = edited(all, member.id(), wanted);
-                    }
-                    return all.equals(before.overrides())
-                        ? before
-                        : ConfigChecks.features(before.withOverrides(all)).with(note);
+                    ConfigDocument after =
+                        GroupSettings.of(before).withOverrides(target.holders(view), wanted);
+                    return after.equals(before) ? before : ConfigChecks.features(after).with(note);
                   });
       ClusterView after = client.view();
-      ConfigDocument config = ClusterLookup.config(after);
-      members.forEach(member -> show(command, member.id(), config.overrides().get(member.id())));
+      GroupSettings inForce = GroupSettings.of(ClusterLookup.config(after));
+      members.forEach(member -> show(command, member.id(), inForce.overrides(member.id())));
       if (wanted.containsKey("target-role")) {
         members.forEach(member -> warnIfDisabled(command, after, member.id()));
       }
@@ -131,37 +135,11 @@ public final class ResourceEdit {
     };
   }
 
-  /** Returns all overrides with some of one resource changed; an empty value removes one. */
-  public static SortedMap<String, SortedMap<String, String>> edited(
-      SortedMap<String, SortedMap<String, String>> overrides,
-      String resource,
-      SortedMap<String, String> wanted) {
-    SortedMap<String, SortedMap<String, String>> all = new TreeMap<>(overrides);
-    SortedMap<String, String> mine =
-        new TreeMap<>(overrides.getOrDefault(resource, new TreeMap<>()));
-    wanted.forEach(
-        (name, value) -> {
-          if (value.isEmpty()) {
-            mine.remove(name);
-          } else {
-            mine.put(name, value);
-          }
-        });
-    all.remove(resource);
-    if (!mine.isEmpty()) {
-      all.put(resource, mine);
-    }
-    return all;
-  }
-
   private static void show(
-      CommandSpec command, String resource, @Nullable SortedMap<String, String> overrides) {
-    SortedMap<String, String> shown = new TreeMap<>();
-    if (overrides != null) {
-      shown.putAll(overrides);
-      // They are shown by pk constraint list.
-      shown.keySet().removeIf(name -> name.startsWith(AddedConstraint.PREFIX));
-    }
+      CommandSpec command, String resource, SortedMap<String, String> overrides) {
+    SortedMap<String, String> shown = new TreeMap<>(overrides);
+    // They are shown by pk constraint list.
+    shown.keySet().removeIf(name -> name.startsWith(AddedConstraint.PREFIX));
     PrintWriter out = command.commandLine().getOut();
     out.println(
         "Resource: "

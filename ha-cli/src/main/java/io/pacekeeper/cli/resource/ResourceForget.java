@@ -6,6 +6,7 @@ import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.admin.Activities;
 import io.pacekeeper.core.admin.ClusterLookup;
+import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -13,7 +14,9 @@ import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterClient;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine.Command;
@@ -35,7 +38,7 @@ final class ResourceForget implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @ParentCommand private ResourceCommand parent;
 
-  @Parameters(arity = "1..*", paramLabel = "RESOURCE", description = "The resources.")
+  @Parameters(arity = "1..*", paramLabel = "RESOURCE", description = "The resources or groups.")
   private List<String> resources;
 
   @Override
@@ -44,10 +47,22 @@ final class ResourceForget implements Callable<Integer> {
       ClusterView view = client.view();
       // Check that all of them are unused before changing anything.
       ClusterLookup.config(view);
-      resources.forEach(resource -> requireUnused(view, resource));
-      for (String resource : resources) {
+      Set<String> groups = view.groups().names();
+      List<String> names = new ArrayList<>();
+      for (String name : resources) {
+        ResourceTarget target = ResourceTarget.orNull(view, name);
+        names.addAll(target != null && target.isGroup() ? target.ids() : List.of(name));
+        if (target != null && groups.contains(target.name())) {
+          names.add(target.name());
+        }
+      }
+      names.forEach(resource -> requireUnused(view, resource));
+      for (String resource : names) {
         // This is no error, because the cluster may have dropped the resource before a script does.
-        String result = forget(client, resource) ? " is forgotten" : " is not in the cluster";
+        String result =
+            forget(client, resource) || groups.contains(resource)
+                ? " is forgotten"
+                : " is not in the cluster";
         spec.commandLine().getOut().println(resource + result);
       }
     }

@@ -7,8 +7,11 @@ import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingTopology;
 import io.pacekeeper.core.admin.ConfigChecks;
 import io.pacekeeper.core.cib.AddedConstraint;
+import io.pacekeeper.core.cib.GroupSettings;
+import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.status.ClusterView;
@@ -17,8 +20,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -45,6 +50,7 @@ public final class ConfigEdit {
   public static int apply(
       CommandSpec spec, String what, BiConsumer<ConfigEdit, ClusterView> change) {
     try (ClusterClient client = connect(spec)) {
+      Set<String> dissolved = new TreeSet<>();
       boolean changed =
           client.change(
               DocumentKey.CONFIG,
@@ -54,16 +60,39 @@ public final class ConfigEdit {
                       () -> {
                         ConfigEdit edit = new ConfigEdit(before);
                         change.accept(edit, client.view());
+                        dissolved.addAll(edit.dropDissolvedGroups(before));
                         return edit.config.equals(before)
                             ? before
                             : ConfigChecks.withoutNewWarnings(
                                     before, ConfigChecks.features(edit.config))
                                 .with(CommandAuthor.note(spec, what));
                       }));
+      if (!dissolved.isEmpty()) {
+        // An attempt may have lost against somebody who added a member.
+        dissolved.removeAll(client.view().groups().names());
+      }
+      for (String group : dissolved) {
+        ChangeNote note = CommandAuthor.note(spec, "deleted the group " + group);
+        client.change(
+            DocumentKey.DIRECTIVES,
+            DirectivesDocument.EMPTY,
+            before -> before.without(group, note));
+      }
       spec.commandLine().getOut().println(changed ? what : "already set; nothing changed");
       Confirmations.await(spec, client);
     }
     return ExitStatus.DONE;
+  }
+
+  /**
+   * Removes what was set for the groups that have lost their last member, and returns their names.
+   * No release brings these back, and a new group of that name is another one.
+   */
+  private Set<String> dropDissolvedGroups(ConfigDocument before) {
+    Set<String> dissolved = new TreeSet<>(GroupSettings.of(before).names());
+    dissolved.removeAll(GroupSettings.of(config).names());
+    dissolved.forEach(group -> config = config.without(group));
+    return dissolved;
   }
 
   public ConfigDocument config() {
@@ -107,20 +136,14 @@ public final class ConfigEdit {
     config = config.withApplications(all);
   }
 
-  /** Returns the overrides of a resource. */
+  /** Returns the overrides that are stored under the name of a resource or group. */
   public SortedMap<String, String> settings(String resource) {
     return config.overrides().getOrDefault(resource, Collections.emptySortedMap());
   }
 
-  /** Sets overrides of a resource; an empty value removes one. */
+  /** Sets overrides of a resource or group; an empty value removes one. */
   public void set(String resource, Map<String, String> wanted) {
-    SortedMap<String, SortedMap<String, String>> all = new TreeMap<>(config.overrides());
-    SortedMap<String, String> own = new TreeMap<>(settings(resource));
-    own.putAll(wanted);
-    own.values().removeIf(String::isEmpty);
-    all.put(resource, own);
-    all.values().removeIf(Map::isEmpty);
-    config = config.withOverrides(all);
+    config = GroupSettings.of(config).withOverrides(List.of(resource), wanted);
   }
 
   public void add(ResourceLocation location) {

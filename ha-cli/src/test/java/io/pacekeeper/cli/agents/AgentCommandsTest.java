@@ -164,6 +164,35 @@ class AgentCommandsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"resource delete batch", "resource group remove batch"})
+  void whatWasSetForAGroupEndsWhenAnAdministratorDissolvesIt(String dissolving) {
+    done("resource create job ocf:heartbeat:Dummy --group batch");
+    done("resource disable batch --wait");
+    done("resource ban batch node1");
+    done("resource meta batch priority=3");
+    done("constraint location batch prefers node2");
+
+    done(dissolving);
+
+    assertThat(done("config show") + done("constraint list")).doesNotContain("batch");
+    done("resource create next ocf:heartbeat:Dummy --group batch");
+    eventually(() -> assertThat(token("next")).isPositive());
+    done(dissolving.contains("delete") ? "resource delete next" : "resource delete next job");
+  }
+
+  @Test
+  void aGroupThatIsNoLongerClonedLosesItsSettingsForClones() {
+    done("resource create copy ocf:heartbeat:Dummy --group copies --disabled");
+    done("resource clone copies");
+    done("resource meta copies clone-max=1");
+
+    done("resource unclone copies");
+
+    assertThat(done("config show")).doesNotContain("clone-max");
+    done("resource delete copies");
+  }
+
   @Test
   void anImportedTicketOfAGroupBindsNewMembers() throws Exception {
     Path cib = folder.resolve("ticket.xml");
@@ -229,9 +258,9 @@ class AgentCommandsTest {
     done("resource delete b");
     assertThat(done("constraint list --full"))
         .contains(
-            "'a' depends on ticket 'site'",
+            "'ab' depends on ticket 'site'",
             "zone eq west",
-            "'a' with resource 'declared'",
+            "'ab' with resource 'declared'",
             "'c' then");
     done("resource disable c --wait");
     done("resource unclone c");

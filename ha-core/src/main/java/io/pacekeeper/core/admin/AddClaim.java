@@ -2,6 +2,7 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.ChangeRefusedException.Reason;
 import io.pacekeeper.api.Durations;
+import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
@@ -48,16 +49,24 @@ public record AddClaim(
             length == null ? null : view.now().plus(length));
     Edits edits = new Edits(view);
     List<String> messages = new ArrayList<>();
-    for (String subject : subjects) {
-      List<Claim> before = Claim.holding(state.read(edits, subject), view.now());
-      List<Claim> after = Refusals.checked(Reason.NOT_POSSIBLE, () -> with(before, wanted));
-      if (!after.equals(before)) {
-        state.write(edits, subject, after, caller.note(view, state.deed(subject, true)));
+    GroupSettings groups = state.groups(view);
+    for (String holder : state.holders(view, names)) {
+      List<Claim> before = claims(view, edits, holder);
+      boolean changed = claim(view, caller, edits, holder, wanted);
+      // An earlier claim of this owner on a member must not outlast the new one.
+      for (String member : groups.members(holder)) {
+        if (isClaimedBy(wanted.owner(), claims(view, edits, member))) {
+          changed |= claim(view, caller, edits, member, wanted);
+        }
       }
-      messages.add(outcome(subject, before, after, caller));
-      if (state == Claimable.DISABLED) {
-        messages.addAll(whyLeftRunning(view, subject));
+      messages.add(outcome(holder, changed, before, claims(view, edits, holder), caller));
+      String group = groups.groupOf(holder);
+      if (group != null && !claims(view, edits, group).isEmpty()) {
+        messages.add("%s is also %s with its group %s".formatted(holder, state.adjective, group));
       }
+    }
+    if (state == Claimable.DISABLED) {
+      subjects.forEach(id -> messages.addAll(whyLeftRunning(view, id)));
     }
     Plan plan =
         edits.plan(messages).confirmedBy(node -> !state.isOfNodes() || subjects.contains(node));
@@ -74,6 +83,26 @@ public record AddClaim(
               "no resource is active on " + String.join(", ", subjects));
       default -> plan; // Maintenance is in force once the nodes have confirmed it.
     };
+  }
+
+  private List<Claim> claims(ClusterView view, Edits edits, String holder) {
+    return Claim.holding(state.read(edits, holder), view.now());
+  }
+
+  private static boolean isClaimedBy(String owner, List<Claim> claims) {
+    return claims.stream().anyMatch(claim -> claim.owner().equals(owner));
+  }
+
+  /** Stores a claim, and returns whether that makes a difference. */
+  private boolean claim(
+      ClusterView view, Requester caller, Edits edits, String holder, Claim wanted) {
+    List<Claim> before = claims(view, edits, holder);
+    List<Claim> after = Refusals.checked(Reason.NOT_POSSIBLE, () -> with(before, wanted));
+    if (after.equals(before)) {
+      return false;
+    }
+    state.write(edits, holder, after, caller.note(view, state.deed(holder, true)));
+    return true;
   }
 
   private static List<String> whyLeftRunning(ClusterView view, String id) {
@@ -106,8 +135,9 @@ public record AddClaim(
     return Claim.with(claims, wanted);
   }
 
-  private String outcome(String subject, List<Claim> before, List<Claim> after, Requester caller) {
-    if (after.equals(before)) {
+  private String outcome(
+      String subject, boolean changed, List<Claim> before, List<Claim> after, Requester caller) {
+    if (!changed) {
       return subject + " is already " + state.adjective + "; nothing changed";
     }
     if (before.isEmpty()) {

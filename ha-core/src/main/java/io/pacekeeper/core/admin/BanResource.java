@@ -32,7 +32,7 @@ public record BanResource(String resource, @Nullable String node, @Nullable Dura
     String from = node == null ? MoveConstraints.home(view, target) : node;
     ClusterLookup.requireNode(view, from);
     Instant until = length == null ? null : view.now().plus(length);
-    ResourceLocation location = MoveConstraints.ban(target, from, until);
+    ResourceLocation location = MoveConstraints.ban(view, target, from, until);
     ChangeNote note = caller.note(view, "ban of " + resource + " from " + from);
     Edits edits = new Edits(view);
     edits.directives(before -> MoveConstraints.with(before, location, note));
@@ -45,8 +45,8 @@ public record BanResource(String resource, @Nullable String node, @Nullable Dura
                 from,
                 until == null ? "pk resource clear" : caller.time(until),
                 location.id()));
-    if (view.forecast().nodeOf(location.resource()) != null
-        && edits.view().forecast().nodeOf(location.resource()) == null) {
+    String first = target.first().id();
+    if (view.forecast().nodeOf(first) != null && edits.view().forecast().nodeOf(first) == null) {
       messages.add(resource + " cannot run on any other node, and stops");
     }
     return edits

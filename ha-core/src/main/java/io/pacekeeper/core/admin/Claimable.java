@@ -1,13 +1,16 @@
 package io.pacekeeper.core.admin;
 
+import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.status.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** A state that lasts as long as anybody claims it, and the document that holds those claims. */
@@ -32,8 +35,22 @@ public enum Claimable {
     return this == STANDBY || this == NODE_MAINTENANCE;
   }
 
+  private boolean isOfResources() {
+    return this == DISABLED || this == RESOURCE_MAINTENANCE;
+  }
+
   /** Checks the names, and replaces each group by its members. */
   List<String> subjects(ClusterView view, List<String> names) {
+    return checked(view, names, ResourceTarget::ids);
+  }
+
+  /** Checks the names, and returns those under which claims are stored. */
+  List<String> holders(ClusterView view, List<String> names) {
+    return checked(view, names, target -> target.holders(view));
+  }
+
+  private List<String> checked(
+      ClusterView view, List<String> names, Function<ResourceTarget, List<String>> replaced) {
     if (isOfNodes()) {
       names.forEach(node -> ClusterLookup.requireNode(view.stored(), node));
       return names.stream().distinct().toList();
@@ -42,16 +59,29 @@ public enum Claimable {
     return this == CLUSTER_MAINTENANCE
         ? names
         : names.stream()
-            .flatMap(name -> ResourceTarget.of(view, name).ids().stream())
+            .flatMap(name -> replaced.apply(ResourceTarget.of(view, name)).stream())
             .distinct()
             .toList();
   }
 
-  /** Returns whether a resource has left claims behind, which hold again if it comes back. */
+  /** Returns the groups that count for this state: a node may have the name of one. */
+  GroupSettings groups(ClusterView view) {
+    return isOfResources() ? view.groups() : GroupSettings.of(ConfigDocument.EMPTY);
+  }
+
+  /** Returns the claims that hold for something, with those on its group. */
+  List<Claim> holding(ClusterView view, String subject) {
+    Edits stored = new Edits(view);
+    String group = groups(view).groupOf(subject);
+    List<Claim> ofGroup = group == null ? List.of() : read(stored, group);
+    return Claim.holding(Claim.longest(read(stored, subject), ofGroup), view.now());
+  }
+
+  /** Returns whether a resource or group has left claims, which hold again if it comes back. */
   boolean isClaimedButGone(ClusterView view, String name) {
-    return (this == DISABLED || this == RESOURCE_MAINTENANCE)
+    return isOfResources()
         && ResourceTarget.orNull(view, name) == null
-        && Claim.anyHolds(read(new Edits(view), name), view.now());
+        && !holding(view, name).isEmpty();
   }
 
   /** Returns the words for the history. */

@@ -2,15 +2,16 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,10 +41,16 @@ public record EndClaims(
     List<String> subjects =
         state.subjects(view, names.stream().filter(name -> !gone.contains(name)).toList());
     Edits edits = new Edits(view);
-    List<String> messages =
-        Stream.concat(subjects.stream(), gone.stream())
-            .map(subject -> release(view, caller, edits, subject))
-            .toList();
+    List<String> messages = new ArrayList<>();
+    Stream.concat(subjects.stream(), gone.stream())
+        .forEach(subject -> messages.add(release(view, caller, edits, subject)));
+    GroupSettings groups = state.groups(view);
+    for (String group :
+        subjects.stream().map(groups::groupOf).filter(Objects::nonNull).distinct().toList()) {
+      List<String> others = new ArrayList<>(groups.members(group));
+      others.removeAll(subjects);
+      messages.addAll(releaseGroup(view, caller, edits, group, others));
+    }
     String otherCause = otherCause(edits, subjects);
     if (otherCause != null && edits.isEmpty()) {
       throw Refusals.notPossible(otherCause);
@@ -65,11 +72,11 @@ public record EndClaims(
   }
 
   private String release(ClusterView view, Requester caller, Edits edits, String subject) {
-    List<Claim> before = Claim.holding(state.read(edits, subject), view.now());
+    List<Claim> before = state.holding(view, subject);
     List<Claim> left = left(before, caller);
     boolean changed = !left.equals(before);
     if (changed) {
-      state.write(edits, subject, left, caller.note(view, state.deed(subject, false)));
+      end(view, caller, edits, subject);
     } else if (!left.isEmpty()) {
       throw Refusals.notPossible(
           "%s stays %s: requested by %s; to end that, name its owner or everybody (in pk: --owner NAME or --everybody)"
@@ -88,6 +95,40 @@ public record EndClaims(
         : subject + " is not " + state.adjective + "; nothing changed";
   }
 
+  /**
+   * Ends the claims on a group of which members are released. The other members keep them as their
+   * own, so that an administrator can release one member after the other.
+   */
+  private List<String> releaseGroup(
+      ClusterView view, Requester caller, Edits edits, String group, List<String> others) {
+    List<Claim> ended = end(view, caller, edits, group);
+    if (ended.isEmpty() || others.isEmpty()) {
+      return List.of();
+    }
+    for (String id : others) {
+      List<Claim> kept = Claim.longest(Claim.holding(state.read(edits, id), view.now()), ended);
+      if (kept.size() > Claim.LIMIT) {
+        throw Refusals.notPossible(
+            "nothing changed: %s would have more than %s claims; name the group %s"
+                .formatted(id, Claim.LIMIT, group));
+      }
+      state.write(edits, id, kept, caller.note(view, id + " stays " + state.adjective));
+    }
+    return List.of(
+        "this ends the request for the whole group %s; still %s: %s"
+            .formatted(group, state.adjective, String.join(", ", others)));
+  }
+
+  /** Ends the claims that are stored under a name, and returns them. */
+  private List<Claim> end(ClusterView view, Requester caller, Edits edits, String holder) {
+    List<Claim> before = Claim.holding(state.read(edits, holder), view.now());
+    List<Claim> left = left(before, caller);
+    if (!left.equals(before)) {
+      state.write(edits, holder, left, caller.note(view, state.deed(holder, false)));
+    }
+    return before.stream().filter(claim -> !left.contains(claim)).toList();
+  }
+
   private List<Claim> left(List<Claim> claims, Requester caller) {
     if (everybody) {
       return List.of();
@@ -100,15 +141,16 @@ public record EndClaims(
   /** Ends the target role of a resource that was created or imported as disabled. */
   private static ConfigDocument withoutStoppedRole(
       ConfigDocument config, String id, ChangeNote note) {
-    SortedMap<String, String> own =
-        new TreeMap<>(config.overrides().getOrDefault(id, Collections.emptySortedMap()));
+    GroupSettings groups = GroupSettings.of(config);
     if (!config.administered().resources().containsKey(id)
-        || !"stopped".equalsIgnoreCase(own.put(TARGET_ROLE, "Started"))) {
+        || !"stopped".equalsIgnoreCase(groups.overrides(id).get(TARGET_ROLE))) {
       return config;
     }
-    SortedMap<String, SortedMap<String, String>> all = new TreeMap<>(config.overrides());
-    all.put(id, own);
-    return config.withOverrides(all).with(note);
+    // The removal ends that of the group, which would stop the members that are added later.
+    ConfigDocument without = groups.withOverrides(List.of(id), Map.of(TARGET_ROLE, ""));
+    return GroupSettings.of(without)
+        .withOverrides(List.of(id), Map.of(TARGET_ROLE, "Started"))
+        .with(note);
   }
 
   /** Returns what keeps up the state although no claim does, or null. */
@@ -124,7 +166,7 @@ public record EndClaims(
     ClusterView after = edits.view();
     return subjects.stream()
         .filter(id -> ClusterLookup.resource(after, id).targetRole() == TargetRole.STOPPED)
-        .filter(id -> !Claim.anyHolds(state.read(edits, id), after.now()))
+        .filter(id -> state.holding(after, id).isEmpty())
         .map(
             id ->
                 "%s stays stopped because of its target-role; run pk resource meta %s target-role=Started"

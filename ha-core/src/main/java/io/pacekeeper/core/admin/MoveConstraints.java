@@ -6,6 +6,7 @@ import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -32,11 +33,11 @@ public final class MoveConstraints {
 
   private MoveConstraints() {}
 
-  /** Moves a group by its first member, so that nodes of every version heed it. */
-  static ResourceLocation move(ResourceTarget target, String node, @Nullable Instant until) {
+  static ResourceLocation move(
+      ClusterView view, ResourceTarget target, String node, @Nullable Instant until) {
     return new ResourceLocation(
         Moves.moveId(target.name()),
-        target.first().id(),
+        target.holder(view),
         LocationConstraint.onNode(node, Score.INFINITY),
         until);
   }
@@ -50,15 +51,16 @@ public final class MoveConstraints {
         until);
   }
 
-  static ResourceLocation ban(ResourceTarget target, String node, @Nullable Instant until) {
+  static ResourceLocation ban(
+      ClusterView view, ResourceTarget target, String node, @Nullable Instant until) {
     return new ResourceLocation(
         Moves.banId(target.name(), node),
-        target.first().id(),
+        target.holder(view),
         LocationConstraint.onNode(node, -Score.INFINITY),
         until);
   }
 
-  /** Returns whether a constraint was made for a group by its name. */
+  /** Returns whether a constraint was made for a group, even if it is stored with a member. */
   static boolean isOfGroup(ResourceLocation location, String group) {
     return location.id().equals(Moves.moveId(group))
         || location.id().equals(Moves.banId(group, String.valueOf(location.location().node())));
@@ -120,14 +122,16 @@ public final class MoveConstraints {
 
   /** Returns what a move would do; complains if the resource would not go where it is to go. */
   static Forecast requirePossible(ClusterView view, ResourceLocation location, ChangeNote note) {
-    String resource = location.resource();
+    GroupSettings groups = view.groups();
+    String resource = groups.first(location.resource());
     String node = String.valueOf(location.location().node());
     DirectivesDocument directives = Moves.with(directives(view), location, note);
     ClusterView moved = view.with(DocumentKey.DIRECTIVES, directives);
     Forecast forecast = moved.forecast();
     if (!node.equals(forecast.nodeOf(resource))) {
       Explanation why =
-          Scheduler.explain(moved.cib(), resource, view.now(), directives.locations());
+          Scheduler.explain(
+              moved.cib(), resource, view.now(), groups.placing(directives.locations()));
       Inspection.Held held = Scheduler.inspect(moved.cib(), view.now()).held().get(resource);
       throw Refusals.notPossible(
           "nothing changed: %s cannot move to %s: %s"
@@ -164,9 +168,9 @@ public final class MoveConstraints {
   static String otherNode(ClusterView view, ResourceTarget target, ChangeNote note) {
     String here = home(view, target);
     requireManaged(view, target, "move");
-    ResourceLocation ban = ban(target, here, null);
+    ResourceLocation ban = ban(view, target, here, null);
     ClusterView banned = view.with(DocumentKey.DIRECTIVES, Moves.with(directives(view), ban, note));
-    String node = banned.forecast().nodeOf(ban.resource());
+    String node = banned.forecast().nodeOf(target.first().id());
     if (node == null || node.equals(here)) {
       throw Refusals.notPossible(
           "nothing changed: %s cannot run on any node but %s; to see why, run pk resource explain %s"
@@ -177,7 +181,7 @@ public final class MoveConstraints {
 
   /** Throws if a resource would not stay on a node without the constraint that moved it. */
   static void requireStays(ClusterView view, ResourceLocation location, ChangeNote note) {
-    String resource = location.resource();
+    String resource = view.groups().first(location.resource());
     String node = String.valueOf(location.location().node());
     DirectivesDocument after =
         without(directives(view), other -> other.id().equals(location.id()), note);

@@ -46,7 +46,7 @@ public record MoveResource(
       return Plan.saying(resource + " is already on " + to + "; nothing changed");
     }
 
-    ResourceLocation location = MoveConstraints.move(target, to, until(view, caller));
+    ResourceLocation location = MoveConstraints.move(view, target, to, until(view, caller));
     ChangeNote note = caller.note(view, "move of " + resource + " to " + to);
     Forecast forecast = MoveConstraints.requirePossible(view, location, note);
     if (!sticky) {

@@ -99,6 +99,19 @@ public record ResourceTarget(String name, boolean isGroup, List<ResourceDefiniti
     return members.stream().map(ResourceDefinition::id).toList();
   }
 
+  /**
+   * Returns the names under which a claim or setting is stored: that of a group, so that it holds
+   * for later members, or the ids of its members while nodes may not understand that.
+   */
+  public List<String> holders(ClusterView view) {
+    return view.groups().names().contains(name) ? List.of(name) : ids();
+  }
+
+  /** Returns the name under which a constraint is stored. See {@link #holders}. */
+  public String holder(ClusterView view) {
+    return holders(view).get(0);
+  }
+
   /** Returns the group that this is or belongs to; itself if there is none. */
   public ResourceTarget whole(ClusterView view) {
     String group = groupOf(first());

@@ -97,7 +97,7 @@ public record RestartResource(String resource) implements Verb {
   }
 
   private static List<Claim> holding(ClusterView view, String id) {
-    return Claim.holding(Claimable.DISABLED.read(new Edits(view), id), view.now());
+    return Claimable.DISABLED.holding(view, id);
   }
 
   private Edits release(ClusterView view, Requester caller, String id, String how) {

@@ -121,17 +121,13 @@ public record EffectiveResources(
         }
       }
     }
-    for (Map.Entry<String, SortedMap<String, String>> override : config.overrides().entrySet()) {
-      // Those of a resource that is not declared wait for a release that brings it back.
-      ResourceDefinition definition = definitions.get(override.getKey());
-      if (definition != null) {
-        definitions.put(
-            override.getKey(), Overrides.apply(definition, override.getValue(), warnings));
-      }
-    }
+    // What names nothing that is declared waits for a release that brings it back.
+    GroupSettings groups = GroupSettings.of(config);
+    definitions.replaceAll(
+        (id, definition) -> Overrides.apply(definition, groups.overrides(id), warnings));
     Instant nextEnd = directives.nextEnd(now);
     Map<String, List<LocationConstraint>> locations = new HashMap<>();
-    for (ResourceLocation constraint : constraints(config, directives)) {
+    for (ResourceLocation constraint : groups.placing(constraints(config, directives))) {
       if (constraint.holds(now)) {
         nextEnd = Claim.earlier(nextEnd, constraint.until());
         locations
@@ -141,7 +137,7 @@ public record EffectiveResources(
     }
     definitions.replaceAll(
         (id, definition) ->
-            directed(definition, directives, locations.getOrDefault(id, List.of()), now));
+            directed(definition, directives, groups, locations.getOrDefault(id, List.of()), now));
     // This comes first, because older nodes see no clones in groups and run such a resource once.
     ClonedGroups.unify(definitions, config.featureSet(), warnings);
     GroupTickets.share(definitions, config);
@@ -230,22 +226,22 @@ public record EffectiveResources(
         : options;
   }
 
-  /** Applies overrides and constraints to a definition. */
+  /** Applies claims and constraints to a definition. */
   private static ResourceDefinition directed(
       ResourceDefinition definition,
       DirectivesDocument directives,
+      GroupSettings groups,
       List<LocationConstraint> constraints,
       Instant now) {
     String id = definition.id();
-    if (constraints.isEmpty()
-        && !directives.resourceMaintenance().containsKey(id)
-        && !directives.stopped().containsKey(id)) {
+    boolean maintenance = Claim.anyHolds(groups.claims(directives.resourceMaintenance(), id), now);
+    boolean stopped = Claim.anyHolds(groups.claims(directives.stopped(), id), now);
+    if (constraints.isEmpty() && !maintenance && !stopped) {
       return definition;
     }
     EditedDefinition edited = new EditedDefinition(definition);
-    edited.maintenance |=
-        Claim.anyHolds(DirectivesDocument.of(directives.resourceMaintenance(), id), now);
-    if (Claim.anyHolds(DirectivesDocument.of(directives.stopped(), id), now)) {
+    edited.maintenance |= maintenance;
+    if (stopped) {
       edited.targetRole = TargetRole.STOPPED;
     }
     // A clone may not be promotable any more.

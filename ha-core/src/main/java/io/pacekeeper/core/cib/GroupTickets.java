@@ -13,8 +13,8 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tickets that an administrator has given to a whole group. A group has no settings of its own,
- * so such a constraint is stored with one member, and its id names the group.
+ * The tickets of a whole group that are stored with one member, under an id that names the group.
+ * Imports store them so, and so do commands that cannot use {@link GroupSettings} yet.
  */
 public final class GroupTickets {
   private GroupTickets() {}

@@ -79,8 +79,8 @@ public final class Prohibitions {
   }
 
   /**
-   * A ban of a group is stored with its first member, so the constraints of a member hold for the
-   * later ones, too. They do not if the cluster leaves that member where it is.
+   * A ban of a group goes to its first member, so the constraints of a member hold for the later
+   * ones, too. They do not if the cluster leaves that member where it is.
    */
   private void addGroup(
       List<ResourceDefinition> members,

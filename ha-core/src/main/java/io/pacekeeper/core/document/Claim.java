@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +72,18 @@ public record Claim(String owner, String reason, Instant since, @Nullable Instan
     List<Claim> all = new ArrayList<>(without(claims, claim.owner()));
     all.add(claim);
     return sorted(all);
+  }
+
+  /** Returns the claims of both lists by owner; of two with one owner the one that ends later. */
+  public static List<Claim> longest(List<Claim> some, List<Claim> others) {
+    SortedMap<String, Claim> all = new TreeMap<>();
+    some.forEach(claim -> all.put(claim.owner(), claim));
+    others.forEach(claim -> all.merge(claim.owner(), claim, Claim::longer));
+    return List.copyOf(all.values());
+  }
+
+  private Claim longer(Claim other) {
+    return until != null && other.holds(until) ? other : this;
   }
 
   /** Returns these claims but for an owner's. */

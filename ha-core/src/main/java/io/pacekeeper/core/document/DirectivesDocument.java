@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * separate from the configuration, so that operators need no permission to change that.
  *
  * @param maintenance the claims that put every resource in maintenance
- * @param resourceMaintenance the claims that put one resource in maintenance, by resource
- * @param stopped the claims that stop a resource, by resource
+ * @param resourceMaintenance the claims that put one resource in maintenance, by resource or group
+ * @param stopped the claims that stop a resource, by resource or group
  * @param locations the constraints of moves and bans
  * @param changes who changed it, newest last, at most {@link ChangeNote#LIMIT} of them
  */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * A location constraint that an administrator made.
  *
  * @param id its id, unique among those of the cluster
- * @param resource the resource that it is about
+ * @param resource the resource or group that it is about
  * @param location where, and how much
  * @param until when it expires, or null for never
  */

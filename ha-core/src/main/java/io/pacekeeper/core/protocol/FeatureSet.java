@@ -27,13 +27,15 @@ package io.pacekeeper.core.protocol;
  * <p>8: the rules by which services come back and deployments take effect without an administrator.
  *
  * <p>9: the leases of former nodes are deleted, and a revoked lease names its last renewal.
+ *
+ * <p>10: what administrators set for a group is stored under its name.
  */
 public final class FeatureSet {
   /** The oldest feature set that this version supports. */
   public static final int OLDEST = 1;
 
   /** The newest feature set that this version supports. */
-  public static final int NEWEST = 9;
+  public static final int NEWEST = 10;
 
   /** The first feature set with clones and promotions. */
   public static final int CLONES = 3;
@@ -64,6 +66,9 @@ public final class FeatureSet {
 
   /** The first feature set in which every write tells a lease from an earlier one of its name. */
   public static final int DELETED_LEASES = 9;
+
+  /** The first feature set in which claims, overrides and constraints may name a group. */
+  public static final int GROUP_SETTINGS = 10;
 
   private FeatureSet() {}
 }

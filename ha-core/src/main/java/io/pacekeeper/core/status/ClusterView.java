@@ -6,6 +6,7 @@ import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.CibAssembly;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.Document;
@@ -84,6 +85,12 @@ public final class ClusterView {
   /** Returns the information base that the scheduler would decide from. */
   public Cib cib() {
     return cib;
+  }
+
+  /** Returns the groups under whose names commands are stored. */
+  public GroupSettings groups() {
+    ConfigDocument config = documents.get(DocumentKey.CONFIG, ConfigDocument.class);
+    return GroupSettings.of(config == null ? ConfigDocument.EMPTY : config);
   }
 
   /** Returns the status. */
@@ -170,7 +177,8 @@ public final class ClusterView {
       return LeftAloneExplanation.undecided(cib, resource);
     }
     DirectivesDocument directives = documents.get(DocumentKey.DIRECTIVES, DirectivesDocument.class);
-    List<ResourceLocation> locations = directives == null ? List.of() : directives.locations();
+    List<ResourceLocation> locations =
+        directives == null ? List.of() : groups().placing(directives.locations());
     Set<String> restless = leftAlone.restless();
     Explanation explanation = Scheduler.explain(cib, resource, now, locations, restless);
     return restless.contains(explanation.resource())

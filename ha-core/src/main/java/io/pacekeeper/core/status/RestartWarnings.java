@@ -1,7 +1,9 @@
 package io.pacekeeper.core.status;
 
 import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import java.time.Instant;
 import java.util.List;
@@ -13,15 +15,19 @@ import java.util.List;
 final class RestartWarnings {
   private RestartWarnings() {}
 
-  static void addTo(Warnings warnings, DirectivesDocument directives, Instant now) {
+  static void addTo(
+      Warnings warnings, ConfigDocument config, DirectivesDocument directives, Instant now) {
     directives
         .stopped()
         .forEach(
             (id, claims) -> {
-              List<Claim> holding = Claim.holding(claims, now);
-              // With another claim, somebody does want it to be stopped.
-              if (holding.size() == 1 && holding.get(0).isOfRestart()) {
-                warnings.add(Warning.Kind.RESOURCE, null, text(id, holding.get(0)));
+              if (claims.stream().anyMatch(Claim::isOfRestart)) {
+                List<Claim> holding =
+                    Claim.holding(GroupSettings.of(config).claims(directives.stopped(), id), now);
+                // With another claim, somebody does want it to be stopped.
+                if (holding.size() == 1 && holding.get(0).isOfRestart()) {
+                  warnings.add(Warning.Kind.RESOURCE, null, text(id, holding.get(0)));
+                }
               }
             });
   }

@@ -18,6 +18,7 @@ import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.FailedProbes;
 import io.pacekeeper.core.cib.FailureTimeout;
+import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.cib.MultiplyActive;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
@@ -214,6 +215,7 @@ record StatusAssembly(
         .map(InstanceName::resource)
         .filter(id -> !active.containsKey(id))
         .forEach(ids::remove);
+    GroupSettings groups = GroupSettings.of(config);
     List<ResourceStatus> resources = new ArrayList<>();
     for (String id : ids) {
       ResourceDefinition definition = definition(id);
@@ -225,15 +227,16 @@ record StatusAssembly(
               isManaged(definition),
               active.getOrDefault(id, List.of()),
               failcounts.getOrDefault(id, new TreeMap<>()),
-              claims(directives.resourceMaintenance(), InstanceName.resource(id)),
-              claims(directives.stopped(), InstanceName.resource(id)),
+              claims(groups, directives.resourceMaintenance(), id),
+              claims(groups, directives.stopped(), id),
               wanted.idleBecause(id)));
     }
     return resources;
   }
 
-  private List<ClusterStatus.Claim> claims(SortedMap<String, List<Claim>> claims, String id) {
-    return NodeAssembly.claims(DirectivesDocument.of(claims, id), now);
+  private List<ClusterStatus.Claim> claims(
+      GroupSettings groups, SortedMap<String, List<Claim>> claims, String id) {
+    return NodeAssembly.claims(groups.claims(claims, InstanceName.resource(id)), now);
   }
 
   private boolean isManaged(@Nullable ResourceDefinition definition) {
@@ -368,7 +371,7 @@ record StatusAssembly(
         Kind.FENCING_DEVICE, new DeviceWarnings(documents, cib.nodes().values()).of(config));
     LeaseWarnings.addTo(warnings, documents, now);
     LeftoverWarnings.addTo(warnings, documents, cib.nodes().values());
-    RestartWarnings.addTo(warnings, directives, now);
+    RestartWarnings.addTo(warnings, config, directives, now);
     new NodeNotices(documents, config).addTo(warnings);
     addLackingCapacity(warnings);
     addHeldBack(warnings);

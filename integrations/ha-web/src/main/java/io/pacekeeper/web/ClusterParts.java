@@ -118,7 +118,9 @@ final class ClusterParts {
     try {
       DirectivesDocument directives =
           view.document(DocumentKey.DIRECTIVES, DirectivesDocument.class);
-      return directives == null ? List.of() : directives.without(view.now()).locations();
+      return directives == null
+          ? List.of()
+          : view.groups().placing(directives.without(view.now()).locations());
     } catch (IllegalArgumentException e) {
       return List.of(); // The status warns of it.
     }

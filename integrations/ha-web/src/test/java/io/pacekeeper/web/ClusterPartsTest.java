@@ -2,12 +2,21 @@ package io.pacekeeper.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Instant;
 import java.util.List;
@@ -44,6 +53,26 @@ class ClusterPartsTest {
     assertThat(ClusterParts.of("shop", view, view.status()).get("nodes"))
         .contains("node1")
         .doesNotContain("session");
+  }
+
+  @Test
+  void theBanOfAGroupIsShownWithItsFirstMember() {
+    ResourceDefinition ledger =
+        Resource.whileOpen("ledger", activation -> () -> {}).group("books", 1).build().definition();
+    var shop = new ConfigDocument.Application(1, ImmutableSortedMap.of("ledger", ledger));
+    var ban =
+        new ResourceLocation(
+            "ban", "books", LocationConstraint.onNode("node1", -Score.INFINITY), null);
+    var note = new ChangeNote("ann", "pk", AT, null, "ban");
+    ClusterView view =
+        VIEW.with(
+                DocumentKey.CONFIG,
+                ConfigDocument.EMPTY.withApplications(ImmutableSortedMap.of("shop", shop)))
+            .with(
+                DocumentKey.DIRECTIVES, DirectivesDocument.EMPTY.withLocations(List.of(ban), note));
+
+    assertThat(ClusterParts.of("shop", view, view.status()).get("/ledger"))
+        .contains("\"ban\":true");
   }
 
   private static Map<String, String> parts(ClusterStatus status) {
