@@ -63,10 +63,6 @@ public final class Differences {
     if (different.isEmpty()) {
       return null;
     }
-    if (!foreign.isEmpty() && Numbers.disputed(config, ours).isEmpty()) {
-      return "this node declares %s, and so does another application, whose declaration is used while one of its nodes runs: finish the rollout, or rename one of them"
-          .formatted(list(foreign));
-    }
     return "this node declares %s differently from version %s of application %s in the cluster: the cluster's declaration is used%s"
         .formatted(list(different), inForce.version(), document.application(), remedy());
   }
@@ -92,6 +88,10 @@ public final class Differences {
     Set<String> renumbered = Numbers.disputed(config, ours).keySet();
     if (!renumbered.isEmpty()) {
       return "; only a higher version changes the numbered instances of " + list(renumbered);
+    }
+    if (!foreign.isEmpty()) {
+      return " while a node of another application has %s: finish the rollout, or rename one of them"
+          .formatted(list(foreign));
     }
     return ours.version() > inForce.version()
         ? " until what changes its kind has stopped"

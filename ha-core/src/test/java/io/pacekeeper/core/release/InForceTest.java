@@ -131,6 +131,8 @@ class InForceTest {
 
     nodes(up("billing", next), up(old));
     assertThat(config.applications()).isEqualTo(Map.of("shop", old));
+    assertThat(new Differences(config, new DeclaredDocument("billing", next)).notice())
+        .contains("declares api, pool2 differently", "a node of another application has api");
     nodes(up("billing", next));
     assertThat(config.applications()).isEqualTo(Map.of("billing", next));
   }
