@@ -150,11 +150,11 @@ class GroupCommandTest {
     done("constraint", "location", "disk", "prefers", "node1=1");
     done("constraint", "location", "books", "prefers", "node1=2");
     Path saved = Files.writeString(folder.resolve("location.json"), done("config", "show"));
-    done("constraint", "remove", "location-books-node1");
+    done("constraint", "remove", "location-disk-node1");
 
     assertThat(done("config", "restore", saved.toString())).doesNotContain("left out");
     assertThat(done("constraint", "list", "database")).contains("'books' prefers node 'node1'");
-    done("constraint", "remove", "location-books-node1");
+    done("constraint", "remove", "location-disk-node1");
     assertThat(done("constraint", "list")).doesNotContain("prefers");
   }
 

@@ -29,6 +29,8 @@ import picocli.CommandLine.Spec;
 
 /** The further forms of constraints that pcs has: preferences, rules, sets and tickets. */
 final class ConstraintForms {
+  private static final String PREFIX = "location-";
+
   private ConstraintForms() {}
 
   static int location(CommandSpec spec, List<String> words) {
@@ -81,30 +83,33 @@ final class ConstraintForms {
   private static void add(
       ConfigEdit edit, ClusterView view, ResourceTarget target, LocationConstraint location) {
     String holder = target.holder(view);
-    String id = id(holder, location);
+    // Scripts know the location of a group by the id of its first member.
+    String id = PREFIX + target.first().id() + place(location);
     List<ResourceLocation> others = new ArrayList<>(edit.config().constraints());
-    if (!others.removeIf(one -> isFor(one, holder, location))) {
+    List<String> holders = List.of(holder, target.first().id(), target.whole(view).name());
+    if (!others.removeIf(one -> one.id().equals(id) && holders.contains(one.resource()))) {
       ConstraintEntry.requireNew(view, id, null);
     }
-    // An older version has stored that of a group with its first member.
-    others.removeIf(one -> isFor(one, target.first().id(), location));
+    if (target.isGroup()) {
+      // The group may have had another first member.
+      others.removeIf(
+          one ->
+              one.resource().equals(target.name())
+                  && one.id().startsWith(PREFIX)
+                  && place(one.location()).equals(place(location)));
+    }
     requireRoom(others.size());
     edit.update(config -> config.withConstraints(others));
     edit.add(new ResourceLocation(id, holder, location, null));
   }
 
-  private static boolean isFor(ResourceLocation one, String holder, LocationConstraint place) {
-    return one.resource().equals(holder) && one.id().equals(id(holder, place));
-  }
-
-  private static String id(String resource, LocationConstraint location) {
+  /** Returns how the id of a location ends. */
+  private static String place(LocationConstraint location) {
     String place =
         location.node() != null
             ? location.node()
             : "rule-" + Integer.toHexString(String.valueOf(location.rule()).hashCode());
-    return "location-"
-        + resource
-        + "-"
+    return "-"
         + place
         + (location.role() == Role.STARTED ? "" : "-" + AttributeValue.wordOf(location.role()));
   }

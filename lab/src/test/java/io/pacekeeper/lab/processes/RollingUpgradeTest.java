@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.io.CleanupMode.ON_SUCCESS;
 
-import java.util.ArrayList;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -20,6 +19,7 @@ import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -59,7 +59,8 @@ class RollingUpgradeTest {
   private final Set<String> living = new TreeSet<>();
   private final List<String> services =
       new ArrayList<>(
-          List.of("r0", "r1", "r2", "shard:0", "shard:1", "shard:2", "shard:3", "shard:4", "shard:5"));
+          List.of(
+              "r0", "r1", "r2", "shard:0", "shard:1", "shard:2", "shard:3", "shard:4", "shard:5"));
   private String released;
   private EvidenceCluster cluster;
   private ZooKeeperClusterClient client;
