@@ -16,11 +16,13 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 @Tag("thorough")
 @Isolated
+@ExtendWith(NodeOutputs.class)
 class ClusterAtRestTest {
   private static final Duration LEASE = Duration.ofSeconds(3);
   private static final String LEASES = EvidenceCluster.ROOT + "/leases/";

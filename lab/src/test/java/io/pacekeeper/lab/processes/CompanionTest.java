@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EnabledOnOs(OS.LINUX)
 @Tag("thorough")
 @Isolated
+@ExtendWith(NodeOutputs.class)
 class CompanionTest {
   private static final String[] NODES = {"node1", "node2", "node3"};
 
@@ -57,8 +59,7 @@ class CompanionTest {
 
   /** Kills a node's JVM, and returns how long each of its resources was active nowhere. */
   private static List<Long> killAndAwait(EvidenceCluster cluster, String victim) throws Exception {
-    Set<String> held = cluster.active().get(victim);
-    assertThat(held).isNotEmpty();
+    Set<String> held = cluster.awaitActiveOn(victim);
     long killed = System.nanoTime();
     cluster.kill(victim);
     cluster.awaitEverythingActiveOnce();
@@ -83,7 +84,7 @@ class CompanionTest {
         String victim = cluster.busyNode(run % 2 == 0);
         millis.addAll(killAndAwait(cluster, victim));
         cluster.join(victim);
-        cluster.awaitEverythingActiveOnce();
+        cluster.awaitSpread();
         cluster.awaitCompanions(victim);
       }
       millis.sort(Long::compare);
@@ -143,7 +144,7 @@ class CompanionTest {
         assertConfirmed(cluster, victim);
         elsewhere.add(firstStartAfterPause(cluster, stopped, gone));
         cluster.join(victim);
-        cluster.awaitEverythingActiveOnce();
+        cluster.awaitSpread();
         cluster.awaitCompanions(victim);
       }
       assertThat(cluster.check().violations()).isEmpty();
@@ -237,13 +238,11 @@ class CompanionTest {
   void aJvmWhoseParentDoesNotReapItIsSeenToBeGone() throws Exception {
     try (EvidenceCluster cluster = EvidenceCluster.start(folder, PATIENT, "node1", "node2")) {
       cluster.joinUnreaped("node3");
-      cluster.awaitEverythingActiveOnce();
-      EvidenceCluster.patiently().until(() -> cluster.active().containsKey("node3"));
-      cluster.awaitEverythingActiveOnce();
+      cluster.awaitSpread();
       EvidenceCluster.patiently()
           .until(() -> cluster.output("node3").contains("companion: ready to write"));
       ProcessHandle jvm = cluster.process("node3").toHandle().children().findFirst().orElseThrow();
-      Set<String> held = cluster.active().get("node3");
+      Set<String> held = cluster.awaitActiveOn("node3");
       jvm.destroyForcibly();
       cluster.note("node3", System.nanoTime());
       long killed = System.nanoTime();
@@ -271,8 +270,7 @@ class CompanionTest {
     guarded.add("--");
     try (EvidenceCluster cluster = EvidenceCluster.start(folder, PATIENT, "node1", "node2")) {
       cluster.joinBy(guarded, "node3");
-      EvidenceCluster.patiently().until(() -> cluster.active().containsKey("node3"));
-      cluster.awaitEverythingActiveOnce();
+      cluster.awaitSpread();
       EvidenceCluster.patiently()
           .until(() -> cluster.output("node3").contains("companion: ready to write"));
       Process first = cluster.process("node3");
@@ -284,7 +282,7 @@ class CompanionTest {
               .filter(process -> !isJava(process.parent().orElseThrow()))
               .findFirst()
               .orElseThrow();
-      Set<String> held = cluster.active().get("node3");
+      Set<String> held = cluster.awaitActiveOn("node3");
       long killed = System.nanoTime();
       jvm.destroyForcibly();
       cluster.note("node3", System.nanoTime());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.Companion;
+import io.pacekeeper.api.HaException;
 import io.pacekeeper.lab.evidence.EvidenceCheck;
 import io.pacekeeper.lab.evidence.EvidenceCheck.Activation;
 import io.pacekeeper.lab.evidence.EvidenceCheck.Death;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,6 +28,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 
@@ -108,18 +111,12 @@ final class EvidenceCluster implements AutoCloseable {
     cluster.zooKeeper.start();
     try {
       cluster.join(names);
-      int busy = Math.min(names.length, shape.resources());
-      patiently().untilAsserted(() -> assertThat(cluster.active()).hasSize(busy));
-      cluster.awaitEverythingActiveOnce();
+      cluster.awaitSpread();
+      cluster.assertAllAlive();
       return cluster;
-    } catch (RuntimeException | AssertionError e) {
-      try (cluster) {
-        Map<String, String> outputs = new TreeMap<>();
-        for (String name : cluster.nodes.keySet()) {
-          outputs.put(name, cluster.output(name));
-        }
-        throw new AssertionError("the cluster did not start: " + outputs, e);
-      }
+    } catch (IOException | RuntimeException | AssertionError e) {
+      cluster.close();
+      throw e;
     }
   }
 
@@ -330,7 +327,10 @@ final class EvidenceCluster implements AutoCloseable {
   }
 
   private List<String> ended() {
-    return nodes.keySet().stream().filter(name -> !process(name).isAlive()).toList();
+    return nodes.keySet().stream()
+        .filter(name -> !process(name).isAlive())
+        .map(name -> name + " with exit status " + process(name).exitValue())
+        .toList();
   }
 
   /** Returns the evidence so far. */
@@ -356,16 +356,45 @@ final class EvidenceCluster implements AutoCloseable {
     return active;
   }
 
-  /** Returns a node on which something is active, and which is the DC, or is not. */
-  String busyNode(boolean isDc) throws IOException {
-    String dc = dc();
-    return active().keySet().stream().filter(node -> node.equals(dc) == isDc).findFirst().get();
+  /** Waits until something is active on a node, and returns that. */
+  Set<String> awaitActiveOn(String name) {
+    return awaitBusy(name, name::equals).getValue();
   }
 
-  /** Returns which node is DC. */
+  /** Waits for a node on which something is active, and which is the DC, or is not. */
+  String busyNode(boolean isDc) {
+    String which = isDc ? "the DC" : "another node than the DC";
+    return awaitBusy(which, node -> node.equals(dc()) == isDc).getKey();
+  }
+
+  private Map.Entry<String, Set<String>> awaitBusy(String which, Predicate<String> wanted) {
+    List<Map.Entry<String, Set<String>>> found = new CopyOnWriteArrayList<>();
+    patiently()
+        .pollDelay(Duration.ZERO)
+        .untilAsserted(
+            () -> {
+              Map<String, Set<String>> byNode = active();
+              byNode.entrySet().stream()
+                  .filter(node -> wanted.test(node.getKey()))
+                  .findFirst()
+                  .ifPresent(found::add);
+              assertThat(found)
+                  .withFailMessage("%s is idle: active %s, ended %s", which, byNode, ended())
+                  .isNotEmpty();
+            });
+    return found.get(0);
+  }
+
+  /** Waits until a node is DC, and returns which. */
   String dc() {
     try (ZooKeeperClusterClient client = client()) {
-      return client.status().dc().node();
+      return patiently()
+          .alias("a node is DC")
+          .pollDelay(Duration.ZERO)
+          .ignoreExceptionsInstanceOf(HaException.class)
+          .until(() -> Optional.ofNullable(client.status().dc()), Optional::isPresent)
+          .orElseThrow()
+          .node();
     }
   }
 
@@ -375,17 +404,32 @@ final class EvidenceCluster implements AutoCloseable {
 
   /** Returns when each resource is active, once, on one of the JVMs that live. */
   void awaitEverythingActiveOnce() {
+    patiently().untilAsserted(() -> assertEverythingOnce(active()));
+  }
+
+  /** Returns when, besides, each JVM that lives has its share, so that nothing moves any more. */
+  void awaitSpread() {
     patiently()
         .untilAsserted(
             () -> {
               Map<String, Set<String>> byNode = active();
-              List<String> active = new ArrayList<>();
-              byNode.values().forEach(active::addAll);
-              assertThat(active)
-                  .as("active %s, ended %s", byNode, ended())
-                  .hasSize(shape.resources())
-                  .doesNotHaveDuplicates();
+              assertEverythingOnce(byNode);
+              IntSummaryStatistics shares =
+                  nodes.keySet().stream()
+                      .filter(name -> process(name).isAlive())
+                      .mapToInt(name -> byNode.getOrDefault(name, Set.of()).size())
+                      .summaryStatistics();
+              assertThat(shares.getMax() - shares.getMin())
+                  .as("the difference between the shares in %s", byNode)
+                  .isLessThanOrEqualTo(1);
             });
+  }
+
+  private void assertEverythingOnce(Map<String, Set<String>> byNode) {
+    assertThat(byNode.values().stream().flatMap(Set::stream).toList())
+        .as("active %s, ended %s", byNode, ended())
+        .hasSize(shape.resources())
+        .doesNotHaveDuplicates();
   }
 
   static ConditionFactory patiently() {

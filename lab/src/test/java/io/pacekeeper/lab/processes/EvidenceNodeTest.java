@@ -20,8 +20,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated
+@ExtendWith(NodeOutputs.class)
 class EvidenceNodeTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int RESOURCES = 6;

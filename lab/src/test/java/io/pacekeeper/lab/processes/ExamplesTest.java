@@ -35,12 +35,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every example does what it says, in JVMs of its own. */
+@ExtendWith(NodeOutputs.class)
 class ExamplesTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -230,7 +232,8 @@ class ExamplesTest {
   private void pk(String... command) throws IOException {
     List<String> arguments = new ArrayList<>(List.of(command));
     arguments.addAll(List.of("--zookeeper", zooKeeper.connectString()));
-    ChildJvm pk = ChildJvm.start(folder.resolve("pk"), Pk.class, arguments.toArray(String[]::new));
+    ChildJvm pk =
+        ChildJvm.start(folder.resolve("pk.log"), Pk.class, arguments.toArray(String[]::new));
     nodes.add(pk);
     await().atMost(TIMEOUT).until(() -> !pk.process().isAlive());
     assertThat(pk.process().exitValue()).as(pk.output()).isZero();
@@ -277,7 +280,8 @@ class ExamplesTest {
   private ChildJvm start(Class<?> example, String node, String... more) throws IOException {
     List<String> arguments = new ArrayList<>(List.of(zooKeeper.connectString(), node));
     arguments.addAll(List.of(more));
-    ChildJvm jvm = ChildJvm.start(folder.resolve(node), example, arguments.toArray(String[]::new));
+    ChildJvm jvm =
+        ChildJvm.start(folder.resolve(node + ".log"), example, arguments.toArray(String[]::new));
     nodes.add(jvm);
     return jvm;
   }

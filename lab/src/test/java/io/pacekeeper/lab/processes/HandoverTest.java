@@ -10,12 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** A node leaves, and what it ran goes on elsewhere. */
 @Tag("thorough")
 @Isolated
+@ExtendWith(NodeOutputs.class)
 class HandoverTest {
   private static final Shape SHAPE = Shape.of(1, Duration.ofSeconds(10));
 

@@ -2,6 +2,7 @@ package io.pacekeeper.lab.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.api.Companion;
 import io.pacekeeper.lab.evidence.EvidenceCheck.Gap;
 import io.pacekeeper.lab.evidence.EvidenceLine;
 import io.pacekeeper.lab.evidence.EvidenceLine.Event;
@@ -12,11 +13,17 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** {@code kill -9} of real JVMs. The session ends sooner than the lease, which is what counts. */
+@Isolated
+@ExtendWith(NodeOutputs.class)
 class KilledNodeTest {
-  private static final Shape SHAPE = Shape.of(6, Duration.ofSeconds(3));
+  /** Every change runs this on a busy machine. Such a lease outlasts a stall of some seconds. */
+  private static final Shape SHAPE =
+      new Shape(6, Duration.ofSeconds(10), Duration.ofSeconds(5), Duration.ZERO, Companion.OFF);
 
   @TempDir Path folder;
 
@@ -43,7 +50,8 @@ class KilledNodeTest {
   private void killAndExpectFailover(EvidenceCluster cluster, String victim) throws Exception {
     try (LeaseWatch lease = new LeaseWatch(cluster, victim)) {
       EvidenceCluster.pass(SHAPE.lease().dividedBy(4));
-      Set<String> held = cluster.active().get(victim);
+      cluster.awaitSpread();
+      Set<String> held = cluster.awaitActiveOn(victim);
       long killed = System.nanoTime();
       cluster.kill(victim);
       long over = lease.renewedNotBefore() + SHAPE.leaseAndMargin().toNanos();

@@ -1,5 +1,6 @@
 package io.pacekeeper.lab.processes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -40,9 +41,13 @@ final class LeaseWatch implements AutoCloseable {
     ZooKeeper client = zooKeeper.client();
     while (!closed) {
       long begun = System.nanoTime();
-      Stat stat = client.exists(path, false);
+      Stat stat = new Stat();
+      String lease = new String(client.getData(path, false, stat), UTF_8);
       synchronized (sights) {
-        sights.add(new Sight(begun, stat == null ? -1 : stat.getVersion()));
+        // The DC's revocation is a new version, too, but no renewal.
+        if (lease.contains("\"state\":\"held\"")) {
+          sights.add(new Sight(begun, stat.getVersion()));
+        }
         sights.wait(EVERY_MILLIS);
       }
     }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @EnabledOnOs(OS.LINUX)
 @Tag("thorough")
 @Isolated
+@ExtendWith(NodeOutputs.class)
 class PausedNodeTest {
   private static final Duration MONITOR = Duration.ofMillis(50);
 
@@ -45,7 +47,7 @@ class PausedNodeTest {
         micros.add(resumed.goneMicros());
         begun += resumed.begun();
         cluster.join(victim);
-        cluster.awaitEverythingActiveOnce();
+        cluster.awaitSpread();
       }
       assertThat(cluster.check().violations()).isEmpty();
     }
@@ -64,8 +66,7 @@ class PausedNodeTest {
   private record Resumed(long goneMicros, int begun) {}
 
   private static Resumed pausePastLease(EvidenceCluster cluster, String victim) throws Exception {
-    Set<String> held = cluster.active().get(victim);
-    assertThat(held).isNotEmpty();
+    Set<String> held = cluster.awaitActiveOn(victim);
     cluster.signal(victim, "STOP");
     cluster.awaitStopped(victim);
     cluster.note(victim, System.nanoTime());

@@ -13,7 +13,8 @@ import org.apache.zookeeper.data.Stat;
 
 /** Somebody with a ZooKeeper client of their own, as an administrator with {@code zkCli} is. */
 final class RawZooKeeper implements AutoCloseable {
-  private static final int SESSION_TIMEOUT_MILLIS = 10_000;
+  /** So long that a stall of the machine does not cut a test off. */
+  private static final int SESSION_TIMEOUT_MILLIS = 60_000;
 
   private final ZooKeeper client;
 

@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tokens of a resource grow, whatever becomes of those who count them. */
 @Tag("thorough")
 @Isolated
+@ExtendWith(NodeOutputs.class)
 class TokensTest {
   private static final Shape SHAPE = Shape.of(3, Duration.ofSeconds(2));
 

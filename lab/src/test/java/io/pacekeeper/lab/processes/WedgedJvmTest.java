@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @EnabledOnOs(OS.LINUX)
 @Tag("thorough")
 @Isolated
+@ExtendWith(NodeOutputs.class)
 class WedgedJvmTest {
   private static final Duration LEASE = Duration.ofSeconds(4);
   private static final Duration MONITOR = Duration.ofMillis(200);

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** ZooKeeper goes away for longer than a lease, and comes back with its data. */
 @Tag("thorough")
 @Isolated
+@ExtendWith(NodeOutputs.class)
 class ZooKeeperOutageTest {
   /** Companions see leases end as well, and must kill nobody who has stopped everything. */
   private static final Shape SHAPE =
