@@ -2,6 +2,7 @@ package io.pacekeeper.core.scheduler;
 
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Score;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.policy.explain.Cause;
 import io.pacekeeper.core.policy.explain.Phrases;
@@ -13,6 +14,7 @@ import io.pacekeeper.core.scheduler.ResourceStatus.Hold;
 import io.pacekeeper.core.scheduler.ResourceStatus.NodeFailures;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,6 +92,36 @@ final class LivePhrases implements Phrases {
   public @Nullable Cause obstacle(WorkingNode node) {
     Obstacle obstacle = nodes.obstacle(decisionIndex.node(node.name()));
     return obstacle == null ? null : new Cause(obstacle.state(), obstacle.remedy());
+  }
+
+  @Override
+  public @Nullable Cause avoidance(WorkingPrimitive primitive, WorkingNode node) {
+    int n = decisionIndex.node(node.name());
+    List<String> banned =
+        bannedTogether(primitive)
+            .filter(failures -> failures.node() == n && failures.failcount() >= Score.INFINITY)
+            .map(NodeFailures::name)
+            .toList();
+    if (banned.isEmpty()
+        || banned.stream()
+            .anyMatch(name -> decisionIndex.nodes.get(n).resource(name).failcount() > 0)) {
+      return null;
+    }
+    String names = String.join(" and ", banned);
+    return new Cause(
+        "avoided after repeated failed starts of " + names,
+        "clean up " + names + " on " + node.name());
+  }
+
+  /** Returns the failures that can ban an instance: in an anonymous clone, those of its group. */
+  private Stream<NodeFailures> bannedTogether(WorkingPrimitive primitive) {
+    int r = number(primitive);
+    ResourceDefinition definition = decisionIndex.resources.get(r);
+    List<Integer> group = decisionIndex.groupOf(r);
+    if (group != null && definition.cloning() != null && !definition.isGloballyUnique()) {
+      return group.stream().flatMap(member -> history.of(member).failures().stream());
+    }
+    return history.of(r).failures().stream().filter(one -> one.name().equals(name(primitive)));
   }
 
   @Override

@@ -77,7 +77,7 @@ import org.jspecify.annotations.Nullable;
  * location ID NODE SCORE
  * location ID SCORE if RULE
  * state ID NODE PHASE [failcount=N] [failed=OPERATION:ON-FAIL] [ago=SECONDS]
- *     [promotion=STAGE] [score=N] [locked=SECONDS-AGO]
+ *     [promotion=STAGE] [score=N] [locked=SECONDS-AGO] [retry]
  * needs ID TICKET LOSS-POLICY
  * ticket NAME granted | standby | revoked
  * explain ID
@@ -204,7 +204,8 @@ public final class Scenario {
               OnFail.valueOf(failed.get(1).toUpperCase(Locale.ROOT)),
               false,
               "it said no",
-              NOW.minusSeconds(Long.parseLong(details.getOrDefault("ago", "10"))));
+              NOW.minusSeconds(Long.parseLong(details.getOrDefault("ago", "10"))),
+              details.containsKey("retry") ? new Failure.Retry(NOW, true) : null);
     }
     states
         .computeIfAbsent(words.get(1), node -> new TreeMap<>())

@@ -22,6 +22,11 @@ public interface Phrases {
   /** Returns why a node takes no resources at all, or null if it does. */
   @Nullable Cause obstacle(WorkingNode node);
 
+  /** Returns why a node is avoided, if the engine's failcount of INFINITY only stands for that. */
+  default @Nullable Cause avoidance(WorkingPrimitive primitive, WorkingNode node) {
+    return null;
+  }
+
   /** Returns why a resource is to be stopped. */
   Cause stopped(WorkingPrimitive primitive);
 

@@ -31,7 +31,6 @@ final class Wording {
   }
 
   Cause of(Reason reason, WorkingPrimitive primitive, WorkingNode node) {
-    String name = phrases.name(primitive);
     String detail = reason.detail();
     return switch (reason.kind()) {
       case INITIAL -> phrases.initial(primitive, node, reason.score());
@@ -42,10 +41,7 @@ final class Wording {
       case LOCATION -> phrases.location(detail, primitive, node);
       case HEALTH -> new Cause(health(node), "heal " + node.name());
       case STICKINESS -> new Cause("stickiness", null);
-      case FAILCOUNT ->
-          new Cause(
-              "failcount " + detail + threshold(primitive),
-              "clean up " + name + " on " + node.name());
+      case FAILCOUNT -> failures(detail, primitive, node);
       case LOCK -> new Cause("locked to " + detail + ", which is down", "start " + detail);
       case DISCOVERY ->
           new Cause(
@@ -77,6 +73,16 @@ final class Wording {
     return primitive.targetRole() == Role.UNPROMOTED
         ? new Cause("target-role is Unpromoted", "set target-role to Started")
         : new Cause("to be " + role.toLowerCase(Locale.ROOT), null);
+  }
+
+  private Cause failures(String count, WorkingPrimitive primitive, WorkingNode node) {
+    Cause avoidance =
+        count.equals(Score.format(Score.INFINITY)) ? phrases.avoidance(primitive, node) : null;
+    return avoidance != null
+        ? avoidance
+        : new Cause(
+            "failcount " + count + threshold(primitive),
+            "clean up " + phrases.name(primitive) + " on " + node.name());
   }
 
   private static String threshold(WorkingPrimitive primitive) {
