@@ -103,13 +103,21 @@ final class EditedDefinition {
         found.add(i);
       }
     }
-    if (found.size() != 1) {
-      throw new IllegalArgumentException(
-          "the resource has %s monitors of what is %s, and only that of a resource with one can be changed"
-              .formatted(
-                  found.size(), operation.equals(PROMOTED_MONITOR) ? "promoted" : "not promoted"));
+    if (found.size() == 1) {
+      return found.get(0);
     }
-    return found.get(0);
+    String role = "";
+    if (operation.equals(PROMOTED_MONITOR)) {
+      role = " with the role promoted";
+    } else if (found.size() < monitors.size()) {
+      role = " without the role promoted";
+    }
+    throw new IllegalArgumentException(
+        found.isEmpty()
+            ? "the resource has no monitor%s, so add one to its declaration or remove this setting"
+                .formatted(role)
+            : "the resource has %s monitors%s, so change the right one in its declaration and remove this setting"
+                .formatted(found.size(), role));
   }
 
   /** Changes how many instances there are, how many are promoted, or how they start. */

@@ -211,7 +211,9 @@ class EffectiveResourcesTest {
           db     | clone-max          | few        | it must be a whole number
           u      | clone-max          | 2000000000 | a cluster has at most 10000 numbered instances
           db     | target-role        | Master     | it must be Started or Stopped, or Promoted or Unpromoted
-          ledger | op.promoted-monitor.timeout | 3s | the resource has 0 monitors of what is promoted, and only that of a resource with one can be changed
+          ledger | op.promoted-monitor.timeout | 3s | the resource has no monitor with the role promoted, so add one to its declaration or remove this setting
+          ledger | op.monitor.interval | 3s        | the resource has no monitor, so add one to its declaration or remove this setting
+          twice  | op.monitor.interval | 3s        | the resource has 2 monitors, so change the right one in its declaration and remove this setting
           """)
   void whatAResourceCannotHaveIsRefused(String id, String name, String value, String why) {
     ResourceDefinition from =
@@ -220,6 +222,12 @@ class EffectiveResourcesTest {
           case "u" ->
               Resource.of("u", () -> null)
                   .cloned(clone -> clone.globallyUnique(true))
+                  .build()
+                  .definition();
+          case "twice" ->
+              Resource.of("twice", () -> null)
+                  .monitor(Duration.ofSeconds(1), Duration.ofSeconds(1))
+                  .monitor(Duration.ofSeconds(9), Duration.ofSeconds(1))
                   .build()
                   .definition();
           default -> ResourceDefinition.ofDefaults("ledger");
