@@ -1,7 +1,7 @@
 package io.pacekeeper.core.scheduler;
 
 import com.google.common.collect.Maps;
-import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.PromotionState;
@@ -13,24 +13,41 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /**
  * A service avoids a node on which its start has failed again, but only while that keeps nothing
  * else down. Groups, colocations and capacities can all do that, so the engine is asked whether
- * more would get a node without the avoidance.
+ * more would get a node or a promotion without the avoidance.
  */
 final class AvoidedNodes {
   /** After so many decisions the search ends with what it has. */
   private static final int MAX_DECISIONS = 64;
 
+  /** How long a chain of promotions is followed, in which each lets the next clone start. */
+  private static final int MAX_AHEAD = 4;
+
+  /** The instances of a resource, or its promoted ones. */
+  private record Need(int resource, boolean promoted) {
+    int metBy(Decision decision) {
+      return promoted ? decision.promoted(resource) : decision.assigned(resource).size();
+    }
+  }
+
   private final Retries avoiding;
+  private final List<Need> needs = new ArrayList<>();
   private final Function<Cib, SchedulingResult> decider;
   private int decisions;
 
   private AvoidedNodes(Retries avoiding, Function<Cib, SchedulingResult> decider) {
     this.avoiding = avoiding;
     this.decider = decider;
+    DecisionIndex decisionIndex = avoiding.decided().decisionIndex();
+    for (int r = 0; r < decisionIndex.resources.size() && !decisionIndex.isOrphan(r); r++) {
+      needs.add(new Need(r, false));
+      if (decisionIndex.resources.get(r).isPromotable()) {
+        needs.add(new Need(r, true));
+      }
+    }
   }
 
   /** Decides about a cluster, without those avoidances that keep other instances from a node. */
@@ -74,14 +91,14 @@ final class AvoidedNodes {
       return List.of();
     }
     Decision free = without(List.of(), all);
-    Decision best = avoiding.decided().decision();
+    Decision best = outcome(avoiding.cib(), avoiding.decided());
     List<Ban> lifted = List.of();
-    for (int r = 0; r < resources().size() && decisions < MAX_DECISIONS; r++) {
-      int possible = free.assigned(r).size();
-      if (possible > best.assigned(r).size()) {
-        List<Ban> more = needed(r, possible, lifted, all);
+    for (Need need : needs) {
+      int possible = need.metBy(free);
+      if (possible > need.metBy(best) && decisions < MAX_DECISIONS) {
+        List<Ban> more = needed(need, possible, lifted, all);
         Decision next = without(more, List.of());
-        if (isWorthIt(r, best, next)) {
+        if (isWorthIt(need, best, next)) {
           lifted = more;
           best = next;
         }
@@ -91,18 +108,18 @@ final class AvoidedNodes {
   }
 
   /**
-   * Adds to the lifted avoidances those of as few services as it takes to place so many instances
-   * of a resource. Each of them is interrupted, and goes to a node that may still be broken.
+   * Adds to the lifted avoidances those of as few services as it takes to have so many instances
+   * for a need. Each of them is interrupted, and goes to a node that may still be broken.
    */
-  private List<Ban> needed(int r, int instances, List<Ban> lifted, List<List<Ban>> all) {
+  private List<Ban> needed(Need need, int instances, List<Ban> lifted, List<List<Ban>> all) {
     List<Ban> needed = new ArrayList<>(lifted);
-    // Together with the first "enough" services, the needed ones always place them.
+    // Together with the first "enough" services, the needed ones always have them.
     int enough = all.size();
-    while (enough > 0 && without(needed, List.of()).assigned(r).size() < instances) {
+    while (enough > 0 && need.metBy(without(needed, List.of())) < instances) {
       int tooFew = 0;
       while (enough - tooFew > 1 && decisions < MAX_DECISIONS) {
         int middle = (tooFew + enough) / 2;
-        if (without(needed, all.subList(0, middle)).assigned(r).size() < instances) {
+        if (need.metBy(without(needed, all.subList(0, middle))) < instances) {
           tooFew = middle;
         } else {
           enough = middle;
@@ -115,21 +132,58 @@ final class AvoidedNodes {
     return needed;
   }
 
-  /** Returns whether only resources of a lower priority lose a node to this one. */
-  private boolean isWorthIt(int r, Decision before, Decision after) {
-    return IntStream.range(0, resources().size())
-        .filter(other -> after.assigned(other).size() < before.assigned(other).size())
-        .allMatch(other -> resources().get(other).priority() < resources().get(r).priority());
+  /** Returns whether only resources of a lower priority lose a node or a promotion to this need. */
+  private boolean isWorthIt(Need need, Decision before, Decision after) {
+    return needs.stream()
+        .filter(other -> other.metBy(after) < other.metBy(before))
+        .allMatch(other -> priority(other) < priority(need));
+  }
+
+  private int priority(Need need) {
+    return avoiding.decided().decisionIndex().resources.get(need.resource()).priority();
   }
 
   private Decision without(List<Ban> lifted, List<List<Ban>> more) {
     decisions++;
     List<Ban> all = new ArrayList<>(lifted);
     more.forEach(all::addAll);
-    return decider.apply(avoiding.without(all)).decision();
+    Cib cib = avoiding.without(all);
+    return outcome(cib, decider.apply(cib));
   }
 
-  private List<ResourceDefinition> resources() {
-    return avoiding.decided().decisionIndex().resources;
+  /**
+   * Returns the decision that a first one leads to. An instance can be promoted only once it runs,
+   * so the decision that starts it shows neither its promotion nor what needs that.
+   */
+  private Decision outcome(Cib cib, SchedulingResult first) {
+    Cib then = cib;
+    SchedulingResult decided = first;
+    for (int i = 0; i < MAX_AHEAD && startsPromotable(decided); i++) {
+      decisions++;
+      then = RoundTrip.after(started(then), decided.decision().steps(), decided.decisionIndex());
+      decided = decider.apply(then);
+    }
+    return decided.decision();
+  }
+
+  private static boolean startsPromotable(SchedulingResult decided) {
+    return decided.decision().steps().stream()
+        .filter(step -> step.operation() == Operation.START)
+        .anyMatch(step -> decided.decisionIndex().resources.get(step.resource()).isPromotable());
+  }
+
+  /** Supposes that the attempts under way succeed, which ends their bans. */
+  private static Cib started(Cib cib) {
+    SortedMap<String, NodeState> nodes = new TreeMap<>(cib.nodes());
+    nodes.replaceAll(
+        (name, node) ->
+            node.withResources(
+                Maps.transformValues(
+                    node.resources(),
+                    state ->
+                        state.retry() != null && Retries.failcount(state) == 0
+                            ? new ResourceState(Phase.STARTED, state.token(), 0, null)
+                            : state)));
+    return cib.withNodes(nodes);
   }
 }

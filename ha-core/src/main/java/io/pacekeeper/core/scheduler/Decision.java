@@ -323,6 +323,11 @@ final class Decision {
     return assigned.get(resource);
   }
 
+  /** Returns how many instances of a resource are to be promoted, or to stay so. */
+  int promoted(int resource) {
+    return (int) assigned.get(resource).stream().filter(Assigned::promoted).count();
+  }
+
   /** Returns the node of a resource, the first one of an instance, or {@link #NOWHERE}. */
   int node(int resource) {
     List<Assigned> places = assigned.get(resource);

@@ -1,6 +1,7 @@
 package io.pacekeeper.core.scheduler;
 
 import io.pacekeeper.api.ClonePolicy;
+import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TargetRole;
@@ -178,12 +179,23 @@ record Retries(Cib cib, SchedulingResult decided) {
     return all;
   }
 
-  /** Returns whether a wanted resource has fewer nodes than instances. */
+  /** Returns whether a wanted resource has fewer nodes than instances, or lacks a promotion. */
   boolean lacksAnything() {
     DecisionIndex decisionIndex = decided.decisionIndex();
     return IntStream.range(0, decisionIndex.resources.size())
         .filter(r -> isWanted(decisionIndex, decided.history(), r))
-        .anyMatch(r -> decided.decision().assigned(r).size() < instances(decisionIndex, r));
+        .anyMatch(
+            r ->
+                decided.decision().assigned(r).size() < instances(decisionIndex, r)
+                    || decided.decision().promoted(r) < promotions(decisionIndex.resources.get(r)));
+  }
+
+  private static int promotions(ResourceDefinition definition) {
+    ClonePolicy cloning = definition.cloning();
+    PromotionPolicy promotion = cloning == null ? null : cloning.promotion();
+    return promotion == null || definition.targetRole() == TargetRole.UNPROMOTED
+        ? 0
+        : promotion.max();
   }
 
   private static boolean isWanted(DecisionIndex decisionIndex, History history, int r) {

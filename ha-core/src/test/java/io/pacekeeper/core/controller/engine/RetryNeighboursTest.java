@@ -8,6 +8,7 @@ import com.google.common.collect.Multiset;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.LeaseOptions;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What the attempts to start one service mean for the healthy services around it. */
 class RetryNeighboursTest {
   private final TinyCluster cluster = new TinyCluster();
+  private final List<String> nodes = new ArrayList<>(List.of("n1", "n2"));
 
   /** What cannot start, as "service@node". */
   private final Set<String> broken = new HashSet<>();
@@ -37,7 +39,7 @@ class RetryNeighboursTest {
   private final Multiset<String> stops = HashMultiset.create();
 
   private void start(ResourceDefinition... resources) {
-    for (String name : List.of("n1", "n2")) {
+    for (String name : nodes) {
       Node node = cluster.add(name, LeaseOptions.ofLength(Duration.ofMinutes(1)), resources);
       node.service =
           run -> {
@@ -132,6 +134,64 @@ class RetryNeighboursTest {
                     .avoids("n2")));
 
     assertThat(cluster.node("n1").active).hasSize(4).containsKey("pool");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 0, false", "100, 0, true", "0, 100, false", "0, 100, true"})
+  void soDoesAnInstanceThatAnotherServiceNeedsPromotedThere(
+      int poolPrefers, int apiPrefers, boolean ordered) {
+    nodes.add("n3");
+    breakThePoolForTenMinutes(
+        service("pool", it -> it.prefers("n1", poolPrefers).promotable(clone -> clone.max(2))),
+        service(
+            "api",
+            it ->
+                (ordered ? it.afterPromotion("pool") : it)
+                    .prefers("n1", apiPrefers)
+                    .colocate("pool", Score.INFINITY, Role.STARTED, Role.PROMOTED)
+                    .avoids("n2")
+                    .avoids("n3")));
+
+    assertThat(cluster.node("n1").active).containsOnlyKeys("pool", "api");
+    assertThat(cluster.activeTimes()).containsEntry("pool", 2);
+    assertThat(stops.count("pool")).isLessThanOrEqualTo(2);
+  }
+
+  @Test
+  void soDoesAnInstanceThatCanBePromotedNowhereElse() {
+    nodes.add("n3");
+    breakThePoolForTenMinutes(
+        service(
+            "pool",
+            it ->
+                it.promotable(clone -> clone.max(2))
+                    .prefers("n1", 100)
+                    .prefers("n2", -Score.INFINITY, Role.PROMOTED)
+                    .prefers("n3", -Score.INFINITY, Role.PROMOTED)),
+        service("api", it -> it.afterPromotion("pool")));
+
+    assertThat(cluster.activeTimes()).containsEntry("pool", 2).containsKey("api");
+  }
+
+  @Test
+  void anInstanceGoesOnAvoidingANodeOnWhichItCouldNotBePromoted() {
+    nodes.add("n3");
+    breakThePoolForTenMinutes(
+        service(
+            "pool",
+            it ->
+                it.promotable(clone -> clone.max(2))
+                    .prefers("n1", 100)
+                    .prefers("n1", -Score.INFINITY, Role.PROMOTED)),
+        service(
+            "api",
+            it ->
+                it.colocate("pool", Score.INFINITY, Role.STARTED, Role.PROMOTED)
+                    .avoids("n2")
+                    .avoids("n3")));
+
+    assertThat(cluster.node("n1").active).isEmpty();
+    assertThat(stops).isEmpty();
   }
 
   @Test
