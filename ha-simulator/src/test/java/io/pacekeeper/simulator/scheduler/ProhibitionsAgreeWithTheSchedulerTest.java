@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.cib.KindsInForce;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.cib.Prohibitions;
+import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Scheduler;
@@ -73,7 +75,13 @@ class ProhibitionsAgreeWithTheSchedulerTest {
   private static Prohibitions prohibitions(Cib cib, NodeState node) {
     return Prohibitions.of(
         new EffectiveResources(
-            cib.options(), cib.resources(), cib.circles(), List.of(), null, cib.tickets()),
+            cib.options(),
+            cib.resources(),
+            cib.circles(),
+            List.of(),
+            null,
+            cib.tickets(),
+            KindsInForce.of(ConfigDocument.EMPTY)),
         node.name(),
         new NodeDocument(node.standby(), node.maintenance(), node.attributes(), null),
         null,
