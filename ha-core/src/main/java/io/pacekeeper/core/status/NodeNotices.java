@@ -10,6 +10,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.MemberDocument.LeftAlone;
 import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.node.SparedResources;
 import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.release.Differences;
@@ -55,22 +56,35 @@ final class NodeNotices {
       return;
     }
     for (DocumentKey key : documents.keys(DocumentKey.Kind.REPORT)) {
-      ReportDocument report = documents.get(key, ReportDocument.class);
-      if (report != null && !documents.isGone(key.node())) {
-        Set<String> active = new TreeSet<>();
-        Maps.filterValues(report.resources(), state -> state.phase().isPossiblyActive())
-            .keySet()
-            .forEach(name -> active.add(InstanceName.resource(name)));
-        active.retainAll(withheld);
-        if (!active.isEmpty()) {
-          warnings.add(
-              Kind.ROLLOUT,
-              key.node(),
-              "a release removes or changes the kind of %s, and waits for the stop on %s: if that does not come, see pk resource explain"
-                  .formatted(String.join(", ", active), key.node()));
-        }
+      String node = key.node();
+      boolean gone = documents.isGone(node);
+      Set<String> active = gone ? SparedResources.on(documents, node, config) : activeOn(node);
+      Set<String> awaited = Sets.intersection(active, withheld);
+      if (!awaited.isEmpty()) {
+        warnings.add(
+            Kind.ROLLOUT,
+            node,
+            "a release removes or changes the kind of %s, and waits for the stop on %s: %s"
+                .formatted(
+                    String.join(", ", awaited),
+                    node,
+                    gone
+                        ? "no-quorum-policy lets it run on there, so start that node, or switch it off and run pk cluster node delete "
+                            + node
+                        : "if that does not come, see pk resource explain"));
       }
     }
+  }
+
+  private Set<String> activeOn(String node) {
+    Set<String> active = new TreeSet<>();
+    ReportDocument report = documents.get(DocumentKey.report(node), ReportDocument.class);
+    if (report != null) {
+      Maps.filterValues(report.resources(), state -> state.phase().isPossiblyActive())
+          .keySet()
+          .forEach(name -> active.add(InstanceName.resource(name)));
+    }
+    return active;
   }
 
   /** Names the nodes that are down and hold up a deployment, or that alone have a service. */

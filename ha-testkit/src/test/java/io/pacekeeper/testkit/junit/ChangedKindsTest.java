@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Code runs only as the kind that it declares, and never beside another kind of its id. */
@@ -171,6 +172,29 @@ class ChangedKindsTest {
     rollouts.pass(60);
 
     assertThat(active).containsOnly(Kind.FOUR_SHARDS).hasSize(4);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"demote, PROMOTABLE", "freeze, CLONE", "ignore, CLONE"})
+  void itAlsoWaitsForAnInstanceThatOutlivesItsLease(
+      String policy, Kind first, TestCluster cluster) {
+    Rollouts rollouts =
+        new Rollouts(
+            cluster,
+            (node, release) ->
+                node.application("shop", release)
+                    .clusterProperty("no-quorum-policy", policy)
+                    .resource(job(release == 1 ? first : Kind.SINGLE)));
+    cluster.cutOff("node2");
+    rollouts.pass(60);
+
+    rollouts.roll(2, "node3");
+    assertThat(active).containsExactly(first);
+    assertThat(status(cluster).warnings()).anyMatch(one -> one.contains("the stop on node2"));
+
+    cluster.reconnect("node2");
+    rollouts.pass(30);
+    assertThat(active).containsExactly(Kind.SINGLE);
   }
 
   private static ClusterStatus status(TestCluster cluster) {

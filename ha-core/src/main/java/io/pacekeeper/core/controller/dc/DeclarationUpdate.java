@@ -18,6 +18,7 @@ import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.node.Documents;
+import io.pacekeeper.core.node.SparedResources;
 import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.release.Declaration;
@@ -102,7 +103,8 @@ final class DeclarationUpdate {
       return List.of();
     }
     Set<String> overdue = Maps.filterValues(graceEnds, end -> now.nanos() - end >= 0).keySet();
-    InForce next = InForce.of(config, distinct(declarations), possiblyActive(nodes), overdue);
+    InForce next =
+        InForce.of(config, distinct(declarations), possiblyActive(nodes, config), overdue);
     graceEnds.keySet().retainAll(next.undeclared());
     next.undeclared().forEach(id -> isOver(graceEnds, id, now));
     if (next.applications().equals(config.applications())) {
@@ -156,8 +158,10 @@ final class DeclarationUpdate {
     return List.copyOf(first.values());
   }
 
-  private static Set<String> possiblyActive(SortedMap<String, NodeTracker.Entry> nodes) {
+  private Set<String> possiblyActive(
+      SortedMap<String, NodeTracker.Entry> nodes, ConfigDocument config) {
     Set<String> active = new HashSet<>();
+    nodes.keySet().forEach(node -> active.addAll(SparedResources.on(documents, node, config)));
     for (NodeTracker.Entry entry : nodes.values()) {
       entry
           .facts()
