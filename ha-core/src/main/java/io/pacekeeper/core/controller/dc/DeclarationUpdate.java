@@ -123,7 +123,7 @@ final class DeclarationUpdate {
       String node, NodeTracker.Entry entry, @Nullable Stored stored, Moment now) {
     DeclaredDocument declared = stored == null ? null : stored.as(DeclaredDocument.class);
     Membership membership = entry.facts().membership();
-    if (entry.reading().ended()) {
+    if (entry.reading().ended() || entry.lapsed()) {
       Presence presence = isOver(absenceEnds, node, now) ? Presence.LOST : Presence.AWAY;
       return new Declaration(declared, presence, membership != Membership.OFFLINE);
     }
@@ -134,7 +134,7 @@ final class DeclarationUpdate {
     boolean outdated =
         declared != null && kinds != null && kinds.version() != declared.declarations().version();
     return new Declaration(
-        declared, member == null || outdated ? Presence.AWAY : Presence.UP, true);
+        declared, membership != Membership.ONLINE || outdated ? Presence.AWAY : Presence.UP, true);
   }
 
   /** Returns whether a grace is over. It begins with the first call. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.controller.ApplicationVersion;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.JoinOptions;
@@ -228,6 +229,19 @@ class AgreedDeclarationsTest {
     shop.roll(release(NEW_LEDGER), "n1");
     shop.pass(60);
     assertThat(shop.inForce()).containsExactly(NEW_LEDGER, LEGACY);
+  }
+
+  @Test
+  void aLostReleaseWhoseDeathIsNotProvenHoldsNothingElseDown() {
+    shop.start(release(LEDGER, LEGACY), "n1");
+    shop.configure(config -> DeclaredProperties.set(config, "fencing", "companion"));
+    shop.start(new Release("shop", 2, LEDGER, SEARCH), "canary");
+    shop.crash("canary");
+
+    shop.pass(42);
+
+    assertThat(shop.cluster.lease("canary").state().isOver()).isFalse();
+    assertThat(shop.active()).containsExactly("ledger", "legacy");
   }
 
   @Test
