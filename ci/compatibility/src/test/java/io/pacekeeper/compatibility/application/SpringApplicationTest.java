@@ -81,6 +81,8 @@ class SpringApplicationTest {
         useThePage(answers);
         changeByTheActuator(answers, node);
         node.add(search());
+        // The answers depend on where the services are, so all begin on the first node.
+        await().atMost(TIMEOUT).until(() -> node.isActive("search") && node.isActive("ledger"));
         try (HaNode node2 = secondNode(server.connectString())) {
           AdminRequests.send(answers, node2);
         }
