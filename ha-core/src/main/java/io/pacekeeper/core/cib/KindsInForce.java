@@ -94,7 +94,7 @@ public record KindsInForce(
                 declared,
                 id ->
                     agents.contains(id) && !kinds.getOrDefault(id, ResourceKind.SINGLE).external());
-    return misfits.isEmpty() && withheld.stream().noneMatch(agents::contains)
+    return misfits.isEmpty() && Sets.intersection(withheld, agents).isEmpty()
         ? agents
         : ImmutableSortedSet.copyOf(Sets.difference(agents, Sets.union(misfits, withheld)));
   }

@@ -84,7 +84,7 @@ public record ConfigDocument(
     public Application {
       resources = ImmutableSortedMap.copyOfSorted(resources);
       properties = ImmutableSortedMap.copyOfSorted(properties);
-      withheld = ImmutableSortedSet.copyOf(Sets.filter(withheld, resources::containsKey));
+      withheld = ImmutableSortedSet.copyOf(Sets.intersection(withheld, resources.keySet()));
     }
 
     /** Creates declarations of which nothing is withheld. */
