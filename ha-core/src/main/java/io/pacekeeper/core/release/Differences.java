@@ -9,7 +9,6 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -22,10 +21,10 @@ public final class Differences {
   private final DeclaredDocument document;
   private final Application ours;
   private final Application inForce;
-  private final SortedSet<String> different = new TreeSet<>();
+  private final Set<String> different = new TreeSet<>();
 
   /** The services whose declaration is that of another application. */
-  private final SortedSet<String> foreign = new TreeSet<>();
+  private final Set<String> foreign = new TreeSet<>();
 
   public Differences(ConfigDocument config, DeclaredDocument document) {
     this.config = config;
@@ -69,7 +68,7 @@ public final class Differences {
 
   private String behind() {
     Set<String> missing = new TreeSet<>(ours.resources().keySet());
-    missing.removeIf(inForce.resources()::containsKey);
+    missing.removeAll(inForce.resources().keySet());
     return "this node declares version %s of application %s, the cluster runs version %s%s: upgrade this node, or %s"
         .formatted(
             ours.version(),

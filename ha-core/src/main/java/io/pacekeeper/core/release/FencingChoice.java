@@ -6,6 +6,7 @@ import io.pacekeeper.api.fencing.FencingTopology;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -78,7 +79,7 @@ final class FencingChoice {
   }
 
   private <T> SortedMap<String, T> choose(Function<Application, Map<String, T>> part) {
-    SortedMap<String, T> chosen = new TreeMap<>();
+    NavigableMap<String, T> chosen = new TreeMap<>();
     List<Map<String, T>> holders =
         Stream.concat(running.stream(), unconfirmed.stream()).map(part).toList();
     part.apply(inForce)

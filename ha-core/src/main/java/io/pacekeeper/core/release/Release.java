@@ -13,7 +13,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 
 /** The declarations of some nodes of one application. */
 record Release(String application, Application declared) {
@@ -21,12 +20,12 @@ record Release(String application, Application declared) {
     return declared.version();
   }
 
-  SortedMap<String, ResourceDefinition> services() {
+  Map<String, ResourceDefinition> services() {
     return declared.resources();
   }
 
   /** Returns the cluster properties, without those that {@link FencingChoice} decides about. */
-  SortedMap<String, String> properties() {
+  Map<String, String> properties() {
     return Maps.filterKeys(declared.properties(), name -> !FencingChoice.decides(name));
   }
 

@@ -284,7 +284,7 @@ class InForceTest {
         former != null && random.nextInt(3) == 0
             ? new Declaration(
                 random.nextInt(8) == 0 ? null : former.document(),
-                Presence.values()[random.nextInt(3)],
+                List.of(Presence.values()).get(random.nextInt(3)),
                 random.nextBoolean())
             : up(random.nextInt(6) == 0 ? "bank" : "shop", anyRelease(random));
     nodes.add(random.nextInt(nodes.size() + 1), next);
