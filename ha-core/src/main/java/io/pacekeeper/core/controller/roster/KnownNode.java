@@ -200,6 +200,12 @@ record KnownNode(
     return Sets.intersection(resources(), other.resources()).size();
   }
 
+  boolean hasAnotherVersionThan(KnownNode other) {
+    return declared != null
+        && other.declared != null
+        && declared.declarations().version() != other.declared.declarations().version();
+  }
+
   /** Returns whether it has another version, or another definition of one of the resources. */
   @SuppressWarnings("ReferenceEquality") // Nodes of one release share one large document.
   boolean isOfAnotherReleaseThan(KnownNode other) {
@@ -207,7 +213,7 @@ record KnownNode(
       return false;
     }
     Map<String, ResourceDefinition> theirs = other.declared.declarations().resources();
-    return declared.declarations().version() != other.declared.declarations().version()
+    return hasAnotherVersionThan(other)
         || declared.declarations().resources().values().stream()
             .anyMatch(one -> !one.equals(theirs.getOrDefault(one.id(), one)));
   }

@@ -77,10 +77,13 @@ final class MissedNodes {
     return settings.removeAll(node.settings()) || hadResources || hadAgents;
   }
 
-  /** Returns whether its application goes on with another release, newer or older. */
+  /**
+   * Returns whether its application goes on with another version, newer or older. Another
+   * definition says too little: the only worker has one, too, while the web nodes are ahead of it.
+   */
   private static boolean isOutdated(KnownNode node, List<KnownNode> listed) {
     List<KnownNode> others = listed.stream().filter(node::isOfTheApplicationOf).toList();
     return others.stream().anyMatch(other -> !other.lease().state().isOver())
-        && others.stream().allMatch(node::isOfAnotherReleaseThan);
+        && others.stream().allMatch(node::hasAnotherVersionThan);
   }
 }

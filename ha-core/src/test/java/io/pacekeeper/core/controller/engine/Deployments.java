@@ -1,11 +1,13 @@
 package io.pacekeeper.core.controller.engine;
 
+import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.ApplicationVersion;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -88,6 +90,19 @@ final class Deployments {
     return config().applications().values().stream()
         .flatMap(application -> application.resources().values().stream())
         .toList();
+  }
+
+  ClusterStatus status() {
+    return ClusterView.of(cluster.store.values(), cluster.now().wall()).status();
+  }
+
+  /** Removes what {@code pk cluster node delete} removes. */
+  void delete(String node) {
+    DocumentKey.Kind.TRACES.stream()
+        .map(kind -> new DocumentKey(kind, node))
+        .filter(cluster.store::containsKey)
+        .forEach(cluster::delete);
+    pass(2);
   }
 
   Set<String> active() {

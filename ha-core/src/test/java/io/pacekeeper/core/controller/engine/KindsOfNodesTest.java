@@ -4,6 +4,7 @@ import static io.pacekeeper.core.controller.engine.Deployments.release;
 import static io.pacekeeper.core.controller.engine.Deployments.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.core.controller.engine.Deployments.Release;
 import io.pacekeeper.core.document.DocumentKey;
 import org.junit.jupiter.api.Test;
@@ -68,6 +69,22 @@ class KindsOfNodesTest {
     shop.start(release(service("cache"), service("mail")), "web3");
 
     assertThatTheWorkerIsMissed();
+  }
+
+  @Test
+  void aWorkerThatLeavesWhileASharedDefinitionDiffersIsMissedUntilItIsDeleted() {
+    shop.start(WEB, "web1", "web2");
+    shop.start(release(service("cache"), service("billing")), "worker");
+    shop.roll(release(service("cache", it -> it.stickiness(7))), "web1", "web2");
+
+    shop.leave("worker");
+    shop.pass(35);
+    assertThatTheWorkerIsMissed();
+    assertThat(shop.status().health()).isEqualTo(Health.FAILED);
+    assertThat(shop.status().warnings()).anyMatch(it -> it.contains("node delete worker"));
+
+    shop.delete("worker");
+    assertThat(shop.status().problems()).isEmpty();
   }
 
   @Test
