@@ -55,6 +55,14 @@ public record EffectiveResources(
     tickets = ImmutableSortedMap.copyOfSorted(tickets);
   }
 
+  /** Returns the numbered clones without a max. They have one number for each listed node. */
+  public List<String> numberedByNodes() {
+    return definitions.values().stream()
+        .filter(one -> one.cloning() != null && one.isGloballyUnique() && one.cloning().max() == 0)
+        .map(ResourceDefinition::id)
+        .toList();
+  }
+
   /** Returns the resources that the applications declared, without overrides. */
   public static EffectiveResources of(ConfigDocument config) {
     return of(config, DirectivesDocument.EMPTY, Instant.MAX);

@@ -373,6 +373,7 @@ record StatusAssembly(
     LeftoverWarnings.addTo(warnings, documents, cib.nodes().values());
     RestartWarnings.addTo(warnings, config, directives, now);
     new NodeNotices(documents, config).addTo(warnings);
+    NumberWarnings.addTo(warnings, config, effective, cib.nodes().values());
     addLackingCapacity(warnings);
     addHeldBack(warnings);
     warnings.addAll(Kind.RESOURCE, RetryWarning.of(cib, now));

@@ -128,6 +128,10 @@ public final class NodeForgetting {
       return Forgotten.NOBODY;
     }
     Set<String> missed = MissedNodes.of(config, absent, known);
+    if (!documents.effective().numberedByNodes().isEmpty()) {
+      // One node less would be one number less.
+      absent.forEach(node -> missed.add(node.name()));
+    }
     Replacements newcomers =
         new Replacements(documents, known, node -> node.end(noticed(node).wall()));
     Map<String, String> replacements = newcomers.of(absent, missed);
