@@ -149,7 +149,7 @@ final class Model {
             .anyMatch(id -> others.stream().noneMatch(other -> other.declared.containsKey(id)));
   }
 
-  /** Returns whether a node has peers, and all of them have another release. */
+  /** Returns whether a node has peers, and all of them have another version. */
   private boolean isCanary(Node node) {
     List<Node> peers =
         nodes(
@@ -158,12 +158,7 @@ final class Model {
                     && !other.name.equals(node.name)
                     && other.release.application().equals(node.release.application()));
     return !peers.isEmpty()
-        && peers.stream()
-            .allMatch(
-                other ->
-                    other.release.version() != node.release.version()
-                        || node.declared.values().stream()
-                            .anyMatch(one -> contradicts(other, node, one)));
+        && peers.stream().allMatch(other -> other.release.version() != node.release.version());
   }
 
   private List<Node> newest(String id) {

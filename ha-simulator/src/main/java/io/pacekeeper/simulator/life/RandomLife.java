@@ -214,11 +214,9 @@ final class RandomLife {
   private void replace(Model.Node gone) {
     Set<String> lostJobs = new TreeSet<>(gone.declared.keySet());
     gone.release.definitions().forEach(one -> lostJobs.remove(one.id()));
-    boolean twoKinds =
-        model.living().stream().anyMatch(peer -> !peer.declared.keySet().containsAll(lostJobs));
     String successor = succeed(gone.name, gone.release);
-    if (newNames && twoKinds) {
-      // Without these jobs, it would be one more node of the other kind.
+    if (newNames) {
+      // Without these jobs, the cluster would keep the node that had them.
       lostJobs.forEach(job -> life.add(successor, job));
     }
   }
@@ -278,8 +276,7 @@ final class RandomLife {
       nodes.forEach(node -> succeed(node, next));
       return true;
     }
-    boolean abandoned =
-        nodes.size() > 1 && (!newNames || model.hasOneRelease()) && random.chance(0.3);
+    boolean abandoned = nodes.size() > 1 && (!newNames || isUniform()) && random.chance(0.3);
     boolean surge = newNames && random.chance(0.6);
     if (surge) {
       passSinceLastName(TOGETHER);
@@ -303,6 +300,12 @@ final class RandomLife {
       life.pass(FORGOTTEN);
     }
     return true;
+  }
+
+  /** Half a rollout could take the only node with a job, which the cluster would then keep. */
+  private boolean isUniform() {
+    return model.hasOneRelease()
+        && model.living().stream().map(node -> node.declared.keySet()).distinct().count() == 1;
   }
 
   private boolean job() {
