@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param host what is known, once the lease is over, of the resources that outlive the JVM
  * @param replacedBy the node that has taken the place of this one, if it was forgotten for that
  * @param renewed the store's transaction that wrote a revoked lease last before that, or 0
- * @param stoodBy of a forgotten node: the incarnations of another kind that it has outlived, each
- *     with how many of their resources it had, too
+ * @param stoodBy what version 0.3.0 noted of a forgotten node: the incarnations of another kind
+ *     that it has outlived. It is kept as it was read, and decides nothing
  */
 public record LeaseDocument(
     State state,

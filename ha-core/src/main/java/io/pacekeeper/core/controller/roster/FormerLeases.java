@@ -12,19 +12,16 @@ import io.pacekeeper.core.node.Documents;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Finds what the DC can delete of nodes that were forgotten or removed: their leases and their
  * election records. The safety argument is in {@code docs/decisions/0003-lease.md}.
  */
 final class FormerLeases {
-  /** The newest ones stay, because they tell {@link Replacements} who has come and gone. */
+  /** The newest ones stay, because they tell {@link Headcount} which names are not new. */
   private static final int KEPT = 32;
 
   /** The rest is left to the next transaction. */
@@ -52,14 +49,7 @@ final class FormerLeases {
   List<Transaction.Step> deletions(Documents documents, Set<String> listed, Moment now) {
     settle(documents.all(Kind.LEASE), now);
     List<Stored> former = new ArrayList<>(documents.all(Kind.LEASE));
-    Set<String> incarnations =
-        listed.stream()
-            .map(node -> documents.get(DocumentKey.lease(node), LeaseDocument.class))
-            .filter(Objects::nonNull)
-            .map(LeaseDocument::incarnation)
-            .collect(Collectors.toSet());
-    former.removeIf(
-        lease -> !isAllThatIsLeft(documents, lease, listed) || standsBy(lease, incarnations));
+    former.removeIf(lease -> !isAllThatIsLeft(documents, lease, listed));
     former.sort(Comparator.comparingLong(Stored::modified));
     List<Stored> needless = new ArrayList<>(former.subList(0, Math.max(0, former.size() - KEPT)));
 
@@ -114,12 +104,6 @@ final class FormerLeases {
         && Kind.TRACES.stream().noneMatch(kind -> documents.has(new DocumentKey(kind, node)))
         // Otherwise its replacement could replace a second node.
         && (lease.replacedBy() == null || !listed.contains(lease.replacedBy()));
-  }
-
-  /** Such a lease keeps new names of its kind from replacing a listed node. */
-  private static boolean standsBy(Stored stored, Set<String> incarnations) {
-    return stored.document() instanceof LeaseDocument lease
-        && !Collections.disjoint(lease.stoodBy().keySet(), incarnations);
   }
 
   /** The DC's own record keeps its term. A higher one is left from a term that was deleted. */

@@ -2,8 +2,6 @@ package io.pacekeeper.core.controller.roster;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
-import com.google.common.collect.Sets;
-import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
@@ -19,9 +17,10 @@ import io.pacekeeper.core.runs.DepartedNode;
 import io.pacekeeper.core.runs.RunLog;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +52,11 @@ record KnownNode(
         : new KnownNode(documents, name, stored, lease, declared);
   }
 
+  /** Returns whether its lease is not over. A host that was lost just now counts, too. */
+  boolean runs() {
+    return !lease.state().isOver();
+  }
+
   /** Returns whether its last JVM has ended without leaving, and the cluster still lists it. */
   boolean hasCrashed() {
     return lease.state() != LeaseDocument.State.RELEASED && documents.has(DocumentKey.report(name));
@@ -67,22 +71,14 @@ record KnownNode(
     return stored.created() > other.stored.created();
   }
 
-  /** Returns whether its name first joined after the lease of an absent node was over. */
-  boolean cameAfterTheEndOf(KnownNode absent) {
-    return stored.created() > absent.stored.modified();
+  /** Returns whether its name first joined after the lease of another was renewed or ended. */
+  boolean cameAfterTheLastWriteOf(KnownNode other) {
+    return stored.created() > other.stored.modified();
   }
 
   /** Returns whether its name first joined after a lost node had renewed its lease last. */
   boolean cameAfterTheLastRenewalOf(KnownNode lost) {
     return lost.lease.renewed() != 0 && stored.created() > lost.lease.renewed();
-  }
-
-  /** Returns whether another node has crashed before this one joined, or has been silent since. */
-  boolean cameAfterTheLossOf(KnownNode other) {
-    return other.hasCrashed()
-        && (cameAfterTheEndOf(other) || cameAfterTheLastRenewalOf(other))
-        // A living node may not have renewed yet.
-        && (other.lease.state().isOver() || stored.version() >= 2);
   }
 
   /** Returns the last transaction at which it was certainly there, or the one that ended it. */
@@ -174,12 +170,6 @@ record KnownNode(
     return names;
   }
 
-  boolean isOfTheApplicationOf(KnownNode other) {
-    return declared != null
-        && other.declared != null
-        && declared.application().equals(other.declared.application());
-  }
-
   /** Returns the resources whose agents it has found on its host. */
   Set<String> agents() {
     ReportDocument report = documents.get(DocumentKey.report(name), ReportDocument.class);
@@ -189,15 +179,12 @@ record KnownNode(
             .keySet();
   }
 
-  /** Returns whether it belongs to the same application, which may have been renamed. */
-  boolean isRelatedTo(KnownNode other) {
+  /** Returns whether it is of another's application. A shared resource shows that it is renamed. */
+  boolean isOfTheApplicationOf(KnownNode other) {
     return declared != null
-        && (other.declared == null || isOfTheApplicationOf(other) || shareOf(other) > 0);
-  }
-
-  /** Returns how many of the resources of another node it has, too. */
-  int shareOf(KnownNode other) {
-    return Sets.intersection(resources(), other.resources()).size();
+        && (other.declared == null
+            || declared.application().equals(other.declared.application())
+            || !Collections.disjoint(resources(), other.resources()));
   }
 
   boolean hasAnotherVersionThan(KnownNode other) {
@@ -206,15 +193,13 @@ record KnownNode(
         && declared.declarations().version() != other.declared.declarations().version();
   }
 
-  /** Returns whether it has another version, or another definition of one of the resources. */
-  @SuppressWarnings("ReferenceEquality") // Nodes of one release share one large document.
-  boolean isOfAnotherReleaseThan(KnownNode other) {
-    if (declared == null || other.declared == null || declared == other.declared) {
-      return false;
-    }
-    Map<String, ResourceDefinition> theirs = other.declared.declarations().resources();
-    return hasAnotherVersionThan(other)
-        || declared.declarations().resources().values().stream()
-            .anyMatch(one -> !one.equals(theirs.getOrDefault(one.id(), one)));
+  /** Returns whether it joined others, and neither it nor they have changed their release since. */
+  boolean hasOnlyBeenAddedTo(List<KnownNode> others) {
+    Stored own = documents.get(DocumentKey.declared(name));
+    return own != null
+        && own.version() == 0
+        && others.stream()
+            .map(other -> documents.get(DocumentKey.declared(other.name)))
+            .allMatch(theirs -> theirs != null && theirs.modified() < stored.created());
   }
 }

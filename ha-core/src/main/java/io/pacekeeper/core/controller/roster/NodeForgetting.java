@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes the DC of an open cluster forget nodes that are gone for good, so that names which never
  * return do not keep it degraded. A node that has left is forgotten after a while. One that has
- * crashed, or that was the last to have a resource, is forgotten once it was {@linkplain
- * Replacements replaced}.
+ * crashed is forgotten once its application has {@linkplain Headcount as many nodes as before}. The
+ * {@linkplain LastNodes last node} with a resource stays, unless a rollout has removed that.
  */
 public final class NodeForgetting {
   /** How long a node that has left is expected back. */
@@ -116,7 +117,6 @@ public final class NodeForgetting {
       return Forgotten.NOBODY;
     }
     Set<String> named = NamedNodes.of(documents, config, documents.directives(), now.wall());
-    List<KnownNode> held = absent.stream().filter(node -> named.contains(node.name())).toList();
     absent.removeIf(node -> named.contains(node.name()));
     List<KnownNode> known =
         nodes.keySet().stream()
@@ -127,49 +127,35 @@ public final class NodeForgetting {
     if (basis.equals(settled)) {
       return Forgotten.NOBODY;
     }
-    Set<String> missed = MissedNodes.of(config, absent, known);
-    if (!documents.effective().numberedByNodes().isEmpty()) {
-      // One node less would be one number less.
-      absent.forEach(node -> missed.add(node.name()));
-    }
-    Replacements newcomers =
-        new Replacements(documents, known, node -> node.end(noticed(node).wall()));
-    Map<String, String> replacements = newcomers.of(absent, missed);
-    Forgotten forgotten = new Forgotten(new ArrayList<>(), new TreeMap<>());
-    List<KnownNode> waiting = new ArrayList<>();
-    List<KnownNode> due = new ArrayList<>();
-    // A replacement that is absent itself counts only as long as it is listed. So it waits for the
-    // node that it has replaced, which is older.
-    Set<String> needed = new HashSet<>();
-    absent.sort(KnownNode.OLDEST_FIRST);
-    for (KnownNode node : absent) {
-      if (missed.contains(node.name()) && !replacements.containsKey(node.name())) {
-        waiting.add(node);
-      } else if (hasWaited(node, newcomers.cameFor(node) ? SHORT_TIMEOUT : TIMEOUT, now)
-          && !needed.contains(node.name())) {
-        due.add(node);
-      } else if (missed.contains(node.name())) {
-        needed.add(replacements.get(node.name()));
-      }
-    }
+    Set<String> last = LastNodes.of(config, known);
+    Headcount count =
+        new Headcount(
+            documents,
+            known,
+            last,
+            node -> node.end(noticed.containsKey(node.name()) ? noticed(node).wall() : now.wall()));
+    // One node less would be one number less.
+    boolean allNeeded = !documents.effective().numberedByNodes().isEmpty();
+    Map<String, KnownNode> due = new LinkedHashMap<>();
     int znodes = 0;
-    for (KnownNode node : due) {
-      String replacement = replacements.get(node.name());
-      if (znodes < MAX_ZNODES) {
-        boolean usesUp =
-            !node.hasLeftUndeclared()
-                && !newcomers.isNeededElsewhere(node, replacements)
-                && !newcomers.cameForAny(node, held)
-                && !newcomers.leavesCodeToAny(node, held, replacements);
-        String why =
-            missed.contains(node.name()) ? replacement + " has replaced it" : "it has left";
-        LeaseDocument lease =
-            node.lease()
-                .forgotten(usesUp ? replacement : null)
-                .standingBy(newcomers.stoodBy(node, waiting));
-        forget(node, lease, why, forgotten);
+    for (KnownNode node : absent) {
+      boolean replaced = count.replacementOf(node) != null;
+      boolean needed = node.hasCrashed() || (allNeeded && nodes.containsKey(node.name()));
+      if ((replaced || !needed)
+          && (!last.contains(node.name()) || count.isRolledOver(node))
+          && hasWaited(node, replaced ? SHORT_TIMEOUT : TIMEOUT, now)
+          && znodes < MAX_ZNODES) {
+        due.put(node.name(), node);
         znodes += Kind.TRACES.size() + node.resources().size() / RESOURCES_IN_A_ZNODE;
       }
+    }
+    Forgotten forgotten = new Forgotten(new ArrayList<>(), new TreeMap<>());
+    for (KnownNode node : due.values()) {
+      String replacement = count.replacementOf(node);
+      // If it made up for a node that stays listed, its own replacement has to do so now.
+      boolean usesUp = !node.hasLeftUndeclared() && !count.isOwed(node, due.keySet());
+      String why = node.hasCrashed() ? replacement + " has replaced it" : "it has left";
+      forget(node, node.lease().forgotten(usesUp ? replacement : null), why, forgotten);
     }
     settled = forgotten.steps().isEmpty() && wakeAtNanos == Long.MAX_VALUE ? basis : List.of();
     if (!forgotten.steps().isEmpty()) {
@@ -190,9 +176,7 @@ public final class NodeForgetting {
     for (KnownNode node : known) {
       basis.add(
           List.of(
-              modified(DocumentKey.declared(node.name())),
-              Set.copyOf(node.agents()),
-              node.lease().state().isOver()));
+              modified(DocumentKey.declared(node.name())), Set.copyOf(node.agents()), node.runs()));
     }
     return basis;
   }
@@ -218,7 +202,7 @@ public final class NodeForgetting {
     List<KnownNode> absent = new ArrayList<>();
     for (String name : names) {
       KnownNode node = KnownNode.of(documents, name);
-      if (node != null && node.lease().state().isOver() && isSettled(name, nodes.get(name), now)) {
+      if (node != null && !node.runs() && isSettled(name, nodes.get(name), now)) {
         long modified = node.stored().modified();
         noticed.merge(
             name, new Noticed(modified, now), (old, it) -> old.modified() == modified ? old : it);

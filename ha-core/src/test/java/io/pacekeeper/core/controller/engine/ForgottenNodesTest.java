@@ -62,6 +62,7 @@ class ForgottenNodesTest {
   @Test
   void aRolloutThatStartsEachNewNodeFirstEndsWithTheNewNodesAndServices() {
     shop.start(OLD, "old1", "old2", "old3");
+    shop.pass(70);
     for (int i = 1; i <= 3; i++) {
       shop.start(NEW, "new" + i);
       shop.leave("old" + i);
@@ -75,6 +76,7 @@ class ForgottenNodesTest {
   @Test
   void tenReplacementsOfTheOnlyNodeLeaveOneNode() {
     shop.start(OLD, "pod0");
+    shop.pass(70);
     for (int i = 1; i <= 10; i++) {
       shop.cluster.join("pod" + i, OLD.resources().toArray(ResourceDefinition[]::new));
       shop.leave("pod" + (i - 1));
@@ -241,17 +243,6 @@ class ForgottenNodesTest {
   }
 
   @Test
-  void aNodeThatLeavesDoesNotUseUpTheNameThatCameForALostHost() {
-    shop.start(OLD, "n1", "n2", "lost");
-    shop.pass(70);
-    shop.crash("lost");
-    shop.start(OLD, "new");
-    shop.leave("n2");
-    shop.pass(35);
-    assertThat(shop.known()).containsExactly("n1", "new");
-  }
-
-  @Test
   void namesThatLeftBeforeTheUpgradeKeepAServiceUntilOneNewNameJoins() {
     shop.start(OLD, "old1", "old2", "old3");
     shop.start(NEW, "new1");
@@ -277,20 +268,6 @@ class ForgottenNodesTest {
     shop.pass(32);
     assertThat(shop.known()).containsExactly("n1");
     assertThat(shop.active()).containsExactly("ledger", "legacy");
-  }
-
-  @Test
-  void aRolloutWithoutAVersionMayBeAbandonedHalfway() {
-    shop.start(OLD, "old1", "old2");
-    shop.start(NEW, "new1");
-    shop.leave("old1");
-    shop.pass(35);
-
-    shop.start(OLD, "old3");
-    shop.leave("new1");
-    shop.pass(2);
-    assertThat(shop.known()).containsExactly("old2", "old3");
-    assertThat(shop.inForce()).isEqualTo(OLD.resources());
   }
 
   @Test

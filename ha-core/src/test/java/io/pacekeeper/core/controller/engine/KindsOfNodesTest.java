@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.core.controller.engine.Deployments.Release;
 import io.pacekeeper.core.document.DocumentKey;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -87,12 +88,76 @@ class KindsOfNodesTest {
     assertThat(shop.status().problems()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void notIfTheyAreAllRolledOutJustAsItLeaves(boolean surge) {
+    shop.start(WORKER, "worker");
+    shop.pass(70);
+    shop.start(WEB, "web1", "web2");
+    shop.pass(910);
+
+    shop.leave("worker");
+    for (int i = 1; i <= 2; i++) {
+      if (surge) {
+        shop.start(WEB, "new" + i);
+        shop.leave("web" + i);
+      } else {
+        shop.leave("web" + i);
+        shop.start(WEB, "new" + i);
+      }
+    }
+    shop.pass(35);
+
+    assertThatTheWorkerIsMissed();
+  }
+
   @Test
-  void aWorkerWhoseReleaseHasDroppedAServiceDoes() {
+  void notIfOneIsAddedToThoseThatWereStartedWithIt() {
+    shop.start(WORKER, "worker");
+    shop.start(WEB, "web1");
+    shop.leave("worker");
+    shop.start(WEB, "web2");
+
+    assertThatTheWorkerIsMissed();
+  }
+
+  @Test
+  void notIfTheyWereAllStoppedWithItAndReturnOneByOne() {
+    shop.start(WEB, "web1", "web2");
+    shop.start(WORKER, "worker");
+    List.of("web1", "web2", "worker").forEach(shop::leave);
+
+    shop.start(WEB, "web3");
+    shop.pass(20);
+    shop.start(WEB, "web4");
+    shop.pass(35);
+
+    assertThatTheWorkerIsMissed();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"worker", "worker2"})
+  void aWorkerThatIsAheadOfThemByAVersionIsNoCanary(String name) {
+    shop.start(WEB, "web1", "web2");
+    shop.start(WORKER, "worker");
+    shop.leave("worker");
+    shop.start(new Release("shop", 2, WORKER.resources()), name);
+
+    shop.leave(name);
+    shop.pass(35);
+
+    assertThat(shop.known()).contains(name);
+    assertThat(shop.inForce()).contains(service("billing"));
+  }
+
+  @Test
+  void aCrashedWorkerKeepsTheServiceThatTheNextOneLacksUntilItIsDeleted() {
     loseTheWorker(true);
     shop.start(release(service("billing")), "worker2");
+    assertThat(shop.inForce()).contains(service("legacy"));
+    assertThat(shop.status().warnings()).anyMatch(it -> it.contains("node delete worker "));
 
-    assertThat(shop.known()).containsExactly("web1", "web2", "worker2");
+    shop.delete("worker");
     assertThat(shop.inForce()).containsExactly(service("billing"), service("cache"));
   }
 }

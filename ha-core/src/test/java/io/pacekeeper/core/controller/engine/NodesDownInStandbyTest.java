@@ -48,16 +48,18 @@ class NodesDownInStandbyTest {
   }
 
   @Test
-  void oneNodeOfAReleaseWithoutAServiceReplacesAllThatHaveLeftWithIt() {
+  void aRolloutCountsTheNodeThatIsStillListed() {
     shop.start(OLD, "earlier", "last");
     leaveInStandby("earlier");
     shop.leave("last");
-    shop.start(NEW, "new");
-    assertThat(shop.known()).containsExactly("earlier", "new");
+    shop.start(NEW, "new1");
+    assertThat(shop.known()).containsExactly("earlier", "last", "new1");
+    shop.start(NEW, "new2");
+    assertThat(shop.known()).containsExactly("earlier", "new1", "new2");
 
     endStandby("earlier");
 
-    assertThat(shop.known()).containsExactly("new");
+    assertThat(shop.known()).containsExactly("new1", "new2");
     assertThat(shop.inForce()).containsExactlyInAnyOrderElementsOf(NEW.resources());
   }
 

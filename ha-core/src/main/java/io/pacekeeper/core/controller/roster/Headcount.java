@@ -1,0 +1,166 @@
+package io.pacekeeper.core.controller.roster;
+
+import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.node.Documents;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the new names of each application against its nodes that are down, one for one. The
+ * reasons are in {@code docs/decisions/0027-forgetting-nodes.md}.
+ */
+final class Headcount {
+  /** How far apart a rollout may end a node and start the next one. */
+  private static final Duration STEP = Duration.ofMinutes(5);
+
+  /** Nodes that have run side by side for longer than this are not in a rollout. */
+  private static final Duration ROLLOUT = Duration.ofMinutes(15);
+
+  /** Nodes that arrive within this time were started together. */
+  private static final Duration TOGETHER = Duration.ofMinutes(1);
+
+  private final List<KnownNode> known;
+  private final Function<KnownNode, Instant> ends;
+
+  /** The transactions that ended leases. */
+  private final List<Long> departures = new ArrayList<>();
+
+  /** The names that are counted for a node, whether that is forgotten or still listed. */
+  private final Set<String> counted = new HashSet<>();
+
+  private final Map<String, KnownNode> replacements = new HashMap<>();
+
+  /**
+   * Counts the nodes of a cluster.
+   *
+   * @param known the nodes that it lists
+   * @param last those that are the {@linkplain LastNodes last} with something
+   * @param ends returns from when on a node was certainly gone
+   */
+  Headcount(
+      Documents documents,
+      List<KnownNode> known,
+      Set<String> last,
+      Function<KnownNode, Instant> ends) {
+    this.known = known.stream().sorted(KnownNode.OLDEST_FIRST).toList();
+    this.ends = ends;
+    for (Stored stored : documents.all(Kind.LEASE)) {
+      if (stored.document() instanceof LeaseDocument lease && lease.state().isOver()) {
+        departures.add(stored.modified());
+        if (lease.replacedBy() != null) {
+          counted.add(lease.replacedBy());
+        }
+      }
+    }
+    // If names are short, the node that stays is one whose loss matters: the last with a service,
+    // or the one that was missing before the others were restarted.
+    known.stream()
+        .sorted(
+            Comparator.comparing(KnownNode::runs)
+                .thenComparing(node -> last.contains(node.name()))
+                .thenComparing(KnownNode::lastSeen, Comparator.reverseOrder()))
+        .forEach(this::count);
+  }
+
+  private void count(KnownNode node) {
+    // An older version has kept every name that left, so there may be hundreds. One does for all.
+    boolean exclusive = !node.hasLeftUndeclared();
+    for (KnownNode other : known) {
+      if (!(exclusive && counted.contains(other.name()))
+          && isNewFor(other, node)
+          && other.isOfTheApplicationOf(node)) {
+        replacements.put(node.name(), other);
+        if (exclusive && !node.runs()) {
+          counted.add(other.name());
+        }
+        return;
+      }
+    }
+  }
+
+  /** Returns the new name that makes up for a node, or null if its application is one short. */
+  @Nullable String replacementOf(KnownNode node) {
+    KnownNode replacement = replacements.get(node.name());
+    return replacement == null ? null : replacement.name();
+  }
+
+  /** Returns whether a node makes up for one that stays listed when these are forgotten. */
+  boolean isOwed(KnownNode node, Set<String> forgotten) {
+    return replacements.entrySet().stream()
+        .anyMatch(
+            it -> it.getValue().name().equals(node.name()) && !forgotten.contains(it.getKey()));
+  }
+
+  private boolean isNewFor(KnownNode other, KnownNode node) {
+    if (node.runs()) {
+      // A lost host seems to run until its lease is revoked. Meanwhile its replacement renews.
+      return other.cameAfterTheLastWriteOf(node) && other.stored().version() >= 2;
+    }
+    if (!other.isYoungerThan(node)) {
+      return false;
+    }
+    // A node that came before a crash has made the application larger. Only a rollout sends the
+    // replacement ahead, and it ends nodes in order.
+    return other.cameAfterTheLastWriteOf(node)
+        || cameAfter(other, ends.apply(node))
+        || (startedApart(other, node)
+            && (node.hasCrashed()
+                ? other.cameAfterTheLastRenewalOf(node)
+                : cameAfter(other, ends.apply(node).minus(STEP))));
+  }
+
+  /**
+   * Returns whether the application of a node that has left goes on with another release. Only then
+   * may the services go that this node alone has.
+   */
+  boolean isRolledOver(KnownNode node) {
+    KnownNode replacement = replacements.get(node.name());
+    if (node.hasLeftUndeclared()) {
+      return replacement != null;
+    }
+    List<KnownNode> running =
+        known.stream().filter(other -> other.runs() && other.isOfTheApplicationOf(node)).toList();
+    if (node.hasCrashed() || running.isEmpty()) {
+      return false;
+    }
+    Instant end = ends.apply(node);
+    boolean whole = replacement != null && !cameAfter(replacement, end.plus(STEP));
+    if (running.stream().allMatch(node::hasAnotherVersionThan)) {
+      // A canary was added to the others, so they are as many as before.
+      return whole || (!counted.contains(node.name()) && node.hasOnlyBeenAddedTo(running));
+    }
+    return whole && running.stream().allMatch(other -> cameWithRollout(other, node));
+  }
+
+  private boolean cameWithRollout(KnownNode other, KnownNode node) {
+    return other.isYoungerThan(node)
+        && cameAfter(other, ends.apply(node).minus(ROLLOUT))
+        && (counted.contains(other.name()) || startedApart(other, node));
+  }
+
+  /** Returns whether a younger node came a while after another, or a third has ended in between. */
+  private boolean startedApart(KnownNode younger, KnownNode node) {
+    Instant arrival = node.arrival();
+    return cameAfter(
+            younger,
+            (arrival != null ? arrival : ends.apply(node).minus(node.age())).plus(TOGETHER))
+        || departures.stream()
+            .anyMatch(at -> node.stored().created() < at && at < younger.stored().created());
+  }
+
+  private static boolean cameAfter(KnownNode node, Instant time) {
+    Instant arrival = node.arrival();
+    return arrival != null && arrival.isAfter(time);
+  }
+}
