@@ -100,7 +100,7 @@ final class Deployments {
   void delete(String node) {
     DocumentKey.Kind.TRACES.stream()
         .map(kind -> new DocumentKey(kind, node))
-        .filter(cluster.store::containsKey)
+        .filter(key -> cluster.store.containsKey(key))
         .forEach(cluster::delete);
     pass(2);
   }
