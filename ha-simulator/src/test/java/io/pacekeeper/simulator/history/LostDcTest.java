@@ -155,6 +155,11 @@ class LostDcTest {
     cluster.configure();
     cluster.startAll();
     awaitWhole(cluster, "the beginning");
+    // The DC may have taken all services before the others joined.
+    String dc = cluster.stored(DocumentKey.TERM).as(TermDocument.class).node();
+    assertThat(cluster.administrator().standby(dc, true)).isTrue();
+    cluster.runFor(Duration.ofSeconds(1));
+    assertThat(cluster.administrator().standby(dc, false)).isTrue();
     cluster.runFor(Duration.ofSeconds(2));
     return cluster;
   }
@@ -171,7 +176,7 @@ class LostDcTest {
 
   private static String otherThan(SimulatedCluster cluster, SimulatedProcess dc) {
     return cluster.nodes().stream()
-        .filter(node -> node.process() != dc)
+        .filter(node -> node.process() != dc && !node.process().operations().active().isEmpty())
         .findFirst()
         .orElseThrow()
         .name();
