@@ -371,14 +371,13 @@ public final class DesignatedController {
     if (forgotten.steps().isEmpty()) {
       return false;
     }
+    history.proposeForgetting(forgotten.notes());
     writer.commit(
         forgotten.steps(),
-        () -> {
-          forgotten.steps().stream()
-              .filter(Transaction.Delete.class::isInstance)
-              .forEach(step -> reads.deleted(step.key()));
-          forgotten.notes().forEach(history::node);
-        });
+        () ->
+            forgotten.steps().stream()
+                .filter(Transaction.Delete.class::isInstance)
+                .forEach(step -> reads.deleted(step.key())));
     return true;
   }
 

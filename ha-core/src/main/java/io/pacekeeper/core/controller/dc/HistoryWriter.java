@@ -174,9 +174,16 @@ final class HistoryWriter {
     add(notes(event));
   }
 
-  /** Adds that a node was forgotten. */
-  void node(String node, String text) {
-    add(List.of(new Note(documents.wall(), Kind.NODE, node, null, 0, text)));
+  /**
+   * Adds that the next transaction forgets these nodes. It then copies the logs of the very reports
+   * that it deletes; an earlier copy may lack a node's last report.
+   */
+  void proposeForgetting(SortedMap<String, String> texts) {
+    proposed =
+        texts.entrySet().stream()
+            .map(
+                one -> new Note(documents.wall(), Kind.NODE, one.getKey(), null, 0, one.getValue()))
+            .toList();
   }
 
   /** Adds that a node renews its lease again. */
