@@ -104,7 +104,7 @@ final class Candidates {
                             && other.version() == version(application)));
   }
 
-  /** What is in force stays while a node runs it. Otherwise the order of the nodes decides. */
+  /** What is in force stays while a node runs it. Otherwise the oldest declaration wins. */
   private void rank() {
     record Ranked(Release release, boolean differs, long missingProperties, int properties) {}
     List<Release> ranked =

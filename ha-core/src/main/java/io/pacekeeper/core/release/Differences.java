@@ -92,13 +92,13 @@ public final class Differences {
       return " while a node of another application has %s: finish the rollout, or rename one of them"
           .formatted(list(foreign));
     }
-    return ours.version() > inForce.version()
-        ? " until what changes its kind has stopped"
-        : " until all nodes declare the same";
+    return inForce.withheld().isEmpty()
+        ? " until all nodes declare the same"
+        : " until all nodes declare the same, or the stops that the release waits for are done";
   }
 
-  /** The notice is in the member document, which has to stay small. */
-  private static String list(Set<String> names) {
+  /** The names go into documents, which have to stay small. */
+  static String list(Set<String> names) {
     return String.join(", ", Iterables.limit(names, MAX_NAMES))
         + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
   }

@@ -1,9 +1,6 @@
 package io.pacekeeper.core.release;
 
 import com.google.common.collect.Maps;
-import com.google.common.graph.GraphBuilder;
-import com.google.common.graph.Graphs;
-import com.google.common.graph.MutableGraph;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.document.ConfigDocument.Application;
@@ -43,18 +40,13 @@ record Release(String application, Application declared) {
 
   /** Returns the services in sets that no group, order or colocation ties to each other. */
   List<List<ResourceDefinition>> tiedSets() {
-    MutableGraph<String> ties = GraphBuilder.undirected().allowsSelfLoops(true).build();
-    services()
-        .forEach(
-            (id, service) -> {
-              ties.addNode(id);
-              namedBy(service).forEach(name -> ties.putEdge(id, name));
-            });
+    Ties ties = new Ties();
+    ties.add(this, name -> true);
     List<List<ResourceDefinition>> sets = new ArrayList<>();
     Set<String> seen = new HashSet<>();
     for (String id : services().keySet()) {
       if (!seen.contains(id)) {
-        Set<String> names = Graphs.reachableNodes(ties, id);
+        Set<String> names = ties.from(Set.of(id));
         seen.addAll(names);
         sets.add(names.stream().filter(services()::containsKey).map(services()::get).toList());
       }

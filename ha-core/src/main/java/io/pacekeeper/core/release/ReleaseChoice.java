@@ -17,7 +17,8 @@ import java.util.function.Predicate;
  * Chooses the services and properties of the applications.
  *
  * <ol>
- *   <li>Each running release that contradicts no better one is taken whole.
+ *   <li>Each running release that contradicts no better one is taken whole. A further member of a
+ *       group is no contradiction if the cluster already wants that service.
  *   <li>Of the other running releases, only independent services are added, and those go on that
  *       only they have.
  *   <li>The services that only nodes have which are down stay wanted.
@@ -33,20 +34,13 @@ final class ReleaseChoice {
   private final Selection inForce;
   private final Candidates candidates;
 
-  /**
-   * Makes the choice.
-   *
-   * @param held what has to stay as it is, whatever the nodes declare
-   */
-  ReleaseChoice(
-      ConfigDocument config, Selection inForce, Candidates candidates, List<Release> held) {
+  ReleaseChoice(ConfigDocument config, Selection inForce, Candidates candidates) {
     this.config = config;
     this.inForce = inForce;
     this.candidates = candidates;
-    held.forEach(chosen::add);
     List<Release> waiting = new ArrayList<>();
     for (Release release : candidates.running) {
-      if (chosen.contradicts(release)) {
+      if (chosen.contradicts(release, inForce::has)) {
         waiting.add(release);
       } else {
         chosen.add(release);
@@ -72,7 +66,7 @@ final class ReleaseChoice {
     Set<String> disputed = chosen.disputedGroups(release);
     for (List<ResourceDefinition> tied : release.tiedSets()) {
       List<ResourceDefinition> own = tied.stream().filter(one -> !chosen.has(one.id())).toList();
-      boolean goesOn = own.stream().anyMatch(one -> inForce.has(one.id()) && !isIn(one, disputed));
+      boolean goesOn = own.stream().anyMatch(one -> inForce.has(one.id()));
       if (own.stream().allMatch(isTaken)
           && (goesOn || chosen.isIndependent(release.application(), tied))) {
         own.forEach(service -> add(release, service, disputed));
@@ -85,10 +79,15 @@ final class ReleaseChoice {
     if (before == null) {
       return;
     }
+    // A higher version has dropped them. Any other that is missing, an administrator has forgotten.
+    boolean rolledBack =
+        release.version() < before.version()
+            && release.version() == candidates.version(release.application());
+    Set<String> apart = rolledBack ? chosen.disputedGroups(release) : disputed;
     for (String id : release.services().keySet()) {
-      ResourceDefinition service = before.resources().get(id);
+      ResourceDefinition service = (rolledBack ? release.services() : before.resources()).get(id);
       if (service != null && !chosen.has(id)) {
-        add(release, service, disputed);
+        add(release, service, apart);
         if (before.withheld().contains(id)
             || release.version() > candidates.version(release.application())) {
           withheld.add(id);
@@ -98,6 +97,9 @@ final class ReleaseChoice {
   }
 
   private void add(Release release, ResourceDefinition service, Set<String> disputed) {
+    if (chosen.hidesGroup(release, service.id())) {
+      return;
+    }
     if (isIn(service, disputed)) {
       chosen.add(release.application(), DefinitionChanges.withGroup(service, null));
       withheld.add(service.id());

@@ -3,6 +3,7 @@ package io.pacekeeper.core.release;
 import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
 import com.google.common.collect.Table;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Services and properties that are in force together, and what contradicts them. */
@@ -96,9 +98,15 @@ final class Selection {
 
   /** Returns whether a release declares a service, a group's members or a property differently. */
   boolean contradicts(Release release) {
+    return contradicts(release, id -> false);
+  }
+
+  /** Returns the same, where a release may bring these further members of groups. */
+  boolean contradicts(Release release, Predicate<String> mayJoin) {
     return differ(byId, release.services())
         || differ(properties(release.application()), release.properties())
-        || !disputedGroups(release).isEmpty()
+        || !disputedGroups(release, mayJoin).isEmpty()
+        || release.services().keySet().stream().anyMatch(id -> hidesGroup(release, id))
         || whole.stream().anyMatch(other -> differOnlyInProperties(other, release));
   }
 
@@ -114,8 +122,17 @@ final class Selection {
         && one.services().keySet().equals(other.services().keySet());
   }
 
-  /** Returns the groups to which a release gives other members. */
+  /** Returns whether a service of a release has the name of a group that the release lacks. */
+  boolean hidesGroup(Release release, String id) {
+    return groups.contains(id, release.application()) && !release.groups().containsKey(id);
+  }
+
+  /** Returns the groups to which a release gives other members, or which are services here. */
   Set<String> disputedGroups(Release release) {
+    return disputedGroups(release, id -> false);
+  }
+
+  private Set<String> disputedGroups(Release release, Predicate<String> mayJoin) {
     Set<String> disputed = new HashSet<>();
     release
         .groups()
@@ -123,12 +140,19 @@ final class Selection {
             (name, members) -> {
               Set<String> ids = new HashSet<>();
               members.forEach(member -> ids.add(member.id()));
+              if (services(release.application()).containsKey(name)
+                  && !release.services().containsKey(name)) {
+                disputed.add(name);
+              }
               groups
                   .row(name)
                   .forEach(
                       (application, others) -> {
                         boolean apart = !application.equals(release.application());
-                        if (!ids.equals(others) && !(apart && canJoin(members, ids, others))) {
+                        boolean same =
+                            ids.containsAll(others)
+                                && Sets.difference(ids, others).stream().allMatch(mayJoin);
+                        if (!same && !(apart && canJoin(members, ids, others))) {
                           disputed.add(name);
                         }
                       });

@@ -89,7 +89,8 @@ class InForceTest {
   }
 
   private ConfigDocument next(List<Declaration> nodes) {
-    return config.withApplications(InForce.of(config, nodes, active, Set.of()).applications());
+    return config.withApplications(
+        InForce.of(config, nodes, active, active, Set.of()).applications());
   }
 
   @Test
@@ -186,13 +187,13 @@ class InForceTest {
   }
 
   @Test
-  void anotherKindAndTheRestOfItsReleaseWaitUntilTheServiceHasStopped() {
-    Application next = release(2, NEW_API, shards("job", 4), MAIL);
+  void anotherKindAndWhatIsTiedToItWaitUntilTheServiceHasStopped() {
+    Application next = release(2, service("api", it -> it.after("job")), shards("job", 4), MAIL);
     nodes(up(release(1, API, JOB)));
 
     active = Set.of("api", "job");
     assertThat(nodes(up(release(1, API, JOB)), up(next)))
-        .isEqualTo(release(1, API, JOB, MAIL).withholding(Set.of("job")));
+        .isEqualTo(release(2, API, JOB, MAIL).withholding(Set.of("job")));
     active = Set.of("api", "mail");
     assertThat(nodes(up(release(1, API, JOB)), up(next))).isEqualTo(next);
   }
@@ -204,7 +205,7 @@ class InForceTest {
 
     active = Set.of("api");
     assertThat(nodes(up(release(2, member("pool", 1), api))))
-        .isEqualTo(release(1, api).withholding(Set.of("api")));
+        .isEqualTo(release(2, api, service("pool", it -> it)).withholding(Set.of("api", "pool")));
   }
 
   @Test

@@ -1,8 +1,9 @@
 package io.pacekeeper.core.controller.dc;
 
 import com.google.common.base.Equivalence;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
-import com.google.common.collect.Sets;
+import com.google.common.collect.MultimapBuilder;
 import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.controller.Moment;
@@ -10,7 +11,6 @@ import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
-import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DeclaredKinds;
 import io.pacekeeper.core.document.DocumentKey;
@@ -24,17 +24,17 @@ import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.release.Declaration;
 import io.pacekeeper.core.release.Declaration.Presence;
 import io.pacekeeper.core.release.InForce;
+import io.pacekeeper.core.release.ReleaseNote;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Writes what is to be {@linkplain InForce in force}, and keeps the times that this depends on. */
@@ -82,7 +82,7 @@ final class DeclarationUpdate {
       return List.of();
     }
     List<Transaction.Step> steps = new ArrayList<>();
-    List<Declaration> declarations = new ArrayList<>();
+    ListMultimap<Long, Declaration> byAge = MultimapBuilder.treeKeys().arrayListValues().build();
     List<Seen> seen = new ArrayList<>(List.of(new Seen(stored.modified(), Presence.UP, true)));
     absenceEnds.keySet().retainAll(nodes.keySet());
     nodes.forEach(
@@ -90,10 +90,9 @@ final class DeclarationUpdate {
           if (!entry.reading().ended() || documents.has(DocumentKey.report(node))) {
             Stored declared = documents.get(DocumentKey.declared(node));
             Declaration one = declaration(node, entry, declared, now);
-            declarations.add(one);
-            seen.add(
-                new Seen(
-                    declared == null ? 0 : declared.modified(), one.presence(), one.mayBeActive()));
+            long modified = declared == null ? 0 : declared.modified();
+            byAge.put(modified, one);
+            seen.add(new Seen(modified, one.presence(), one.mayBeActive()));
             if (declared != null) {
               steps.add(new Transaction.Check(declared.key(), declared.version()));
             }
@@ -103,8 +102,14 @@ final class DeclarationUpdate {
       return List.of();
     }
     Set<String> overdue = Maps.filterValues(graceEnds, end -> now.nanos() - end >= 0).keySet();
-    InForce next =
-        InForce.of(config, distinct(declarations), possiblyActive(nodes, config), overdue);
+    Set<String> active = possiblyActive(nodes.values());
+    nodes.keySet().forEach(node -> active.addAll(SparedResources.on(documents, node, config)));
+    Set<String> stoppable =
+        possiblyActive(
+            nodes.values().stream()
+                .filter(one -> one.facts().membership() == Membership.ONLINE && !one.lapsed())
+                .toList());
+    InForce next = InForce.of(config, distinct(byAge.values()), active, stoppable, overdue);
     graceEnds.keySet().retainAll(next.undeclared());
     next.undeclared().forEach(id -> isOver(graceEnds, id, now));
     if (next.applications().equals(config.applications())) {
@@ -112,7 +117,7 @@ final class DeclarationUpdate {
       return List.of();
     }
     proposed = seen;
-    String what = describe(config, next.applications());
+    String what = ReleaseNote.of(config.applications(), next.applications());
     ChangeNote note = new ChangeNote(self.node(), "the DC", now.wall(), self.node(), what);
     ConfigDocument changed = DeclaredProperties.apply(config, next.applications()).with(note);
     steps.add(new Transaction.Set(DocumentKey.CONFIG, stored.version(), changed));
@@ -148,7 +153,7 @@ final class DeclarationUpdate {
   }
 
   /** Nodes of one release share one document, which has to be looked at only once. */
-  private static List<Declaration> distinct(List<Declaration> all) {
+  private static List<Declaration> distinct(Collection<Declaration> all) {
     Map<List<Object>, Declaration> first = new LinkedHashMap<>();
     for (Declaration one : all) {
       first.putIfAbsent(
@@ -158,11 +163,9 @@ final class DeclarationUpdate {
     return List.copyOf(first.values());
   }
 
-  private Set<String> possiblyActive(
-      SortedMap<String, NodeTracker.Entry> nodes, ConfigDocument config) {
+  private static Set<String> possiblyActive(Collection<NodeTracker.Entry> nodes) {
     Set<String> active = new HashSet<>();
-    nodes.keySet().forEach(node -> active.addAll(SparedResources.on(documents, node, config)));
-    for (NodeTracker.Entry entry : nodes.values()) {
+    for (NodeTracker.Entry entry : nodes) {
       entry
           .facts()
           .resources()
@@ -174,12 +177,6 @@ final class DeclarationUpdate {
               });
     }
     return active;
-  }
-
-  private static String describe(ConfigDocument config, SortedMap<String, Application> next) {
-    Set<String> names = new TreeSet<>(Sets.union(config.applications().keySet(), next.keySet()));
-    names.removeIf(name -> Objects.equals(config.applications().get(name), next.get(name)));
-    return "takes over what the nodes declare for application " + String.join(", ", names);
   }
 
   long wakeAtNanos() {

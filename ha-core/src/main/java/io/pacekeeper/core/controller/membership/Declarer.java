@@ -188,13 +188,17 @@ final class Declarer {
    * declare nor what is active, so it changes no kind. An older DC knows nothing of withholding.
    */
   private SortedMap<String, Application> withOwn(ConfigDocument config) {
-    return released(
+    SortedMap<String, Application> before = released(config.applications());
+    InForce next =
         InForce.of(
-                config.withApplications(released(config.applications())),
-                List.of(Declaration.ofRunning(null), Declaration.ofRunning(declared())),
-                profile.declared().keySet(),
-                Set.of())
-            .applications());
+            config.withApplications(before),
+            List.of(Declaration.ofRunning(null), Declaration.ofRunning(declared())),
+            profile.declared().keySet(),
+            Set.of(),
+            Set.of());
+    boolean awaitsStops =
+        next.applications().values().stream().anyMatch(one -> !one.withheld().isEmpty());
+    return awaitsStops ? before : next.applications();
   }
 
   private static SortedMap<String, Application> released(SortedMap<String, Application> all) {

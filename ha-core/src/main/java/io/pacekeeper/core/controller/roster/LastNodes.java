@@ -1,14 +1,20 @@
 package io.pacekeeper.core.controller.roster;
 
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.release.Rollback;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
-/** Finds the nodes that are down, and were the last to have something that is in force. */
+/**
+ * Finds the nodes that are down, and were the last to have something that is in force, or that a
+ * {@link Rollback} would bring back.
+ */
 final class LastNodes {
   // What no node has that runs, or that has ended later than the one that is looked at.
   private final Set<String> resources = new HashSet<>();
@@ -33,6 +39,19 @@ final class LastNodes {
   /** Returns their names, given all nodes that the cluster lists. */
   static Set<String> of(ConfigDocument config, List<KnownNode> known) {
     LastNodes rest = new LastNodes(config);
+    List<DeclaredDocument> running =
+        known.stream()
+            .filter(KnownNode::runs)
+            .map(KnownNode::declared)
+            .filter(Objects::nonNull)
+            .toList();
+    for (KnownNode node : known) {
+      DeclaredDocument declared = node.declared();
+      if (declared != null && !node.runs()) {
+        rest.resources.addAll(Rollback.missedWithout(declared, config, running));
+      }
+    }
+
     known.stream().filter(KnownNode::runs).forEach(rest::take);
     List<KnownNode> down = new ArrayList<>(known);
     down.removeIf(KnownNode::runs);

@@ -92,8 +92,12 @@ final class Deployments {
         .toList();
   }
 
+  ClusterView view() {
+    return ClusterView.of(cluster.store.values(), cluster.now().wall());
+  }
+
   ClusterStatus status() {
-    return ClusterView.of(cluster.store.values(), cluster.now().wall()).status();
+    return view().status();
   }
 
   /** Removes what {@code pk cluster node delete} removes. */

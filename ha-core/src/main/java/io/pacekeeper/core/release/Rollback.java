@@ -1,0 +1,32 @@
+package io.pacekeeper.core.release;
+
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.DeclaredDocument;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+
+/** A version can come back for as long as one of its nodes runs. */
+public final class Rollback {
+  private Rollback() {}
+
+  /** Returns the services of a node that is down which no running node could bring back. */
+  public static Set<String> missedWithout(
+      DeclaredDocument down, ConfigDocument config, Collection<DeclaredDocument> running) {
+    long version = down.declarations().version();
+    Application inForce = config.applications().get(down.application());
+    if (inForce == null
+        || inForce.version() <= version
+        || running.stream()
+            .noneMatch(
+                one ->
+                    one.application().equals(down.application())
+                        && one.declarations().version() == version)) {
+      return Set.of();
+    }
+    Set<String> missed = new HashSet<>(down.declarations().resources().keySet());
+    running.forEach(one -> missed.removeIf(id -> one.declarations().resources().containsKey(id)));
+    return missed;
+  }
+}
