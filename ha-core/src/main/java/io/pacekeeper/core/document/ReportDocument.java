@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param publishing the resources that have published something. They are located by the member
  *     document alone, so that they are never found without their values
  * @param log what has run on the node before; null if its version cannot say
+ * @param noQuorumPolicy the only policy by which it lets resources outlive its lease
+ * @param spared what earlier JVMs of the node may still run by such a policy, or null
  */
 public record ReportDocument(
     String incarnation,
@@ -39,7 +41,9 @@ public record ReportDocument(
     Probes probes,
     @Nullable Confirmed confirmed,
     SortedSet<String> publishing,
-    @Nullable RunLog log)
+    @Nullable RunLog log,
+    NoQuorumPolicy noQuorumPolicy,
+    @Nullable Spared spared)
     implements Document {
 
   /**
@@ -138,6 +142,17 @@ public record ReportDocument(
    */
   public record Handover(long token, String state) {}
 
+  /**
+   * Resources that may still run in JVMs whose leases have ended without a word from them.
+   *
+   * @param incarnation the last of those. A confirmation for its host counts for all of them
+   */
+  public record Spared(String incarnation, SortedSet<String> resources) {
+    public Spared {
+      resources = ImmutableSortedSet.copyOfSorted(resources);
+    }
+  }
+
   public ReportDocument {
     resources = ImmutableSortedMap.copyOfSorted(resources);
     released = ImmutableSortedMap.copyOfSorted(released);
@@ -168,6 +183,35 @@ public record ReportDocument(
         probes,
         confirmed,
         ImmutableSortedSet.of());
+  }
+
+  /** Creates the report of a node on which nothing outlives a lease. */
+  public ReportDocument(
+      String incarnation,
+      OrderNumber consumed,
+      boolean leaving,
+      SortedMap<String, ResourceState> resources,
+      SortedMap<String, Long> released,
+      SortedMap<String, Handover> handovers,
+      SortedSet<String> notifying,
+      Probes probes,
+      @Nullable Confirmed confirmed,
+      SortedSet<String> publishing,
+      @Nullable RunLog log) {
+    this(
+        incarnation,
+        consumed,
+        leaving,
+        resources,
+        released,
+        handovers,
+        notifying,
+        probes,
+        confirmed,
+        publishing,
+        log,
+        NoQuorumPolicy.STOP,
+        null);
   }
 
   /** Creates a report without a log. */
@@ -302,7 +346,9 @@ public record ReportDocument(
         others,
         confirmed,
         publishing,
-        log);
+        log,
+        noQuorumPolicy,
+        spared);
   }
 
   /** Returns a copy with another log. */
@@ -318,6 +364,26 @@ public record ReportDocument(
         probes,
         confirmed,
         publishing,
-        other);
+        other,
+        noQuorumPolicy,
+        spared);
+  }
+
+  /** Returns a copy that says what may outlive this lease, and what has outlived earlier ones. */
+  public ReportDocument sparing(NoQuorumPolicy policy, @Nullable Spared earlier) {
+    return new ReportDocument(
+        incarnation,
+        consumed,
+        leaving,
+        resources,
+        released,
+        handovers,
+        notifying,
+        probes,
+        confirmed,
+        publishing,
+        log,
+        policy,
+        earlier);
   }
 }

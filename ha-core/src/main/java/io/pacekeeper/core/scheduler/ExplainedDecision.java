@@ -36,11 +36,13 @@ final class ExplainedDecision {
       NodeStatus nodes,
       History history,
       Instant now,
-      List<ResourceLocation> directives) {
+      List<ResourceLocation> directives,
+      CodeObstacles obstacles) {
     Map<String, LocationConstraint> origins = new HashMap<>();
     Reasons reasons = new Reasons();
     Decision decision = Decision.explained(decisionIndex, nodes, history, now, reasons, origins);
-    LivePhrases phrases = new LivePhrases(decisionIndex, nodes, history, origins, directives);
+    LivePhrases phrases =
+        new LivePhrases(decisionIndex, nodes, history, origins, directives, obstacles);
     return new ExplainedDecision(decisionIndex, decision, reasons, phrases);
   }
 

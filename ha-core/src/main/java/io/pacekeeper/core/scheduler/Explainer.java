@@ -38,23 +38,26 @@ final class Explainer {
   private final ActionReasons reasons;
   private final int resource;
   private final NodeCases cases;
+  private final CodeObstacles obstacles;
   private final @Nullable Hold hold;
   private final int target;
 
-  private Explainer(ActionReasons reasons, int resource, NodeCases cases) {
+  private Explainer(ActionReasons reasons, int resource, NodeCases cases, CodeObstacles obstacles) {
     this.decisionIndex = reasons.decisionIndex();
     this.history = reasons.history();
     this.decision = reasons.decision();
     this.reasons = reasons;
     this.resource = resource;
     this.cases = cases;
+    this.obstacles = obstacles;
     Hold held = history.of(resource).hold();
     this.hold = held == null ? pinned() : held;
     this.target = hold != null ? hold.node() : decision.node(resource);
   }
 
-  static Explanation explain(ActionReasons reasons, int resource, NodeCases cases) {
-    return new Explainer(reasons, resource, cases).explain();
+  static Explanation explain(
+      ActionReasons reasons, int resource, NodeCases cases, CodeObstacles obstacles) {
+    return new Explainer(reasons, resource, cases, obstacles).explain();
   }
 
   /** Returns why nothing is done with a resource that is pinned; null for any other. */
@@ -273,6 +276,8 @@ final class Explainer {
             .toList();
     return !decisionIndex.isOrphan(resource)
         && !members.isEmpty()
-        && members.stream().noneMatch(node -> node.agents().contains(id));
+        && members.stream()
+            .noneMatch(
+                node -> node.agents().contains(id) || obstacles.cause(id, node.name()) != null);
   }
 }

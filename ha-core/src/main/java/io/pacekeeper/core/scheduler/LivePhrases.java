@@ -27,18 +27,21 @@ final class LivePhrases implements Phrases {
   private final History history;
   private final Map<String, LocationConstraint> origins;
   private final List<ResourceLocation> directives;
+  private final CodeObstacles obstacles;
 
   LivePhrases(
       DecisionIndex decisionIndex,
       NodeStatus nodes,
       History history,
       Map<String, LocationConstraint> origins,
-      List<ResourceLocation> directives) {
+      List<ResourceLocation> directives,
+      CodeObstacles obstacles) {
     this.decisionIndex = decisionIndex;
     this.nodes = nodes;
     this.history = history;
     this.origins = origins;
     this.directives = directives;
+    this.obstacles = obstacles;
   }
 
   @Override
@@ -62,13 +65,17 @@ final class LivePhrases implements Phrases {
           "a resource that has to avoid it is left there", "change the colocation of the two");
     }
     LocationConstraint location = origins.get(id);
+    String name = decisionIndex.resources.get(number(resource)).id();
     if (location == null) {
+      Cause unused = obstacles.cause(name, node.name());
+      if (unused != null) {
+        return unused;
+      }
       boolean orphan = decisionIndex.isOrphan(number(resource));
       return new Cause("no code for it", orphan ? null : "deploy its code on " + node.name());
     }
     String words =
         location.rule() == null ? "location " + location.node() : "rule " + location.rule();
-    String name = decisionIndex.resources.get(number(resource)).id();
     for (ResourceLocation directive : directives) {
       if (directive.resource().equals(name) && directive.location().equals(location)) {
         String remedy = directive.id().equals(Releases.ID) ? "cleanup" : "clear";

@@ -113,7 +113,7 @@ public final class Scheduler {
    */
   public static Explanation explain(
       Cib cib, String resource, Instant now, List<ResourceLocation> directives) {
-    return explain(cib, resource, now, directives, Set.of());
+    return explain(cib, resource, now, directives, Set.of(), CodeObstacles.NONE);
   }
 
   /**
@@ -127,7 +127,8 @@ public final class Scheduler {
       String resource,
       Instant now,
       List<ResourceLocation> directives,
-      Set<String> restless) {
+      Set<String> restless,
+      CodeObstacles obstacles) {
     List<ResourceLocation> named = new ArrayList<>(directives);
     List<ResourceLocation> releases = Releases.of(cib, now);
     named.addAll(releases);
@@ -144,10 +145,11 @@ public final class Scheduler {
     }
     History history = decided.history();
     NodeStatus nodes = decided.nodes();
-    ExplainedDecision explained = ExplainedDecision.of(decisionIndex, nodes, history, now, named);
+    ExplainedDecision explained =
+        ExplainedDecision.of(decisionIndex, nodes, history, now, named, obstacles);
     ActionReasons reasons =
         new ActionReasons(decisionIndex, nodes, history, explained.decision(), () -> explained);
-    return Explainer.explain(reasons, number, explained.cases(number));
+    return Explainer.explain(reasons, number, explained.cases(number), obstacles);
   }
 
   /** Returns the resources that do not run because no node has enough free capacity. */
@@ -159,7 +161,7 @@ public final class Scheduler {
     History history = History.of(decisionIndex, now);
     NodeStatus nodes = NodeStatus.of(decisionIndex, history);
     ExplainedDecision explained =
-        ExplainedDecision.of(decisionIndex, nodes, history, now, List.of());
+        ExplainedDecision.of(decisionIndex, nodes, history, now, List.of(), CodeObstacles.NONE);
     List<String> lacking = new ArrayList<>();
     for (int r = 0; r < decisionIndex.resources.size(); r++) {
       if (history.of(r).hold() == null
@@ -197,6 +199,8 @@ public final class Scheduler {
         decided.nodes(),
         history,
         decided.decision(),
-        () -> ExplainedDecision.of(decisionIndex, decided.nodes(), history, now, releases));
+        () ->
+            ExplainedDecision.of(
+                decisionIndex, decided.nodes(), history, now, releases, CodeObstacles.NONE));
   }
 }

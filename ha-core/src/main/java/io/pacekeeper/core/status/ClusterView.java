@@ -7,17 +7,20 @@ import io.pacekeeper.core.cib.CibAssembly;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.GroupSettings;
+import io.pacekeeper.core.cib.KindsInForce;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.MemberDocument.LeftAlone;
+import io.pacekeeper.core.document.ReportDocument.Spared;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.node.EarlierReadings;
 import io.pacekeeper.core.node.NodeReading;
+import io.pacekeeper.core.node.SparedResources;
 import io.pacekeeper.core.scheduler.Scheduler;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -89,8 +92,17 @@ public final class ClusterView {
 
   /** Returns the groups under whose names commands are stored. */
   public GroupSettings groups() {
+    return GroupSettings.of(config());
+  }
+
+  private ConfigDocument config() {
     ConfigDocument config = documents.get(DocumentKey.CONFIG, ConfigDocument.class);
-    return GroupSettings.of(config == null ? ConfigDocument.EMPTY : config);
+    return config == null ? ConfigDocument.EMPTY : config;
+  }
+
+  /** Returns what lost JVMs of a node may still run, or null if nothing. */
+  public @Nullable Spared sparedOn(String node) {
+    return SparedResources.of(documents, node, config());
   }
 
   /** Returns the status. */
@@ -180,7 +192,8 @@ public final class ClusterView {
     List<ResourceLocation> locations =
         directives == null ? List.of() : groups().placing(directives.locations());
     Set<String> restless = leftAlone.restless();
-    Explanation explanation = Scheduler.explain(cib, resource, now, locations, restless);
+    UnusedCode unused = new UnusedCode(documents, cib, KindsInForce.of(config()));
+    Explanation explanation = Scheduler.explain(cib, resource, now, locations, restless, unused);
     return restless.contains(explanation.resource())
         ? LeftAloneExplanation.restless(
             explanation, Scheduler.explain(cib, resource, now, locations))

@@ -1,6 +1,5 @@
 package io.pacekeeper.core.status;
 
-import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.pacekeeper.api.status.Warning.Kind;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -9,17 +8,13 @@ import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.MemberDocument.LeftAlone;
-import io.pacekeeper.core.document.ReportDocument;
-import io.pacekeeper.core.node.SparedResources;
 import io.pacekeeper.core.protocol.FeatureSet;
-import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.release.Differences;
-import java.util.HashSet;
+import io.pacekeeper.core.release.Rollback;
 import java.util.IdentityHashMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Makes warnings of what nodes declare, and of what members say about that and their decisions. */
@@ -45,46 +40,6 @@ final class NodeNotices {
     if (config.featureSet() >= FeatureSet.UNATTENDED) {
       addAbsent(warnings);
     }
-    addWithheld(warnings);
-  }
-
-  /** Names what a release waits for. That can take long, as in maintenance. */
-  private void addWithheld(Warnings warnings) {
-    Set<String> withheld = new HashSet<>();
-    config.applications().values().forEach(one -> withheld.addAll(one.withheld()));
-    if (withheld.isEmpty()) {
-      return;
-    }
-    for (DocumentKey key : documents.keys(DocumentKey.Kind.REPORT)) {
-      String node = key.node();
-      boolean gone = documents.isGone(node);
-      Set<String> active = gone ? SparedResources.on(documents, node, config) : activeOn(node);
-      Set<String> awaited = Sets.intersection(active, withheld);
-      if (!awaited.isEmpty()) {
-        warnings.add(
-            Kind.ROLLOUT,
-            node,
-            "a release removes or changes the kind of %s, and waits for the stop on %s: %s"
-                .formatted(
-                    String.join(", ", awaited),
-                    node,
-                    gone
-                        ? "no-quorum-policy lets it run on there, so start that node, or switch it off and run pk cluster node delete "
-                            + node
-                        : "if that does not come, see pk resource explain"));
-      }
-    }
-  }
-
-  private Set<String> activeOn(String node) {
-    Set<String> active = new TreeSet<>();
-    ReportDocument report = documents.get(DocumentKey.report(node), ReportDocument.class);
-    if (report != null) {
-      Maps.filterValues(report.resources(), state -> state.phase().isPossiblyActive())
-          .keySet()
-          .forEach(name -> active.add(InstanceName.resource(name)));
-    }
-    return active;
   }
 
   /** Names the nodes that are down and hold up a deployment, or that alone have a service. */
@@ -98,14 +53,16 @@ final class NodeNotices {
       DeclaredDocument declared = declared(node);
       if (running.isEmpty()
           || !documents.isGone(node)
-          || (declared != null && isReplaced(declared))
+          || (declared != null
+              && isReplaced(declared)
+              && Rollback.missedWithout(declared, config, running).isEmpty())
           || running.stream().anyMatch(one -> Objects.equals(one, declared))) {
         continue;
       }
       String effect =
           declared == null
               ? "its declarations are unknown, so the cluster drops no service"
-              : "the cluster keeps what it has declared, though no running node declares the same";
+              : "no running node declares the same, so its release counts for 30 s and the services that only it has stay wanted";
       warnings.add(
           Kind.MEMBERSHIP,
           node,

@@ -94,7 +94,9 @@ record StatusAssembly(
 
   ClusterStatus assemble(String stack) {
     Map<String, List<Activity>> active = activities();
-    WantedInstances wanted = new WantedInstances(cib, config, idle, active, now);
+    WantedInstances wanted =
+        new WantedInstances(
+            cib, config, idle, new UnusedCode(documents, cib, effective.kinds()), active, now);
     Warnings warnings = warnings();
     return new ClusterStatus(
         stack,
@@ -373,6 +375,7 @@ record StatusAssembly(
     LeftoverWarnings.addTo(warnings, documents, cib.nodes().values());
     RestartWarnings.addTo(warnings, config, directives, now);
     new NodeNotices(documents, config).addTo(warnings);
+    StopWarnings.addTo(warnings, documents, config, cib.nodes().values());
     NumberWarnings.addTo(warnings, config, effective, cib.nodes().values());
     addLackingCapacity(warnings);
     addHeldBack(warnings);

@@ -37,6 +37,7 @@ public final class WantedInstances {
   private final Cib cib;
   private final ConfigDocument config;
   private final IdleResources idle;
+  private final UnusedCode unused;
   private final RequestedStops stops;
   private final PossibleInstances possible;
   private final Map<String, Tally> started = new HashMap<>();
@@ -64,11 +65,13 @@ public final class WantedInstances {
       Cib cib,
       ConfigDocument config,
       IdleResources idle,
+      UnusedCode unused,
       Map<String, List<Activity>> places,
       Instant now) {
     this.cib = cib;
     this.config = config;
     this.idle = idle;
+    this.unused = unused;
     this.stops = new RequestedStops(cib);
     this.possible = new PossibleInstances(cib, now);
     places.forEach(this::tally);
@@ -179,8 +182,10 @@ public final class WantedInstances {
     ClonePolicy cloning = definition.cloning();
     boolean onEveryNode = cloning != null && cloning.max() == 0;
     int declared = cloning == null ? 1 : cloning.max();
+    // Each number has its own work, so it is missed while its node has code of another kind.
+    int unserved = onEveryNode && definition.isGloballyUnique() ? unused.count(id) : 0;
     if (cloning != null && onEveryNode) {
-      declared = Math.min(cib.nodes().size(), room(id, cloning));
+      declared = (int) Math.min(cib.nodes().size(), (long) room(id, cloning) + unserved);
       declared = Math.max(declared, Math.max(1, tally.active()));
     }
     int running = Math.min(declared, tally.active());
@@ -213,7 +218,10 @@ public final class WantedInstances {
       return running;
     }
     // "Every node" means those that its constraints allow.
-    int wanted = onEveryNode ? Math.max(1, possible.of(id, false, declared)) : declared;
+    int wanted =
+        onEveryNode
+            ? Math.max(1, Math.min(cib.nodes().size(), possible.of(id, false, declared) + unserved))
+            : declared;
     return Math.max(running, wanted);
   }
 

@@ -109,9 +109,9 @@ class AgreedDeclarationsTest {
     assertThat(shop.inForce()).containsExactly(LEDGER, LEGACY, SEARCH);
     assertThat(warnings())
         .contains(
-            "canary is down, and the cluster keeps what it has declared, though no running node"
-                + " declares the same: start it, or run pk cluster node delete canary if it is gone"
-                + " for good");
+            "canary is down, and no running node declares the same, so its release counts for 30 s"
+                + " and the services that only it has stay wanted: start it, or run pk cluster node"
+                + " delete canary if it is gone for good");
 
     shop.start(canary, "canary");
     assertThat(shop.active()).containsExactly("ledger", "search");
