@@ -239,8 +239,8 @@ final class ClusterNode extends CommandGroup {
       out.println(
           "%s: unclean; checking for %s whether it renews its lease"
               .formatted(node, Durations.format(confirmation.watchFor())));
-      String incarnation = confirmation.confirm(CommandAuthor.name());
-      out.println(node + ": confirmed dead by hand, incarnation " + incarnation);
+      ManualConfirmation.Confirmed dead = confirmation.confirm(CommandAuthor.name());
+      out.println(dead.who() + ": confirmed dead by hand, incarnation " + dead.incarnation());
     }
 
     private void printRemarks(ClusterSnapshot snapshot, PrintWriter out) {

@@ -246,8 +246,8 @@ public final class FenceCommand extends CommandGroup {
                   + " its host is off, and use --force");
         }
         out.println("checking for " + period + " whether " + node + " renews its lease");
-        String incarnation = confirmation.confirm(CommandAuthor.name());
-        out.println(node + " is now confirmed dead, incarnation " + incarnation);
+        ManualConfirmation.Confirmed dead = confirmation.confirm(CommandAuthor.name());
+        out.println(dead.who() + " is now confirmed dead, incarnation " + dead.incarnation());
       }
       return ExitStatus.DONE;
     }

@@ -10,6 +10,8 @@ import io.pacekeeper.core.document.FencingDocument.Confirmation;
 import io.pacekeeper.core.document.FencingDocument.Means;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ReportDocument.Spared;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.status.ClusterView;
@@ -35,6 +37,9 @@ public final class ManualConfirmation {
   private final ClusterClient client;
   private final String node;
 
+  /** Who is dead, in words and as an incarnation. */
+  public record Confirmed(String who, String incarnation) {}
+
   public ManualConfirmation(ClusterClient client, String node) {
     this.client = client;
     this.node = node;
@@ -49,10 +54,10 @@ public final class ManualConfirmation {
    * Confirms the node dead.
    *
    * @param by the author of the confirmation
-   * @return the incarnation
+   * @return what was confirmed
    * @throws HaException if the node is unknown, has nothing to confirm, or is alive
    */
-  public String confirm(String by) throws InterruptedException {
+  public Confirmed confirm(String by) throws InterruptedException {
     Held seen = held(client.documents());
     Semaphore changes = new Semaphore(0);
     client.watch(changes::release);
@@ -60,7 +65,9 @@ public final class ManualConfirmation {
     for (long left = watchFor().toNanos(); left > 0; left = until - System.nanoTime()) {
       changes.tryAcquire(left, TimeUnit.NANOSECONDS);
       changes.drainPermits();
-      requireUnmoved(seen);
+      if (hasMoved(seen)) {
+        return confirmEarlierJvms(by);
+      }
     }
     LeaseDocument lease = seen.document(LeaseDocument.class);
     List<Stored> documents = client.documents();
@@ -74,13 +81,37 @@ public final class ManualConfirmation {
     if (member != null && shown != null && shown.incarnation().equals(lease.incarnation())) {
       steps.add(new Transaction.Delete(member.key(), member.version()));
     }
-    if (client.write(new Transaction(steps).restingOn(seen.stored())) != WriteResult.WRITTEN) {
+    write(new Transaction(steps).restingOn(seen.stored()));
+    return new Confirmed(node, lease.incarnation());
+  }
+
+  /** Of a node that lives, only the JVMs that were lost before it can be confirmed dead. */
+  private Confirmed confirmEarlierJvms(String by) {
+    List<Stored> documents = client.documents();
+    Stored stored = find(documents, DocumentKey.report(node));
+    ReportDocument report = stored == null ? null : stored.as(ReportDocument.class);
+    Spared spared = spared(documents);
+    if (spared == null || report == null || !spared.equals(report.spared())) {
+      throw new HaException(
+          "nothing was confirmed: "
+              + node
+              + " is alive and has just renewed its lease; stop it first");
+    }
+    write(new Transaction(List.of(confirmation(documents, spared.incarnation(), by))));
+    return new Confirmed("an earlier JVM of " + node, spared.incarnation());
+  }
+
+  private @Nullable Spared spared(List<Stored> documents) {
+    return ClusterView.of(documents, Instant.now()).sparedOn(node);
+  }
+
+  private void write(Transaction transaction) {
+    if (client.write(transaction) != WriteResult.WRITTEN) {
       throw new HaException(
           "nothing was confirmed: the data of "
               + node
               + " has just changed; check the node and try again");
     }
-    return lease.incarnation();
   }
 
   private Transaction.Step confirmation(List<Stored> documents, String incarnation, String by) {
@@ -98,16 +129,11 @@ public final class ManualConfirmation {
     return Transaction.write(key, stored, next);
   }
 
-  private void requireUnmoved(Held seen) {
+  private boolean hasMoved(Held seen) {
     Stored now = find(client.documents(), DocumentKey.lease(node));
-    if (now == null
+    return now == null
         || now.version() != seen.stored().version()
-        || now.created() != seen.stored().created()) {
-      throw new HaException(
-          "nothing was confirmed: "
-              + node
-              + " is alive and has just renewed its lease; stop it first");
-    }
+        || now.created() != seen.stored().created();
   }
 
   /** The readable lease of a node that is not yet known to be dead. */
@@ -134,7 +160,7 @@ public final class ManualConfirmation {
     }
     NodeState state = ClusterView.of(documents, Instant.now()).cib().nodes().get(node);
     boolean unclean = state != null && state.membership() == NodeState.Membership.UNCLEAN;
-    if (lease.state().isOver() && !unclean) {
+    if (lease.state().isOver() && !unclean && spared(documents) == null) {
       throw new HaException(
           "nothing to confirm: the lease of " + node + " is " + DisplayText.word(lease.state()));
     }

@@ -10,8 +10,11 @@ import io.pacekeeper.cli.Run;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.NoQuorumPolicy;
 import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
@@ -21,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -151,5 +155,66 @@ class FenceCommandTest {
   void aNodeThatNobodyKnowsIsNamedBesideThoseThatAreThere() {
     assertThat(pk("fence", "confirm", "last", "--force").err())
         .isEqualTo("pk: unknown node last (did you mean lost?); known nodes: living, lost\n");
+  }
+
+  @Test
+  @Tag("slow")
+  void aLostJvmThatMayStillRunACloneIsConfirmedWhileItsSuccessorLives() {
+    loseAJvmWithAClone();
+    try (HaNode successor =
+        ZooKeeperNode.builder(zooKeeper.connectString())
+            .cluster("shop")
+            .node("cut")
+            .companion(Companion.OFF)
+            .join()) {
+      assertThat(spared()).isNotNull();
+
+      Run confirmed = pk("fence", "confirm", "cut", "--force");
+
+      assertThat(confirmed.out())
+          .endsWith("an earlier JVM of cut is now confirmed dead, incarnation i-cut\n");
+      assertThat(spared()).isNull();
+      assertThat(lease("cut")).isEqualTo(LeaseDocument.State.HELD);
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void soIsOneWithoutASuccessorAlthoughItsLeaseIsOver() {
+    loseAJvmWithAClone();
+    assertThat(pk("status").out()).contains("pk fence confirm cut");
+
+    assertThat(pk("fence", "confirm", "cut", "--force").err()).isEmpty();
+
+    assertThat(spared()).isNull();
+  }
+
+  private void loseAJvmWithAClone() {
+    living.add(Resource.whileRunning("cache", FenceCommandTest::idle).cloned(clone -> {}).build());
+    await().atMost(TIMEOUT).until(() -> pk("status").out().contains("cache"));
+    ResourceState started =
+        new ResourceState(ResourceState.Phase.STARTED, 1, 0, null, null, PromotionState.NONE, null);
+    try (ZooKeeperClusterClient client = client()) {
+      client.commit(
+          Transaction.of(
+              new Transaction.Create(
+                  DocumentKey.lease("cut"),
+                  new LeaseDocument(
+                      LeaseDocument.State.REVOKED,
+                      "i-cut",
+                      Duration.ofSeconds(2),
+                      Duration.ofSeconds(1))),
+              new Transaction.Create(
+                  DocumentKey.report("cut"),
+                  new ReportDocument(
+                          "i-cut", OrderNumber.NONE, false, new TreeMap<>(Map.of("cache", started)))
+                      .sparing(NoQuorumPolicy.FREEZE, null))));
+    }
+  }
+
+  private ReportDocument.@Nullable Spared spared() {
+    try (ZooKeeperClusterClient client = client()) {
+      return client.view().sparedOn("cut");
+    }
   }
 }

@@ -3,6 +3,7 @@ package io.pacekeeper.store.json;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.document.Failure;
+import io.pacekeeper.core.document.NoQuorumPolicy;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.OrderedAction.After;
@@ -17,6 +18,7 @@ import io.pacekeeper.core.document.ReportDocument.Handover;
 import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.ReportDocument.Probe;
 import io.pacekeeper.core.document.ReportDocument.Probes;
+import io.pacekeeper.core.document.ReportDocument.Spared;
 import io.pacekeeper.core.document.ResourceState;
 import java.time.Instant;
 import java.util.List;
@@ -144,6 +146,15 @@ public final class OperationFormats {
     if (!report.probes().equals(Probes.NONE)) {
       out.object("probes", probes(report.probes(), report.incarnation()));
     }
+    out.word("noQuorumPolicy", report.noQuorumPolicy(), NoQuorumPolicy.STOP);
+    Spared spared = report.spared();
+    if (spared != null) {
+      out.object(
+          "spared",
+          JsonWriter.empty()
+              .text("incarnation", spared.incarnation())
+              .textArray("resources", spared.resources()));
+    }
     Confirmed confirmed = report.confirmed();
     if (confirmed != null) {
       out.object(
@@ -175,7 +186,15 @@ public final class OperationFormats {
         probes(fields.objectOrNull("probes"), fields.text("incarnation")),
         confirmed(fields.objectOrNull("confirmed"), fields.text("incarnation")),
         publishing(fields),
-        RunLogFormat.read(fields));
+        RunLogFormat.read(fields),
+        fields.word("noQuorumPolicy", NoQuorumPolicy.class, NoQuorumPolicy.STOP),
+        spared(fields.objectOrNull("spared")));
+  }
+
+  private static @Nullable Spared spared(@Nullable JsonReader fields) {
+    return fields == null
+        ? null
+        : new Spared(fields.text("incarnation"), new TreeSet<>(fields.textArray("resources")));
   }
 
   /** After a rollback, an older version keeps the list of a former incarnation in its report. */

@@ -17,6 +17,8 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.NoQuorumPolicy;
+import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ReportDocument.Confirmed;
 import io.pacekeeper.core.document.ReportDocument.Probes;
@@ -25,8 +27,10 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +54,17 @@ class DocumentFormatTest {
     JsonReader fields = JsonReader.of(DocumentFormat.write(sample(kind)));
     DocumentFormat.read(kind, fields);
     assertThat(fields.extras()).isEqualTo(UnknownFields.NONE);
+  }
+
+  @Test
+  void aReportSaysWhatMayOutliveALease() {
+    ReportDocument report =
+        new ReportDocument("i2", OrderNumber.NONE, false, new TreeMap<>())
+            .sparing(
+                NoQuorumPolicy.FREEZE,
+                new ReportDocument.Spared("i1", new TreeSet<>(Set.of("cache"))));
+
+    assertThat(read(Kind.REPORT, DocumentFormat.write(report).toString())).isEqualTo(report);
   }
 
   @Test

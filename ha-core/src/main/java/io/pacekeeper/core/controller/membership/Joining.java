@@ -25,11 +25,13 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ReportDocument.Spared;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.HeldLease;
 import io.pacekeeper.core.lease.LeaseObservation;
+import io.pacekeeper.core.node.SparedResources;
 import io.pacekeeper.core.runs.RunLog;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,6 +65,9 @@ public final class Joining {
 
   /** The resources that are reserved for this node since it left. */
   private SortedMap<String, ResourceState> locked = ImmutableSortedMap.of();
+
+  /** What earlier JVMs of this node may still run. */
+  private @Nullable Spared spared;
 
   private boolean heldWhenObserved;
   private @Nullable LeaseObservation observation;
@@ -326,11 +331,13 @@ public final class Joining {
         ReportDocument.locked(
             stored == null ? null : stored.as(LeaseDocument.class),
             documents.get(self.reportKey, ReportDocument.class));
+    spared = sparedByEarlierJvms();
     services.runs().join(self, documents, lifecycle, now.wall());
     RunLog.Stamp stamp =
         new RunLog.Stamp(now.wall(), stored == null ? 0 : stored.version() + 1, terms.renewEvery());
     ReportDocument report =
         new ReportDocument(lifecycle.incarnation(), OrderNumber.NONE, false, locked)
+            .sparing(documents.noQuorumPolicy(), spared)
             .with(services.external().probes())
             .withLog(services.runs().log(now.wall()).with(stamp));
     steps.add(Transaction.write(self.reportKey, documents.get(self.reportKey), report));
@@ -360,6 +367,18 @@ public final class Joining {
             reads.waitForRead();
           }
         });
+  }
+
+  private @Nullable Spared sparedByEarlierJvms() {
+    ReportDocument former = documents.get(self.reportKey, ReportDocument.class);
+    ConfigDocument config = documents.config();
+    return config == null || former == null || lifecycle.hasLived(former.incarnation())
+        ? SparedResources.ofEarlierJvms(documents, self.node())
+        : SparedResources.afterTheLease(documents, self.node(), config);
+  }
+
+  @Nullable Spared spared() {
+    return spared;
   }
 
   private void joined(HeldLease lease, Stored stored, Moment sent) {

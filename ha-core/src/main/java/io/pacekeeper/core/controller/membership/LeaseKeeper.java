@@ -13,8 +13,8 @@ import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.controller.state.WakeTimes;
-import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.NoQuorumPolicy;
+import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.HeldLease;
@@ -194,9 +194,12 @@ public final class LeaseKeeper {
         : LocalResources.End.STOPPED;
   }
 
+  /** Nothing may outlive the lease unless the report has told the DC so. */
   private NoQuorumPolicy policy() {
-    ConfigDocument config = documents.config();
-    return config == null ? NoQuorumPolicy.STOP : config.options().noQuorumPolicy();
+    NoQuorumPolicy policy = documents.noQuorumPolicy();
+    ReportDocument report = documents.get(self.reportKey, ReportDocument.class);
+    boolean told = report != null && report.noQuorumPolicy() == policy;
+    return told || policy == NoQuorumPolicy.SUICIDE ? policy : NoQuorumPolicy.STOP;
   }
 
   /** Returns whether any resource that must not run twice is or could be active. */

@@ -18,6 +18,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.NoQuorumPolicy;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
@@ -304,6 +305,7 @@ public final class Leaving {
     List<Transaction.Step> steps = new ArrayList<>(planned.takeSteps());
     ReportDocument last =
         new ReportDocument(lifecycle.incarnation(), services.consumed(), true, services.states())
+            .sparing(NoQuorumPolicy.STOP, joining.spared())
             .with(services.external().probes());
     Stored report = documents.get(self.reportKey);
     boolean matters = !last.locked().isEmpty() || !last.probes().results().isEmpty();

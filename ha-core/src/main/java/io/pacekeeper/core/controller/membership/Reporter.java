@@ -21,7 +21,6 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.HeldLease;
-import io.pacekeeper.core.node.Documents;
 import io.pacekeeper.core.runs.RunLog;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,7 +53,7 @@ public final class Reporter {
   private static final long PUBLISHED_WAIT = Duration.ofMillis(100).toNanos();
 
   private final NodeIdentity self;
-  private final Documents documents;
+  private final ClusterDocuments documents;
   private final Outbox out;
   private final ReadState reads;
   private final NodeLifecycle lifecycle;
@@ -165,6 +164,7 @@ public final class Reporter {
     boolean intact =
         read != null
             && read.incarnation().equals(lifecycle.incarnation())
+            && read.noQuorumPolicy() == documents.noQuorumPolicy()
             && (written == null || written.equals(read));
     boolean asks = leaving && (written == null || !written.leaving());
     boolean due = dirty && (urgent || now.nanos() - dirtySince - wait >= 0);
@@ -174,16 +174,17 @@ public final class Reporter {
     }
     ReportDocument states =
         new ReportDocument(
-            lifecycle.incarnation(),
-            services.consumed(),
-            leaving,
-            services.states(),
-            services.released(),
-            services.handovers(),
-            services.notifying(),
-            services.external().probes(),
-            forbidden.confirmed(),
-            new TreeSet<>(published.keySet()));
+                lifecycle.incarnation(),
+                services.consumed(),
+                leaving,
+                services.states(),
+                services.released(),
+                services.handovers(),
+                services.notifying(),
+                services.external().probes(),
+                forbidden.confirmed(),
+                new TreeSet<>(published.keySet()))
+            .sparing(documents.noQuorumPolicy(), joining.spared());
     dirty = false;
     RunLog former = read == null ? null : read.log();
     if (read != null

@@ -15,6 +15,7 @@ import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.document.TransitionOptions;
+import io.pacekeeper.core.node.SparedResources;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.time.Instant;
@@ -117,7 +118,10 @@ public final class NodeForgetting {
       return Forgotten.NOBODY;
     }
     Set<String> named = NamedNodes.of(documents, config, documents.directives(), now.wall());
-    absent.removeIf(node -> named.contains(node.name()));
+    absent.removeIf(
+        node ->
+            named.contains(node.name())
+                || SparedResources.of(documents, node.name(), config) != null);
     List<KnownNode> known =
         nodes.keySet().stream()
             .map(name -> KnownNode.of(documents, name))

@@ -8,6 +8,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.NoQuorumPolicy;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.node.Documents;
@@ -132,5 +133,11 @@ public final class ClusterDocuments implements Documents {
 
   public void setWall(Instant now) {
     wall = now;
+  }
+
+  /** Returns the {@code no-quorum-policy} that was read last. */
+  public NoQuorumPolicy noQuorumPolicy() {
+    ConfigDocument known = config();
+    return known == null ? NoQuorumPolicy.STOP : known.options().noQuorumPolicy();
   }
 }
