@@ -7,6 +7,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.api.Companion;
+import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
@@ -65,7 +66,10 @@ final class ScrapedCluster implements AutoCloseable {
     nodes.add(builder("node3").join());
     HaNode last = builder("node4").join();
     nodes.add(last);
-    await().atMost(TIMEOUT).until(() -> last.status().health() == Health.HEALTHY);
+    await()
+        .atMost(TIMEOUT)
+        .ignoreException(HaException.class)
+        .until(() -> last.status().health() == Health.HEALTHY);
     new PacekeeperMetrics(last).bindTo(registry);
     await().atMost(TIMEOUT).until(this::isSettled);
   }
