@@ -12,6 +12,7 @@ import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterClient;
 import java.util.ArrayList;
@@ -95,6 +96,14 @@ final class ResourceForget implements Callable<Integer> {
   }
 
   private static void requireUnused(ClusterView view, String resource) {
+    for (String node : view.cib().nodes().keySet()) {
+      ReportDocument.Spared spared = view.sparedOn(node);
+      if (spared != null && spared.resources().contains(resource)) {
+        throw new HaException(
+            "%s is not forgotten, because a lost JVM of %s may still run it; if that is gone, run pk fence confirm %s"
+                .formatted(resource, node, node));
+      }
+    }
     List<String> having =
         view.cib().nodes().values().stream()
             .filter(node -> node.agents().contains(resource))

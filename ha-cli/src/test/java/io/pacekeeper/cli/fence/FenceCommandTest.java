@@ -183,6 +183,8 @@ class FenceCommandTest {
   void soIsOneWithoutASuccessorAlthoughItsLeaseIsOver() {
     loseAJvmWithAClone();
     assertThat(pk("status").out()).contains("pk fence confirm cut");
+    assertThat(pk("resource", "forget", "cache").err())
+        .contains("a lost JVM of cut may still run it");
 
     assertThat(pk("fence", "confirm", "cut", "--force").err()).isEmpty();
 

@@ -145,7 +145,8 @@ public record ReportDocument(
   /**
    * Resources that may still run in JVMs whose leases have ended without a word from them.
    *
-   * @param incarnation the last of those. A confirmation for its host counts for all of them
+   * @param incarnation the last of those. An administrator's confirmation of it counts for all of
+   *     them
    */
   public record Spared(String incarnation, SortedSet<String> resources) {
     public Spared {

@@ -13,11 +13,11 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ReportDocument.Spared;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.protocol.InstanceName;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,8 +73,12 @@ public final class SparedResources {
     if (report == null || spared == null || fencing == null) {
       return spared;
     }
-    return Stream.of(spared.incarnation(), report.incarnation())
-            .anyMatch(one -> fencing.confirmation(one, FencingDocument.Scope.HOST) != null)
+    // A device knows only the present host of the node.
+    List<String> named = List.of(spared.incarnation(), report.incarnation());
+    return fencing.confirmations().stream()
+            .anyMatch(
+                one ->
+                    one.means() == FencingDocument.Means.HAND && named.contains(one.incarnation()))
         ? null
         : spared;
   }

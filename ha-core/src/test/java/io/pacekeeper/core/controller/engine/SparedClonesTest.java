@@ -8,6 +8,7 @@ import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.controller.engine.Deployments.Release;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
+import io.pacekeeper.core.document.LeaseDocument;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -65,13 +66,28 @@ class SparedClonesTest {
 
     assertThatTheSingleServiceWaits();
 
+    confirm(lost, FencingDocument.Means.HAND);
+    assertThat(shop.cluster.node("n1").active).containsKey("job");
+  }
+
+  @Test
+  void notAfterADeviceHasFencedTheNextJvmWithItsName() {
+    shop.start(CLONE, "n2");
+    LeaseDocument lease = shop.cluster.lease("n2");
+    shop.crash("n2");
+    shop.cluster.write(DocumentKey.lease("n2"), lease.dead(LeaseDocument.Host.OFF));
+    confirm(lease.incarnation(), FencingDocument.Means.DEVICE);
+
+    assertThatTheSingleServiceWaits();
+  }
+
+  private void confirm(String incarnation, FencingDocument.Means means) {
     shop.cluster.write(
         DocumentKey.fencing("n2"),
         FencingDocument.EMPTY.with(
             new FencingDocument.Confirmation(
-                lost, FencingDocument.Means.HAND, "root", shop.cluster.now().wall())));
+                incarnation, means, "root", shop.cluster.now().wall())));
     shop.pass(2);
-    assertThat(shop.cluster.node("n1").active).containsKey("job");
   }
 
   @Test
