@@ -3,6 +3,7 @@ package io.pacekeeper.core.release;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
+import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.DefinitionChanges;
 import io.pacekeeper.core.cib.KindsInForce;
@@ -20,8 +21,8 @@ import java.util.TreeMap;
 
 /**
  * The services that have to stop before the next declarations hold: those that get another kind,
- * and members that are removed from a group. They are withheld from all nodes. Until they have
- * stopped, the services that are tied to them keep their former definitions.
+ * and members that are removed from a group in maintenance. They are withheld from all nodes. Until
+ * they have stopped, the services that are tied to them keep their former definitions.
  */
 final class AwaitedStops {
   private final SortedMap<String, Application> inForce;
@@ -38,7 +39,7 @@ final class AwaitedStops {
       SortedMap<String, Application> inForce,
       SortedMap<String, Application> next,
       Set<String> active,
-      Set<String> stoppable) {
+      Set<String> leftAlone) {
     this.inForce = inForce;
     this.next = next;
     this.before = definitions(inForce);
@@ -49,6 +50,7 @@ final class AwaitedStops {
     before.forEach(
         (id, former) -> {
           ResourceDefinition service = after.get(id);
+          GroupMembership group = former.group();
           if (service == null
               || !ResourceKind.of(former).equals(ResourceKind.of(service))
               || (!ending.contains(id) && !Objects.equals(ranAs.get(id), runsAs.get(id)))) {
@@ -57,10 +59,11 @@ final class AwaitedStops {
               awaited.add(id);
             }
           } else if (ending.contains(id)
-              && former.group() != null
+              && active.contains(id)
+              && group != null
               && service.group() == null
-              && stoppable.contains(id)) {
-            // In its group it stops in order, and not while the group is in maintenance.
+              && leftAlone.contains(group.name())) {
+            // Outside its group, the maintenance would not hold for it.
             awaited.add(id);
           }
         });
@@ -76,8 +79,7 @@ final class AwaitedStops {
     SortedMap<String, Application> all = new TreeMap<>(next);
     for (String name : applications()) {
       if (!name.equals(ConfigDocument.ADMINISTRATOR)) {
-        Application one =
-            meanwhile(orEmpty(inForce, name, next), orEmpty(next, name, inForce), tied);
+        Application one = meanwhile(name, tied);
         if (!one.isEmpty() || (inForce.containsKey(name) && next.containsKey(name))) {
           all.put(name, one);
         } else {
@@ -88,17 +90,18 @@ final class AwaitedStops {
     return all;
   }
 
-  private Application meanwhile(Application former, Application chosen, Set<String> tied) {
+  private Application meanwhile(String name, Set<String> tied) {
+    Application former = orEmpty(inForce, name, next);
+    Application chosen = orEmpty(next, name, inForce);
     SortedMap<String, ResourceDefinition> services =
         new TreeMap<>(chosen.without(tied).resources());
     Set<String> withheld =
         new HashSet<>(Sets.union(chosen.withheld(), Sets.intersection(ending, tied)));
-    Set<String> named = new HashSet<>();
+    Set<String> groups = new Release(name, former).groups().keySet();
     Maps.filterKeys(former.resources(), tied::contains)
         .forEach(
             (id, service) -> {
               services.put(id, service);
-              named.addAll(Release.namedBy(service));
               if (former.withheld().contains(id)) {
                 withheld.add(id);
               }
@@ -107,7 +110,7 @@ final class AwaitedStops {
     Maps.filterKeys(chosen.resources(), tied::contains)
         .forEach(
             (id, service) -> {
-              if (!before.containsKey(id) && !named.contains(id)) {
+              if (!before.containsKey(id) && !groups.contains(id)) {
                 services.put(id, DefinitionChanges.withGroup(service, null));
                 withheld.add(id);
               }

@@ -32,14 +32,14 @@ public record InForce(
    *
    * @param nodes the oldest declaration first
    * @param active the resources that may be active somewhere, orders under way included
-   * @param stoppable those of them on nodes that take orders
+   * @param leftAlone the groups whose members are all unmanaged or in maintenance
    * @param overdue the undeclared services for whose return the cluster has waited long enough
    */
   public static InForce of(
       ConfigDocument config,
       Collection<Declaration> nodes,
       Set<String> active,
-      Set<String> stoppable,
+      Set<String> leftAlone,
       Set<String> overdue) {
     List<DeclaredDocument> documents =
         nodes.stream().map(Declaration::document).filter(Objects::nonNull).toList();
@@ -70,7 +70,7 @@ public record InForce(
         next.remove(name);
       }
     }
-    AwaitedStops stops = new AwaitedStops(config.applications(), next, active, stoppable);
+    AwaitedStops stops = new AwaitedStops(config.applications(), next, active, leftAlone);
     return stops.isEmpty()
         ? new InForce(next, removals.undeclared(), removals.waits())
         : new InForce(stops.meanwhile(), removals.undeclared(), true);

@@ -17,8 +17,8 @@ import java.util.function.Predicate;
  * Chooses the services and properties of the applications.
  *
  * <ol>
- *   <li>Each running release that contradicts no better one is taken whole. A further member of a
- *       group is no contradiction if the cluster already wants that service.
+ *   <li>Each running release that contradicts no better one is taken whole. A further member at the
+ *       end of a group is no contradiction if the cluster already wants that service.
  *   <li>Of the other running releases, only independent services are added, and those go on that
  *       only they have.
  *   <li>The services that only nodes have which are down stay wanted.

@@ -3,7 +3,6 @@ package io.pacekeeper.core.release;
 import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
-import com.google.common.collect.Sets;
 import com.google.common.collect.Table;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
@@ -11,10 +10,12 @@ import io.pacekeeper.core.document.ConfigDocument;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -101,7 +102,7 @@ final class Selection {
     return contradicts(release, id -> false);
   }
 
-  /** Returns the same, where a release may bring these further members of groups. */
+  /** Returns the same, where a release may append these members to groups. */
   boolean contradicts(Release release, Predicate<String> mayJoin) {
     return differ(byId, release.services())
         || differ(properties(release.application()), release.properties())
@@ -149,15 +150,27 @@ final class Selection {
                   .forEach(
                       (application, others) -> {
                         boolean apart = !application.equals(release.application());
-                        boolean same =
-                            ids.containsAll(others)
-                                && Sets.difference(ids, others).stream().allMatch(mayJoin);
+                        boolean same = ids.equals(others) || onlyAppends(members, others, mayJoin);
                         if (!same && !(apart && canJoin(members, ids, others))) {
                           disputed.add(name);
                         }
                       });
             });
     return disputed;
+  }
+
+  /** Members at the end of a plain group keep none of the others from a node. */
+  private static boolean onlyAppends(
+      List<ResourceDefinition> members, Set<String> others, Predicate<String> mayJoin) {
+    List<String> ids =
+        members.stream()
+            .sorted(Comparator.comparingInt(one -> Objects.requireNonNull(one.group()).position()))
+            .map(ResourceDefinition::id)
+            .toList();
+    return ids.size() > others.size()
+        && others.containsAll(ids.subList(0, others.size()))
+        && ids.stream().skip(others.size()).allMatch(mayJoin)
+        && members.stream().allMatch(one -> one.cloning() == null);
   }
 
   /** Two applications can share a group, unless it would need the Java code of both. */

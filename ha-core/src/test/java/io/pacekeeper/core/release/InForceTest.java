@@ -90,7 +90,8 @@ class InForceTest {
 
   private ConfigDocument next(List<Declaration> nodes) {
     return config.withApplications(
-        InForce.of(config, nodes, active, active, Set.of()).applications());
+        InForce.of(config, nodes, active, active.contains("a") ? Set.of("g") : Set.of(), Set.of())
+            .applications());
   }
 
   @Test
@@ -226,6 +227,18 @@ class InForceTest {
 
     assertThat(nodes(up(release(1, API)), up(release(1, shards("job", 2)))))
         .isEqualTo(release(1, API, shards("job", 2)));
+  }
+
+  @Test
+  void aRollbackThatAwaitsAStopStillWantsTheServiceOfALostNode() {
+    Application web = release(1, service("job", it -> it.after("mail")));
+    nodes(up(web), lost(release(1, MAIL)), up(release(2, shards("job", 2))));
+    active = Set.of("job");
+    nodes(up(web), lost(release(1, MAIL)));
+
+    active = Set.of();
+
+    assertThat(nodes(up(web), lost(release(1, MAIL))).resources()).containsOnlyKeys("job", "mail");
   }
 
   @Test

@@ -4,9 +4,12 @@ import com.google.common.base.Equivalence;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.MultimapBuilder;
+import io.pacekeeper.api.GroupMembership;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ChangeNote;
@@ -17,7 +20,6 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.core.node.Documents;
 import io.pacekeeper.core.node.SparedResources;
 import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.protocol.InstanceName;
@@ -43,7 +45,7 @@ final class DeclarationUpdate {
   private static final long GRACE = Duration.ofSeconds(30).toNanos();
 
   private final NodeIdentity self;
-  private final Documents documents;
+  private final ClusterDocuments documents;
 
   /** When each node that is down counts as lost. */
   private final Map<String, Long> absenceEnds = new HashMap<>();
@@ -62,7 +64,7 @@ final class DeclarationUpdate {
   /** A version of a document, and the state of its node. */
   private record Seen(long modified, Presence presence, boolean mayBeActive) {}
 
-  DeclarationUpdate(NodeIdentity self, Documents documents) {
+  DeclarationUpdate(NodeIdentity self, ClusterDocuments documents) {
     this.self = self;
     this.documents = documents;
   }
@@ -104,12 +106,7 @@ final class DeclarationUpdate {
     Set<String> overdue = Maps.filterValues(graceEnds, end -> now.nanos() - end >= 0).keySet();
     Set<String> active = possiblyActive(nodes.values());
     nodes.keySet().forEach(node -> active.addAll(SparedResources.on(documents, node, config)));
-    Set<String> stoppable =
-        possiblyActive(
-            nodes.values().stream()
-                .filter(one -> one.facts().membership() == Membership.ONLINE && !one.lapsed())
-                .toList());
-    InForce next = InForce.of(config, distinct(byAge.values()), active, stoppable, overdue);
+    InForce next = InForce.of(config, distinct(byAge.values()), active, groupsLeftAlone(), overdue);
     graceEnds.keySet().retainAll(next.undeclared());
     next.undeclared().forEach(id -> isOver(graceEnds, id, now));
     if (next.applications().equals(config.applications())) {
@@ -177,6 +174,17 @@ final class DeclarationUpdate {
               });
     }
     return active;
+  }
+
+  private Set<String> groupsLeftAlone() {
+    Map<String, Boolean> leftAlone = new HashMap<>();
+    for (ResourceDefinition one : documents.effective().definitions().values()) {
+      GroupMembership group = one.group();
+      if (group != null) {
+        leftAlone.merge(group.name(), one.maintenance() || !one.managed(), Boolean::logicalAnd);
+      }
+    }
+    return Maps.filterValues(leftAlone, Boolean::booleanValue).keySet();
   }
 
   long wakeAtNanos() {

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.controller.engine.Deployments.Release;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -58,18 +57,14 @@ class AwaitedStopsTest {
   }
 
   @Test
-  void aRemovedMemberStopsAfterThoseThatWereStartedOnIt() {
-    List<String> operations = new ArrayList<>();
-    shop.start(release(POOL, API), "n1");
-    shop.cluster.node("n1").service =
-        run -> {
-          operations.add(run.operation() + " " + run.resource());
-          return null;
-        };
+  void aRemovedMemberThatCannotStopOnOneNodeHoldsUpNoOther() {
+    ResourceDefinition api = service("api", it -> it.group("g", 2).cloned(clone -> {}));
+    shop.start(release(service("pool", it -> it.group("g", 1).cloned(clone -> {})), api), "n1");
+    shop.cluster.node("n1").holdsOperations = true;
 
-    shop.start(new Release("shop", 2, API), "n2");
+    shop.start(new Release("shop", 2, api), "n2");
 
-    assertThat(operations).startsWith("STOP api", "STOP pool");
+    assertThat(shop.cluster.node("n2").active).containsOnlyKeys("api");
   }
 
   @Test

@@ -38,7 +38,20 @@ class ReturningReleasesTest {
   }
 
   @Test
-  void itStaysWantedIfThatNodeReturnsWithAReleaseThatHasToWait() {
+  void anOldNodeThatReturnsDoesNotBringBackWhatOthersWouldNeed() {
+    shop.start(release(POOL, JOB), "n1", "n2");
+    shop.crash("n2");
+    shop.roll(release(JOB), "n1");
+    shop.pass(60);
+
+    shop.start(release(POOL, JOB), "n2");
+
+    assertThat(shop.cluster.node("n1").active).containsKey("job");
+    assertThat(shop.status().problems()).anyMatch(it -> it.startsWith("pool is not active"));
+  }
+
+  @Test
+  void aMemberStaysWantedIfItsOnlyNodeReturnsWithAReleaseThatHasToWait() {
     loseTheOnlyNodeWithAMember();
 
     shop.start(release(service("pool", it -> it.group("g", 1).priority(5)), JOB), "worker");
