@@ -53,9 +53,7 @@ final class NodeNotices {
       DeclaredDocument declared = declared(node);
       if (running.isEmpty()
           || !documents.isGone(node)
-          || (declared != null
-              && isReplaced(declared)
-              && Rollback.missedWithout(declared, config, running).isEmpty())
+          || (declared != null && isReplaced(declared, running))
           || running.stream().anyMatch(one -> Objects.equals(one, declared))) {
         continue;
       }
@@ -71,9 +69,19 @@ final class NodeNotices {
     }
   }
 
-  private boolean isReplaced(DeclaredDocument declared) {
+  /** Returns whether a higher version is in force, and no service is missed with this node. */
+  private boolean isReplaced(DeclaredDocument declared, Set<DeclaredDocument> running) {
     Application inForce = config.applications().get(declared.application());
-    return inForce != null && inForce.version() > declared.declarations().version();
+    return inForce != null
+        && inForce.version() > declared.declarations().version()
+        && Rollback.missedWithout(declared, config, running).isEmpty()
+        && Sets.intersection(
+                declared.declarations().resources().keySet(), inForce.resources().keySet())
+            .stream()
+            .allMatch(
+                id ->
+                    running.stream()
+                        .anyMatch(one -> one.declarations().resources().containsKey(id)));
   }
 
   private @Nullable DeclaredDocument declared(String node) {

@@ -95,6 +95,20 @@ class ReturningReleasesTest {
   }
 
   @Test
+  void theLastNodeWithAServiceIsNamedAlthoughItsVersionIsOlder() {
+    shop.start(new Release("ops", 1), "ops");
+    shop.start(release(service("billing")), "old");
+    shop.start(new Release("shop", 2, service("billing")), "new");
+    shop.crash("new");
+    shop.crash("old");
+    shop.pass(45);
+
+    shop.delete("new");
+
+    assertThat(shop.status().warnings()).anyMatch(it -> it.contains("node delete old"));
+  }
+
+  @Test
   void theServiceOfALostCanaryDoesNotHideAGroupOfItsName() {
     shop.start(release(DISK, API), "n1");
     shop.start(new Release("shop", 2, service("db"), API), "canary");
