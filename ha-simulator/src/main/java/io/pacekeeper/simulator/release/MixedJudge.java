@@ -103,7 +103,9 @@ final class MixedJudge {
       long has = actual.instances(id, count.promoted());
       long can = alone.instances(id, count.promoted());
       String what = count.promoted() ? "promoted instances" : "instances";
-      if (!ids.contains(id) || (count.promoted() && alone.promotesByChance(id))) {
+      if (!ids.contains(id)
+          || RestJudge.followsOtherPlaces(release, id, actual, alone)
+          || (count.promoted() && alone.promotesByChance(id))) {
         continue;
       }
       if (has < can) {

@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,13 @@ record Outcome(
     return active.stream()
         .filter(one -> one.id().equals(id) && (one.promoted || !onlyPromoted))
         .count();
+  }
+
+  Set<String> nodes(String id) {
+    return active.stream()
+        .filter(one -> one.id().equals(id))
+        .map(one -> one.node)
+        .collect(Collectors.toSet());
   }
 
   /** Returns whether the cluster neither starts nor stops a service, so that its past decides. */

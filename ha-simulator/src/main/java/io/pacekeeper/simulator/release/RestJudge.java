@@ -64,6 +64,7 @@ record RestJudge(Fleet fleet, FreshClusters fresh) {
         if (has != should
             && !(promoted && expected.promotesByChance(id))
             && tied.stream().noneMatch(expected::leavesAlone)
+            && !followsOtherPlaces(release, id, actual, expected)
             && !(has > should && mayGoOn(release, tied))) {
           return "%s has %s %sinstances instead of %s"
               .formatted(id, has, promoted ? "promoted " : "", should);
@@ -71,6 +72,22 @@ record RestJudge(Fleet fleet, FreshClusters fresh) {
       }
     }
     return null;
+  }
+
+  /**
+   * Running numbered instances do not spread, so their past decides how much can run beside them.
+   */
+  static boolean followsOtherPlaces(Release release, String id, Outcome actual, Outcome expected) {
+    Service service = release.services().get(id);
+    return service != null
+        && release.groupOf(service).stream()
+            .filter(member -> member.has(Option.WITH))
+            .flatMap(member -> release.find(member.get(Option.WITH)).stream())
+            .anyMatch(
+                with ->
+                    (with.kind().numbered()
+                            && !actual.nodes(with.id()).equals(expected.nodes(with.id())))
+                        || followsOtherPlaces(release, with.id(), actual, expected));
   }
 
   /** Returns whether a release lets services go on running that it would not start. */
@@ -91,6 +108,8 @@ record RestJudge(Fleet fleet, FreshClusters fresh) {
     boolean excused =
         !kept.equals(release)
             || release.services().keySet().stream().anyMatch(expected::promotesByChance)
+            || release.services().keySet().stream()
+                .anyMatch(id -> followsOtherPlaces(release, id, actual, expected))
             || !actual.options().equals(expected.options())
             || status.nodes().stream().anyMatch(node -> node.membership() != Membership.ONLINE);
     return expected.status().health() == Health.HEALTHY
