@@ -200,6 +200,12 @@ final class DecisionIndex {
     return matching;
   }
 
+  /** Returns the names of the orphans that were instances of a resource. */
+  List<String> orphansOf(int resource) {
+    String id = resources.get(resource).id();
+    return orphanNames.stream().filter(name -> InstanceName.resource(name).equals(id)).toList();
+  }
+
   boolean isOrphan(int resource) {
     return resource >= declared;
   }

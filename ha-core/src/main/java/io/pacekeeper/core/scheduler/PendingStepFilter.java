@@ -12,6 +12,7 @@ import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.PromotionState.Stage;
+import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.ResourceStatus.Certainty;
@@ -222,7 +223,18 @@ final class PendingStepFilter {
             .filter(place -> !ends(place, promotion, Operation.DEMOTE))
             .filter(place -> !ends(place, promotion, Operation.STOP))
             .count();
-    return remain + promotions.getOrDefault(promotion.resource(), 0) > most;
+    return remain
+            + promotedOrphans(promotion.resource())
+            + promotions.getOrDefault(promotion.resource(), 0)
+        > most;
+  }
+
+  /** Counts the instances above the present number, which the engine takes for other resources. */
+  private long promotedOrphans(int r) {
+    return decisionIndex.orphansOf(r).stream()
+        .flatMap(name -> decisionIndex.nodes.stream().map(node -> node.resource(name)))
+        .filter(ResourceState::isPossiblyPromoted)
+        .count();
   }
 
   private static boolean ends(Place place, Step step, Operation operation) {

@@ -4,6 +4,10 @@ import static io.pacekeeper.core.controller.engine.Deployments.release;
 import static io.pacekeeper.core.controller.engine.Deployments.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.cib.GroupSettings;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.Deployments.Release;
 import java.util.List;
 import java.util.Map;
@@ -76,5 +80,34 @@ class InstanceForEachNodeTest {
 
     assertThat(shop.known()).containsExactly("n1", "n2");
     assertThat(shop.active()).hasSize(3);
+  }
+
+  @Test
+  void nothingIsPromotedUntilADroppedNumberIsDemoted() {
+    Deployments bank = new Deployments();
+    Release db = release(service("db", it -> it.promotable(c -> c.globallyUnique(true))));
+    bank.start(db, "n1");
+    bank.start(db, "n2");
+    TinyCluster.Node n1 = bank.cluster.node("n1");
+    TinyCluster.Node n2 = bank.cluster.node("n2");
+    n2.tell(new Input.PromotionScoreSet("db:1", n2.active.get("db:1"), 100));
+    bank.pass(2);
+    n1.holdsOperations = true;
+    n2.holdsOperations = true;
+
+    bank.configure(
+        it -> GroupSettings.of(it).withOverrides(List.of("db"), Map.of("clone-max", "1")));
+    bank.pass(2);
+    assertThat(n2.held)
+        .extracting(Effect.RunOperation::operation)
+        .containsExactly(Operation.DEMOTE);
+    assertThat(n1.held).isEmpty();
+
+    n2.holdsOperations = false;
+    n2.finish(n2.held.remove(0));
+    bank.pass(2);
+    assertThat(n1.held)
+        .extracting(Effect.RunOperation::operation)
+        .containsExactly(Operation.PROMOTE);
   }
 }
