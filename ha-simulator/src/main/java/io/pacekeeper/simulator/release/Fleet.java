@@ -1,5 +1,6 @@
 package io.pacekeeper.simulator.release;
 
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,10 +11,12 @@ import java.util.TreeSet;
 
 /** What was deployed: the nodes that run now, and every release that has ever run. */
 final class Fleet {
+  private final Map<String, Release> lastReleases = new HashMap<>();
   private final Map<String, Node> running = new TreeMap<>();
   private final Set<Release> shipped = new LinkedHashSet<>();
 
   void started(Node node) {
+    lastReleases.put(node.name(), node.release());
     running.put(node.name(), node);
     shipped.add(node.release());
   }
@@ -75,5 +78,10 @@ final class Fleet {
       }
     }
     return numbers;
+  }
+
+  /** Returns the release that a node has, or had when it ended. */
+  Release lastRelease(String node) {
+    return Objects.requireNonNull(lastReleases.get(node), node);
   }
 }

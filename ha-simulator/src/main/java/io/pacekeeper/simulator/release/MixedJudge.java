@@ -62,6 +62,9 @@ final class MixedJudge {
   }
 
   private @Nullable String followsOneRelease(Set<String> tied, Outcome actual) {
+    if (tied.stream().anyMatch(id -> cannotStopForItsNextKind(id, actual))) {
+      return null;
+    }
     List<Release> candidates =
         fleet.contenders().stream().filter(one -> !declared(one, tied).isEmpty()).toList();
     List<String> wrong = new ArrayList<>();
@@ -77,6 +80,33 @@ final class MixedJudge {
     return wrong.isEmpty() || (wrong.size() < candidates.size() && !oneRelease)
         ? null
         : String.join("; ", wrong);
+  }
+
+  /** What is unmanaged or in maintenance holds up its release, and the status has to say so. */
+  private static boolean cannotStopForItsNextKind(String id, Outcome actual) {
+    return actual.leavesAlone(id)
+        && actual.instances(id, false) > 0
+        && actual.status().warnings().stream()
+            .anyMatch(one -> one.contains(id) && one.contains("waits for the stop"));
+  }
+
+  /** Services with their code on different nodes cannot both be colocated with a third. */
+  private boolean competesForAPlace(Release release, Set<String> tied) {
+    return fleet.contenders().stream()
+        .anyMatch(
+            other ->
+                Ties.areOneRelease(release, other)
+                    && hasOwnFollower(release, other, tied)
+                    && hasOwnFollower(other, release, tied));
+  }
+
+  private static boolean hasOwnFollower(Release release, Release other, Set<String> tied) {
+    return release.services().values().stream()
+        .anyMatch(
+            one ->
+                tied.contains(one.id())
+                    && one.has(Option.WITH)
+                    && !other.services().containsKey(one.id()));
   }
 
   /** Returns those of these services of which a running node of a release has the code. */
@@ -108,7 +138,7 @@ final class MixedJudge {
           || (count.promoted() && alone.promotesByChance(id))) {
         continue;
       }
-      if (has < can) {
+      if (has < can && !competesForAPlace(release, tied)) {
         return "%s has %s of %s %s that its nodes can carry".formatted(id, has, can, what);
       } else if (has < count.wanted()
           && (actual.status().health() == Health.HEALTHY || !actual.names(id))) {
@@ -150,11 +180,28 @@ final class MixedJudge {
     for (Instance one : actual.active()) {
       if (!fleet.node(one.node).isNeighbour()
           && !actual.leavesAlone(one.id())
-          && fleet.contenders().stream().noneMatch(any -> any.services().containsKey(one.id()))) {
+          && !isOfAVersionInForce(one.id(), actual)) {
         return one + " runs, although the higher version does not have it";
       }
     }
     return null;
+  }
+
+  /** A node that is down keeps its services wanted, as long as no higher version runs. */
+  private boolean isOfAVersionInForce(String id, Outcome actual) {
+    Stream<Release> down =
+        actual.status().nodes().stream()
+            .filter(node -> !fleet.runs(node.name()))
+            .map(node -> fleet.lastRelease(node.name()))
+            .filter(
+                last ->
+                    fleet.contenders().stream()
+                        .noneMatch(
+                            one ->
+                                one.application().equals(last.application())
+                                    && one.version() > last.version()));
+    return Stream.concat(fleet.contenders().stream(), down)
+        .anyMatch(one -> one.services().containsKey(id));
   }
 
   /** A tie to another application stays, and is served if every release would serve it. */
