@@ -170,6 +170,16 @@ final class DecisionIndex {
     return without;
   }
 
+  /** Returns the living nodes that lack the code of a member before this one in a plain group. */
+  BitSet withoutEarlierMembers(int resource) {
+    BitSet without = new BitSet();
+    List<Integer> group = groupOf(resource);
+    if (group != null && resources.get(resource).cloning() == null) {
+      group.subList(0, group.indexOf(resource)).forEach(member -> without.or(withoutCode(member)));
+    }
+    return without;
+  }
+
   /** Returns whether a node is alive. */
   boolean isUp(int node) {
     Membership membership = nodes.get(node).membership();

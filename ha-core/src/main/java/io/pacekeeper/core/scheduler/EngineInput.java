@@ -55,6 +55,9 @@ final class EngineInput {
   /** The same for the bans that keep a resource away from a pinned one. */
   static final String PINNED = "pinned";
 
+  /** Begins the id of a ban from a node that lacks the code of an earlier member. */
+  static final String NO_MEMBER = "no-member";
+
   private static final String FEATURE_SET = "3.19.7";
   private static final ClusterHeader HEADER =
       new ClusterHeader(true, null, FEATURE_SET, null, false);
@@ -297,6 +300,11 @@ final class EngineInput {
         }
       }
       addLocation("location", r, decisionIndex.withoutCode(r), -Score.INFINITY, Role.STARTED);
+      if (!definition.constraints().colocations().isEmpty()) {
+        // What it is colocated with looks only at its own scores, not at those of earlier members.
+        addLocation(
+            NO_MEMBER, r, decisionIndex.withoutEarlierMembers(r), -Score.INFINITY, Role.STARTED);
+      }
       if (decisionIndex.lackOfMembers != null) {
         banWhereInactive(r);
       }

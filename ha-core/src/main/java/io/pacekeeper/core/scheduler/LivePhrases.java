@@ -60,6 +60,10 @@ final class LivePhrases implements Phrases {
     if (id.startsWith(EngineInput.UNPROMOTED)) {
       return new Cause("target-role of a member is Unpromoted", "set target-role to Started");
     }
+    if (id.startsWith(EngineInput.NO_MEMBER)) {
+      return new Cause(
+          "no code for an earlier member", "deploy the code of its group on " + node.name());
+    }
     if (id.startsWith(EngineInput.PINNED)) {
       return new Cause(
           "a resource that has to avoid it is left there", "change the colocation of the two");

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.controller.ApplicationVersion;
 import io.pacekeeper.core.controller.Input;
@@ -323,6 +324,22 @@ class AgreedDeclarationsTest {
     shop.roll(release(NEW_LEDGER), "n1");
     assertThat(shop.inForce()).containsExactly(NEW_LEDGER, SEARCH);
     assertThat(shop.active()).containsExactly("ledger", "search");
+  }
+
+  @Test
+  void aServiceMovesToTheOnlyNodeOnWhichTheGroupCanRunThatNeedsIt() {
+    shop.start(release(LEDGER, LEGACY), "n1");
+
+    shop.start(
+        new Release(
+            "shop",
+            2,
+            LEDGER,
+            service("search", it -> it.group("g", 1)),
+            service("legacy", it -> it.group("g", 2).colocate("ledger", Score.INFINITY))),
+        "n2");
+
+    assertThat(shop.cluster.node("n2").active).containsOnlyKeys("ledger", "legacy", "search");
   }
 
   @Test
