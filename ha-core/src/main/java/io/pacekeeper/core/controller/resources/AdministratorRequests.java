@@ -168,6 +168,7 @@ public final class AdministratorRequests {
 
   /** Writes answers. */
   public void answer(Moment now) {
+    services.manualOperations().retain(open.keySet());
     services
         .manualOperations()
         .takeResults()

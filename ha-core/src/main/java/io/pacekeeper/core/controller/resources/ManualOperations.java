@@ -8,8 +8,12 @@ import io.pacekeeper.core.document.ResourceState.Phase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,6 +36,11 @@ final class ManualOperations {
 
   private final LocalResources services;
   private final SortedMap<String, Result> results = new TreeMap<>();
+
+  /** The requests for which some instances have no result yet. */
+  private final Map<String, Gathering> gatherings = new HashMap<>();
+
+  private record Gathering(int expected, List<Result> results) {}
 
   ManualOperations(LocalResources services) {
     this.services = services;
@@ -133,7 +142,7 @@ final class ManualOperations {
   }
 
   /**
-   * Monitors or stops a resource that is active on this node.
+   * Monitors or stops a resource that is active on this node, with all its instances here.
    *
    * @return what came of it, or null if that will be a result later
    */
@@ -144,10 +153,31 @@ final class ManualOperations {
       String by,
       Moment now,
       LocalResources.Conditions given) {
-    LocalResource service = services.find(resource);
-    if (service == null || (service.phase() == Phase.STOPPED && service.run() == null)) {
+    List<LocalResource> active =
+        selected(resource).stream()
+            .filter(one -> one.phase() != Phase.STOPPED || one.run() != null)
+            .toList();
+    if (active.isEmpty()) {
       return new Result(operation.equals("monitor"), resource + " is not active here");
     }
+    gatherings.put(request, new Gathering(active.size(), new ArrayList<>()));
+    for (LocalResource service : active) {
+      Result result = runOne(request, operation, service, by, now, given);
+      if (result != null) {
+        gather(request, result);
+      }
+    }
+    return results.remove(request);
+  }
+
+  private @Nullable Result runOne(
+      String request,
+      String operation,
+      LocalResource service,
+      String by,
+      Moment now,
+      LocalResources.Conditions given) {
+    String resource = service.id;
     if (service.orders.asked() != null || service.isChanging()) {
       return new Result(
           false, "an operation of " + resource + " is running; try again when it is done");
@@ -195,19 +225,37 @@ final class ManualOperations {
     }
     String name = operation.name().toLowerCase(Locale.ROOT);
     String after = " after " + Duration.ofNanos(nanos).toMillis() + " ms";
-    results.put(
+    gather(
         asked.request(),
         failure == null
             ? new Result(true, name + " of " + service.id + " succeeded" + after)
             : new Result(false, name + " of " + service.id + " failed" + after + ": " + failure));
   }
 
-  private Collection<LocalResource> selected(@Nullable String resource) {
-    if (resource == null) {
-      return services.all();
+  private void gather(String request, Result result) {
+    Gathering gathering = gatherings.get(request);
+    if (gathering == null) {
+      return;
     }
-    LocalResource service = services.find(resource);
-    return service == null ? List.of() : List.of(service);
+    List<Result> all = gathering.results();
+    all.add(result);
+    if (all.size() == gathering.expected()) {
+      gatherings.remove(request);
+      all.sort(Comparator.comparing(Result::done));
+      results.put(
+          request, new Result(all.get(0).done(), list(all.stream().map(Result::text).toList())));
+    }
+  }
+
+  /** Forgets the requests for which nobody waits any more. */
+  void retain(Set<String> requests) {
+    gatherings.keySet().retainAll(requests);
+  }
+
+  private Collection<LocalResource> selected(@Nullable String resource) {
+    return services.all().stream()
+        .filter(one -> resource == null || one.resource.equals(resource) || one.id.equals(resource))
+        .toList();
   }
 
   /** Returns the first names, and how many more there are. */
