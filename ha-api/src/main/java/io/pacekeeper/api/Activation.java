@@ -1,6 +1,7 @@
 package io.pacekeeper.api;
 
 import java.time.Duration;
+import java.util.OptionalInt;
 
 /**
  * The permission for a resource to be active on this node, from its start to its stop, or to be
@@ -21,6 +22,15 @@ public interface Activation {
 
   /** Returns the number of this instance of a globally unique clone; 0 for other resources. */
   int instance();
+
+  /**
+   * Returns the declared {@code max} of the globally unique clone that this is an instance of, or 0
+   * if it has none. Empty for other resources. All instances that are active together get the same
+   * number. An administrator's {@code clone-max} does not change it.
+   */
+  default OptionalInt declaredInstances() {
+    return OptionalInt.empty();
+  }
 
   /**
    * Returns the role that is permitted: {@link Role#PROMOTED} after a promotion, {@link

@@ -144,8 +144,15 @@ public sealed interface Effect {
    * @param token the token of the order that gave the right
    * @param exclusive whether only one node has such a right at a time, so that the token can be
    *     used for fencing
+   * @param numbers in the start or promotion of a numbered instance, the declared {@code max} in
+   *     force; otherwise 0
    */
-  record Right(Role role, long token, boolean exclusive) {
+  record Right(Role role, long token, boolean exclusive, int numbers) {
+    /** Creates a right that says nothing of numbered instances. */
+    public Right(Role role, long token, boolean exclusive) {
+      this(role, token, exclusive, 0);
+    }
+
     /** Creates the right of a resource that must not run twice. */
     public Right(long token) {
       this(Role.STARTED, token, true);

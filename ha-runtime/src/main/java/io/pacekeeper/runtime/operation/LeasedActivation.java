@@ -12,6 +12,7 @@ import io.pacekeeper.runtime.log.LogContext;
 import io.pacekeeper.runtime.log.SafeLog;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -63,6 +64,13 @@ final class LeasedActivation implements Activation {
   @Override
   public int instance() {
     return InstanceName.instance(granting.resource());
+  }
+
+  @Override
+  public OptionalInt declaredInstances() {
+    return InstanceName.isNumbered(granting.resource())
+        ? OptionalInt.of(granting.right().numbers())
+        : OptionalInt.empty();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.resources;
 
+import com.google.common.collect.Sets;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.Prohibitions;
@@ -92,7 +93,7 @@ public final class ForbiddenOperations {
   /** Drops what is forbidden. Call this before operations are started. */
   public void drop(Moment now) {
     update(now);
-    if (prohibitions.isEmpty() && profile.misfits().isEmpty()) {
+    if (prohibitions.isEmpty() && unfit().isEmpty()) {
       return;
     }
     boolean dropped = false;
@@ -111,10 +112,15 @@ public final class ForbiddenOperations {
     }
   }
 
+  /** A start of what is withheld may have overtaken the configuration with its new kind. */
+  private Set<String> unfit() {
+    return Sets.union(profile.misfits(), documents.effective().kinds().withheld());
+  }
+
   private boolean drop(LocalResource service) {
     boolean dropped = false;
     if (isForbidden(service, service.orders.start())
-        || (service.orders.start() != null && profile.misfits().contains(service.resource))) {
+        || (service.orders.start() != null && unfit().contains(service.resource))) {
       service.orders.dropStart();
       dropped = true;
     }

@@ -11,6 +11,7 @@ import io.pacekeeper.core.controller.resources.ResourceMonitors.Check;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.OrderedAction.After;
+import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,6 +43,9 @@ final class LocalResourceTable {
 
   /** How many nodes take part; known only with external agents. */
   int members;
+
+  /** The kind in force of each resource. */
+  Map<String, ResourceKind> kinds = Map.of();
 
   final MonitorQueue monitors = new MonitorQueue();
   final RunRecorder runs;

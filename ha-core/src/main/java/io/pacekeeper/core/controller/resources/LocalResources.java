@@ -132,6 +132,7 @@ public final class LocalResources {
   public void follow(NodeIdentity self, ClusterDocuments documents, NodeProfile profile) {
     if (documents.effective() != effective || profile.declarations() != declarations) {
       effective = documents.effective();
+      table.kinds = effective.kinds().kinds();
       declarations = profile.declarations();
       definitionsChanged();
     }

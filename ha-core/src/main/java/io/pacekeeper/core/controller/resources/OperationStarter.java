@@ -12,6 +12,7 @@ import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
 import io.pacekeeper.core.controller.resources.ResourceMonitors.Check;
 import io.pacekeeper.core.controller.state.PromotionPolicies;
 import io.pacekeeper.core.document.OrderedAction;
+import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import java.time.Duration;
 import java.util.List;
@@ -233,7 +234,7 @@ final class OperationStarter {
   private void runStart(
       LocalResource service, OrderedAction ordered, Moment now, Conditions given) {
     ResourceDefinition definition = given.definition(service);
-    Effect.Right right = right(service, given, false);
+    Effect.Right right = granted(service, given, false);
     MigrationPolicy migration = definition.handling().migration();
     String state = ordered.state();
     if (state == null || migration == null) {
@@ -283,7 +284,7 @@ final class OperationStarter {
         Operation.PROMOTE,
         null,
         timeout,
-        right(service, given, true),
+        granted(service, given, true),
         ordered.reason(),
         now);
   }
@@ -327,6 +328,15 @@ final class OperationStarter {
         right(service, given, service.isPromoted()),
         "by hand",
         now);
+  }
+
+  /** Returns the right that a start or a promotion gives. */
+  private Effect.Right granted(LocalResource service, Conditions given, boolean promotion) {
+    Effect.Right right = right(service, given, promotion);
+    ResourceKind kind =
+        table.kinds.getOrDefault(service.resource, ResourceKind.of(given.definition(service)));
+    return new Effect.Right(
+        right.role(), right.token(), right.exclusive(), Math.max(0, kind.numbers()));
   }
 
   /** Returns the right under which an operation runs: that of the start or of the promotion. */
