@@ -32,19 +32,22 @@ import org.jspecify.annotations.Nullable;
  * written something, the older one still can.
  *
  * <p>Each transaction raises the resource's row in the table to its own token and holds the lock of
- * that row until it ends. So the transactions of one resource run one after another. At repeatable
- * read and serializable, a transaction may fail with SQL state 40001 instead of waiting: retry it.
+ * that row until it ends. So the transactions of one resource run one after another. Each numbered
+ * instance has a row of its own. At repeatable read and serializable, a transaction may fail with
+ * SQL state 40001 instead of waiting: retry it.
  *
  * <p>Thread-safe, if each thread uses its own connection.
  */
 public final class FencedJdbc {
   private final Writer writer;
+  private final TokenTable.Guard guard;
   private final TokenTable table;
   private final TimedSql sql;
   private final ClaimWait claims;
 
   private FencedJdbc(Builder builder) {
     this.writer = builder.writer;
+    this.guard = builder.guard;
     this.sql = new TimedSql(builder.queryTimeout());
     this.table = new TokenTable(builder.table);
     this.claims = new ClaimWait(builder.claimTimeout(), sql.timeout());
@@ -67,7 +70,8 @@ public final class FencedJdbc {
 
   /** Returns a builder for the writer of an activation. */
   public static Builder builder(Activation activation) {
-    return builder(activation.resource(), activation.fencingToken());
+    ResourceRows rows = ResourceRows.of(activation);
+    return new Builder(rows.writer(), rows::lock);
   }
 
   /**
@@ -77,7 +81,8 @@ public final class FencedJdbc {
    * @param fencingToken the token of the activation
    */
   public static Builder builder(String resource, long fencingToken) {
-    return new Builder(new Writer(resource, fencingToken));
+    Writer writer = new Writer(resource, fencingToken);
+    return new Builder(writer, writer::lock);
   }
 
   /** Returns the SQL that creates the table of tokens, {@value Builder#DEFAULT_TABLE}. */
@@ -149,7 +154,7 @@ public final class FencedJdbc {
     connection.setAutoCommit(false);
     T result;
     try {
-      table.raise(connection, writer, limited);
+      table.apply(connection, guard, limited);
       result = work.call(connection);
       connection.commit();
     } catch (Throwable e) {
@@ -190,7 +195,7 @@ public final class FencedJdbc {
           "check needs a transaction, but autocommit is on: turn it off, or use run");
     }
     try {
-      table.raise(connection, writer, sql);
+      table.apply(connection, guard, sql);
     } catch (StaleTokenException e) {
       rollBack(connection, e);
       throw e;
@@ -240,12 +245,14 @@ public final class FencedJdbc {
     public static final Duration DEFAULT_CLAIM_TIMEOUT = Duration.ofSeconds(30);
 
     private final Writer writer;
+    private final TokenTable.Guard guard;
     private String table = DEFAULT_TABLE;
     private @Nullable Duration queryTimeout;
     private @Nullable Duration claimTimeout;
 
-    private Builder(Writer writer) {
+    private Builder(Writer writer, TokenTable.Guard guard) {
       this.writer = writer;
+      this.guard = guard;
     }
 
     /**

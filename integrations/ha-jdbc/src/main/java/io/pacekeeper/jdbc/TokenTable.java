@@ -44,36 +44,23 @@ final class TokenTable {
         .formatted(SqlName.requireTable(name), RESOURCE, Writer.MAX_RESOURCE_LENGTH);
   }
 
+  /** What a writer does with the rows at the beginning of its transaction. */
+  @FunctionalInterface
+  interface Guard {
+    void lock(Rows rows) throws SQLException;
+  }
+
   /**
-   * Raises the resource's row to the writer's token, or leaves it there. Needs a transaction.
+   * Runs a guard. Needs a transaction.
    *
    * @param sql the time limit of each statement
-   * @throws StaleTokenException if a newer token is there
    */
-  void raise(Connection connection, Writer writer, TimedSql sql) throws SQLException {
+  void apply(Connection connection, Guard guard, TimedSql sql) throws SQLException {
     try {
-      String column = resource(connection, sql);
-      for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-        if (raised(connection, writer, column, sql)) {
-          return;
-        }
-        OptionalLong newest = newest(connection, writer, column, sql);
-        if (newest.isEmpty()) {
-          if (inserted(connection, writer, column, sql)) {
-            return;
-          }
-        } else if (newest.getAsLong() > writer.token()) {
-          throw writer.refused(newest.getAsLong(), name);
-        }
-      }
+      guard.lock(new Rows(name, resource(connection, sql), connection, sql));
     } catch (SQLException e) {
       throw explained(e);
     }
-    // At repeatable read, a transaction never sees the row that another has just inserted.
-    throw new SQLTransactionRollbackException(
-        "another transaction wrote the first token of %s to %s at the same time: retry this one"
-            .formatted(writer.resource(), name),
-        SERIALIZATION_FAILURE);
   }
 
   private String resource(Connection connection, TimedSql sql) throws SQLException {
@@ -86,41 +73,100 @@ final class TokenTable {
     return known;
   }
 
-  private boolean raised(Connection connection, Writer writer, String column, TimedSql sql)
-      throws SQLException {
-    return sql.update(
-            connection,
-            "update " + name + " set token = ? where " + column + " = ? and token <= ?",
-            List.of(writer.token(), writer.resource(), writer.token()))
-        > 0;
-  }
+  /** The rows of the table, within one transaction. */
+  record Rows(String table, String column, Connection connection, TimedSql sql) {
 
-  private OptionalLong newest(Connection connection, Writer writer, String column, TimedSql sql)
-      throws SQLException {
-    return sql.number(
-        connection,
-        "select token from " + name + " where " + column + " = ?",
-        List.of(writer.resource()));
-  }
+    /** Locks a row if it has this token, and returns whether it has. */
+    boolean holds(String row, long token) throws SQLException {
+      return set("?", "= ? and token = ?", List.of(token, row, token));
+    }
 
-  /** Returns whether the row was inserted; it was not if somebody else has done so meanwhile. */
-  private boolean inserted(Connection connection, Writer writer, String column, TimedSql sql)
-      throws SQLException {
-    // A statement that fails would take the whole transaction with it, in PostgreSQL at least. The
-    // savepoint is never released: some drivers cannot, and it ends with the transaction.
-    Savepoint before = connection.setSavepoint();
-    try {
-      sql.update(
-          connection,
-          "insert into " + name + " (" + column + ", token) values (?, ?)",
-          List.of(writer.resource(), writer.token()));
-      return true;
-    } catch (SQLException e) {
-      if (!isOfClass("23", e)) {
-        throw e;
+    /**
+     * Raises a row to a token and locks it, unless it has a newer one. Returns the token that it
+     * has now.
+     */
+    long raise(String row, long token) throws SQLException {
+      for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+        if (set("?", "= ? and token <= ?", List.of(token, row, token))) {
+          return token;
+        }
+        OptionalLong newest = read(row);
+        if (newest.isEmpty() ? inserted(row, token) : newest.getAsLong() > token) {
+          return newest.orElse(token);
+        }
       }
-      connection.rollback(before);
-      return false;
+      throw unseen(row);
+    }
+
+    /** Locks a row, and returns its token. A new row has 0. */
+    long lock(String row) throws SQLException {
+      for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+        set("token", "= ?", List.of(row));
+        OptionalLong token = read(row);
+        // A query may see an older state than an update does.
+        if (token.isEmpty() ? inserted(row, 0) : holds(row, token.getAsLong())) {
+          return token.orElse(0);
+        }
+      }
+      throw unseen(row);
+    }
+
+    /** Raises the rows whose names have one prefix, and not another. */
+    void raiseAll(String prefix, @Nullable String except, long token) throws SQLException {
+      String all = "like ? escape '!' and token < ?";
+      if (except == null) {
+        set("?", all, List.of(token, pattern(prefix), token));
+      } else {
+        set(
+            "?",
+            all + " and " + column + " not like ? escape '!'",
+            List.of(token, pattern(prefix), token, pattern(except)));
+      }
+    }
+
+    private static String pattern(String prefix) {
+      return prefix.replaceAll("[!%_]", "!$0") + "%";
+    }
+
+    private boolean set(String token, String where, List<?> values) throws SQLException {
+      return sql.update(
+              connection,
+              "update " + table + " set token = " + token + " where " + column + " " + where,
+              values)
+          > 0;
+    }
+
+    private OptionalLong read(String row) throws SQLException {
+      return sql.number(
+          connection, "select token from " + table + " where " + column + " = ?", List.of(row));
+    }
+
+    /** Returns whether the row was inserted; it was not if somebody else has done so meanwhile. */
+    private boolean inserted(String row, long token) throws SQLException {
+      // A statement that fails would take the whole transaction with it, in PostgreSQL at least.
+      // The savepoint is never released: some drivers cannot, and it ends with the transaction.
+      Savepoint before = connection.setSavepoint();
+      try {
+        sql.update(
+            connection,
+            "insert into " + table + " (" + column + ", token) values (?, ?)",
+            List.of(row, token));
+        return true;
+      } catch (SQLException e) {
+        if (!isOfClass("23", e)) {
+          throw e;
+        }
+        connection.rollback(before);
+        return false;
+      }
+    }
+
+    /** At repeatable read, a transaction never sees the row that another has just inserted. */
+    private SQLException unseen(String row) {
+      return new SQLTransactionRollbackException(
+          "another transaction wrote the first token of %s to %s at the same time: retry this one"
+              .formatted(row, table),
+          SERIALIZATION_FAILURE);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.pacekeeper.jdbc;
 
+import java.sql.SQLException;
+
 /**
  * Who writes: one activation of a resource.
  *
@@ -30,5 +32,16 @@ record Writer(String resource, long token) {
    */
   StaleTokenException refused(long newer, String place) {
     return new StaleTokenException(resource, token, newer, place);
+  }
+
+  /** Locks the one row with this writer's name, or throws if a newer activation has written. */
+  void lock(TokenTable.Rows rows) throws SQLException {
+    requireNewest(rows, rows.raise(resource, token));
+  }
+
+  void requireNewest(TokenTable.Rows rows, long stored) throws StaleTokenException {
+    if (stored > token) {
+      throw refused(stored, rows.table());
+    }
   }
 }

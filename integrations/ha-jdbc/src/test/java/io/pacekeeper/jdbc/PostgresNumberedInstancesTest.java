@@ -1,0 +1,12 @@
+package io.pacekeeper.jdbc;
+
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class PostgresNumberedInstancesTest extends NumberedInstancesContract {
+  @RegisterExtension static final PostgresExtension POSTGRES = new PostgresExtension();
+
+  @Override
+  Database database() {
+    return POSTGRES.server();
+  }
+}
