@@ -18,6 +18,9 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>A node is a member of its cluster from {@link #start} or {@link #join} until {@link #leave},
  * and can join again. {@link #close} leaves for good. Nodes are thread-safe.
+ *
+ * <p>Methods that take a resource also take a group. It is active where its last member is, and
+ * {@link #remove} removes all its members.
  */
 public interface HaNode extends AutoCloseable {
   /** Returns the name of the node. */
@@ -114,7 +117,8 @@ public interface HaNode extends AutoCloseable {
 
   /**
    * Gives up a resource, so that another node gets a turn. Returns immediately. Does nothing if the
-   * resource is not active here. See {@link Activation#release}.
+   * resource is not active here. Of numbered instances, all on this node are given up. See {@link
+   * Activation#release}.
    *
    * @throws IllegalArgumentException if this node has no such resource
    */

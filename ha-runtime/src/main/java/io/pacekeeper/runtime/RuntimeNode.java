@@ -19,6 +19,7 @@ import io.pacekeeper.runtime.event.AlertRunner;
 import io.pacekeeper.runtime.event.EventDispatcher;
 import io.pacekeeper.runtime.log.SafeLog;
 import io.pacekeeper.runtime.operation.ActiveResources;
+import io.pacekeeper.runtime.operation.NodeResources;
 import io.pacekeeper.runtime.operation.Observers;
 import io.pacekeeper.runtime.thread.DetachedStage;
 import io.pacekeeper.runtime.thread.Persistent;
@@ -29,10 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
@@ -55,8 +54,7 @@ final class RuntimeNode implements HaNode {
   private final ProgramWarning programs;
   private final RecentClusterStatus recent;
 
-  /** The resources of this node, for those who must not wait for the lock. */
-  private final Queue<Resource> added = new ConcurrentLinkedQueue<>();
+  private final NodeResources resources;
 
   /** What the node knows, or null if it is not started. */
   private volatile @Nullable LocalView view;
@@ -67,13 +65,7 @@ final class RuntimeNode implements HaNode {
   private final Persistent ender = new Persistent(this::end);
   private final ReentrantLock lock = new ReentrantLock();
 
-  /**
-   * The resources by id, in the order of their addition. Guarded by the lock, like all fields
-   * below.
-   */
-  private final Map<String, Resource> resources = new LinkedHashMap<>();
-
-  /** The attributes that the application has set while the node runs. */
+  /** The attributes that the application has set. Guarded by the lock, like all fields below. */
   private final Map<String, String> attributes = new LinkedHashMap<>();
 
   private volatile @Nullable NodeRun run;
@@ -92,8 +84,8 @@ final class RuntimeNode implements HaNode {
     this.inputs = inputs;
     this.active = new ActiveResources(this::tellOfActive);
     this.events = new EventDispatcher(settings.log(), active::tell);
-    resources.forEach(resource -> this.resources.put(resource.id(), resource));
-    added.addAll(this.resources.values());
+    this.resources = new NodeResources(settings.node());
+    resources.forEach(this.resources::add);
     listeners.forEach(events::add);
     if (alerts != null) {
       events.add(alerts);
@@ -125,11 +117,7 @@ final class RuntimeNode implements HaNode {
     lock.lock();
     try {
       requireOpen();
-      if (resources.putIfAbsent(added.id(), added) != null) {
-        throw new IllegalArgumentException(
-            name() + " already has a resource " + added.id() + ": give one of them another id");
-      }
-      this.added.add(added);
+      resources.add(added);
       programs.check(added);
       if (run != null) {
         run.add(added);
@@ -144,10 +132,10 @@ final class RuntimeNode implements HaNode {
   public void remove(String resource) {
     lock.lock();
     try {
-      if (resources.remove(resource) != null && run != null) {
-        run.remove(resource);
+      List<String> removed = resources.remove(resource);
+      if (run != null) {
+        removed.forEach(run::remove);
       }
-      added.removeIf(one -> one.id().equals(resource));
     } finally {
       lock.unlock();
     }
@@ -179,19 +167,17 @@ final class RuntimeNode implements HaNode {
 
   @Override
   public Optional<Activation> activation(String resource) {
-    return active.find(resource);
+    return active.find(resources.resolve(resource));
   }
 
   @Override
   public boolean awaitActive(String resource, Duration timeout) throws InterruptedException {
-    requireResource(resource);
-    return active.await(resource, timeout);
+    return active.await(resources.require(resource), timeout);
   }
 
   @Override
   public void release(String resource) {
-    requireResource(resource);
-    active.find(resource).ifPresent(Activation::release);
+    active.release(resources.require(resource));
   }
 
   @Override
@@ -206,7 +192,7 @@ final class RuntimeNode implements HaNode {
         settings.cluster(),
         settings.node(),
         settings.options().lease().length(),
-        added,
+        resources.all(),
         active,
         view);
   }
@@ -224,19 +210,6 @@ final class RuntimeNode implements HaNode {
   @Override
   public void addObserver(NodeObserver observer) {
     observers.add(observer);
-  }
-
-  private void requireResource(String resource) {
-    lock.lock();
-    try {
-      if (!resources.containsKey(resource)) {
-        throw new IllegalArgumentException(
-            "%s has no resource %s: it has %s"
-                .formatted(name(), resource, String.join(", ", resources.keySet())));
-      }
-    } finally {
-      lock.unlock();
-    }
   }
 
   @Override
@@ -273,7 +246,7 @@ final class RuntimeNode implements HaNode {
 
   @Override
   public void addListener(String resource, ResourceListener listener) {
-    active.add(resource, Objects.requireNonNull(listener, "listener"));
+    active.add(resources.resolve(resource), Objects.requireNonNull(listener, "listener"));
   }
 
   private void tellOfActive() {
@@ -335,7 +308,7 @@ final class RuntimeNode implements HaNode {
         current =
             new NodeRun(
                 settings,
-                List.copyOf(resources.values()),
+                List.copyOf(resources.all()),
                 new NodeRun.Callbacks(
                     events,
                     this::scheduled,
@@ -444,7 +417,7 @@ final class RuntimeNode implements HaNode {
     Duration maxStop = Duration.ZERO;
     lock.lock();
     try {
-      for (Resource resource : resources.values()) {
+      for (Resource resource : resources.all()) {
         Duration stop = resource.definition().stop().timeout();
         maxStop = stop.compareTo(maxStop) > 0 ? stop : maxStop;
       }

@@ -21,6 +21,7 @@ import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.node.EarlierReadings;
 import io.pacekeeper.core.node.NodeReading;
 import io.pacekeeper.core.node.SparedResources;
+import io.pacekeeper.core.protocol.GroupName;
 import io.pacekeeper.core.scheduler.Scheduler;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -173,12 +174,13 @@ public final class ClusterView {
   }
 
   /**
-   * Returns why a resource is where it is.
+   * Returns why a resource, or the last member of a group, is where it is.
    *
    * @throws IllegalArgumentException if there is no such resource, or the configuration cannot be
    *     read
    */
-  public Explanation explain(String resource) {
+  public Explanation explain(String name) {
+    String resource = GroupName.last(name, cib.resources());
     String problem = documents.problem(DocumentKey.CONFIG);
     if (problem != null) {
       throw new IllegalArgumentException(

@@ -84,6 +84,15 @@ public final class ActiveResources {
     return Optional.ofNullable(found);
   }
 
+  /** Gives up the promotions of a resource here, or all its instances if none is promoted. */
+  public void release(String resource) {
+    Role role = find(resource).map(Activation::role).orElse(null);
+    instances(resource).values().stream()
+        .map(Rights::newest)
+        .filter(one -> one.role() == role)
+        .forEach(Activation::release);
+  }
+
   /** Returns whether an instance is active; its number is 0 unless it is a numbered one. */
   public boolean has(String resource, int instance) {
     return instances(resource).keySet().stream()

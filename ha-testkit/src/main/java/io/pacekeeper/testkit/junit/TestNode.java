@@ -20,6 +20,7 @@ import io.pacekeeper.runtime.NodeSetup;
 import io.pacekeeper.runtime.ServiceLocator;
 import io.pacekeeper.runtime.annotation.AnnotatedResource;
 import io.pacekeeper.runtime.operation.ActiveResources;
+import io.pacekeeper.runtime.operation.NodeResources;
 import io.pacekeeper.runtime.operation.Observers;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -56,9 +57,9 @@ final class TestNode implements HaNode {
   private final AtomicBoolean telling = new AtomicBoolean();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-  /** The resources by id. Only for the nodes' thread, like the next field. */
-  private final Map<String, Resource> resources = new LinkedHashMap<>();
+  private final NodeResources resources;
 
+  /** Only for the nodes' thread. */
   private final Map<String, String> attributes = new LinkedHashMap<>();
 
   /** Whether there is anybody to tell, which costs a change of threads. */
@@ -87,7 +88,8 @@ final class TestNode implements HaNode {
     this.numbers = numbers;
     this.listeners = new CopyOnWriteArrayList<>(setup.listeners());
     this.listened = !listeners.isEmpty();
-    setup.resources().forEach(resource -> resources.put(resource.id(), resource));
+    this.resources = new NodeResources(setup.node());
+    setup.resources().forEach(resources::add);
   }
 
   /** Returns its stay in the cluster, or null if it is not started or is gone. */
@@ -128,7 +130,7 @@ final class TestNode implements HaNode {
                     world,
                     surroundings,
                     setup,
-                    List.copyOf(resources.values()),
+                    List.copyOf(resources.all()),
                     numbers.getAsInt(),
                     threads,
                     new NodeLife.Application(
@@ -163,10 +165,7 @@ final class TestNode implements HaNode {
     Resource added = AnnotatedResource.of(resource);
     world.call(
         () -> {
-          if (resources.putIfAbsent(added.id(), added) != null) {
-            throw new IllegalArgumentException(
-                name() + " already has a resource " + added.id() + ": give one of them another id");
-          }
+          resources.add(added);
           NodeLife current = life();
           if (current != null) {
             current.add(added);
@@ -181,8 +180,9 @@ final class TestNode implements HaNode {
     world.call(
         () -> {
           NodeLife current = life();
-          if (resources.remove(resource) != null && current != null) {
-            current.remove(resource);
+          List<String> removed = resources.remove(resource);
+          if (current != null) {
+            removed.forEach(current::remove);
           }
           return true;
         });
@@ -209,27 +209,18 @@ final class TestNode implements HaNode {
 
   @Override
   public Optional<Activation> activation(String resource) {
-    return active.find(resource);
+    return active.find(resources.resolve(resource));
   }
 
   @Override
   public boolean awaitActive(String resource, Duration timeout) throws InterruptedException {
-    requireResource(resource);
-    return world.isTest()
-        ? world.run(timeout, () -> isActive(resource))
-        : active.await(resource, timeout);
+    String id = resources.require(resource);
+    return world.isTest() ? world.run(timeout, () -> isActive(id)) : active.await(id, timeout);
   }
 
   @Override
   public void release(String resource) {
-    requireResource(resource);
-    active.find(resource).ifPresent(Activation::release);
-  }
-
-  private void requireResource(String resource) {
-    if (!world.call(() -> resources.containsKey(resource))) {
-      throw new IllegalArgumentException(name() + " has no resource " + resource);
-    }
+    active.release(resources.require(resource));
   }
 
   @Override
@@ -244,7 +235,7 @@ final class TestNode implements HaNode {
         setup.cluster(),
         name(),
         setup.options().lease().length(),
-        world.call(() -> List.copyOf(resources.values())),
+        world.call(() -> List.copyOf(resources.all())),
         active,
         life() == null ? null : view);
   }
@@ -302,7 +293,7 @@ final class TestNode implements HaNode {
   @Override
   public void addListener(String resource, ResourceListener listener) {
     listened = true;
-    active.add(resource, listener);
+    active.add(resources.resolve(resource), listener);
   }
 
   @Override

@@ -17,6 +17,7 @@ import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.protocol.GroupName;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -155,7 +156,8 @@ public final class ServiceDirectory {
    * Returns the active instances of a resource: promoted ones first, then those with larger fencing
    * tokens. It runs on the caller's thread, so the controller does no work for each resource.
    */
-  public static List<ActiveInstance> find(Effect.Located located, String resource) {
+  public static List<ActiveInstance> find(Effect.Located located, String id) {
+    String resource = GroupName.last(id, located.definitions());
     List<ActiveInstance> found = new ArrayList<>();
     located.instances().stream().filter(one -> one.resource().equals(resource)).forEach(found::add);
     Map<String, ReportDocument> reports = located.reports();

@@ -1,0 +1,60 @@
+package io.pacekeeper.runtime.operation;
+
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.protocol.GroupName;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** The resources of a node. One thread at a time may change them, and readers never wait. */
+public final class NodeResources {
+  private final String node;
+  private final Queue<Resource> inOrder = new ConcurrentLinkedQueue<>();
+  private final Map<String, ResourceDefinition> byId = new ConcurrentHashMap<>();
+
+  public NodeResources(String node) {
+    this.node = node;
+  }
+
+  /** Returns them in the order of their addition. */
+  public Collection<Resource> all() {
+    return inOrder;
+  }
+
+  public void add(Resource resource) {
+    if (byId.putIfAbsent(resource.id(), resource.definition()) != null) {
+      throw new IllegalArgumentException(
+          node + " already has a resource " + resource.id() + ": give one of them another id");
+    }
+    inOrder.add(resource);
+  }
+
+  /** Removes a resource or the members of a group, and returns their ids. */
+  public List<String> remove(String name) {
+    List<String> ids = GroupName.members(name, byId).stream().filter(byId::containsKey).toList();
+    ids.forEach(byId::remove);
+    inOrder.removeIf(one -> ids.contains(one.id()));
+    return ids;
+  }
+
+  /** Returns the last member of a group, and any other name as it is. */
+  public String resolve(String name) {
+    return GroupName.last(name, byId);
+  }
+
+  /** Returns the same, but throws if the node has no such resource. */
+  public String require(String name) {
+    String id = resolve(name);
+    if (!byId.containsKey(id)) {
+      throw new IllegalArgumentException(
+          "%s has no resource %s: it has %s"
+              .formatted(
+                  node, name, String.join(", ", inOrder.stream().map(Resource::id).toList())));
+    }
+    return id;
+  }
+}
