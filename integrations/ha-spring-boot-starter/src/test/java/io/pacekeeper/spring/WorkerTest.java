@@ -26,6 +26,8 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextManager;
 
@@ -35,17 +37,17 @@ class WorkerTest {
   @ImportAutoConfiguration(PacekeeperAutoConfiguration.class)
   static class Worker {
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private final HaNode real =
+        ZooKeeperNode.builder("127.0.0.1:1")
+            .cluster("shop")
+            .node("node1")
+            .companion(Companion.OFF)
+            .shutdownHook(false)
+            .build();
 
     /** A node that never joins, and ends when the test says so. */
     @Bean
     HaNode node() {
-      HaNode real =
-          ZooKeeperNode.builder("127.0.0.1:1")
-              .cluster("shop")
-              .node("node1")
-              .companion(Companion.OFF)
-              .shutdownHook(false)
-              .build();
       return (HaNode)
           Proxy.newProxyInstance(
               getClass().getClassLoader(),
@@ -102,6 +104,31 @@ class WorkerTest {
 
       await().until(() -> keepers().isEmpty());
     }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  static class StalledEvents {
+    @Bean
+    SimpleApplicationEventMulticaster applicationEventMulticaster() {
+      SimpleApplicationEventMulticaster events = new SimpleApplicationEventMulticaster();
+      events.setTaskExecutor(task -> {});
+      return events;
+    }
+  }
+
+  @Test
+  void itsLifeAndItsEndDoNotDependOnTheExecutorOfEvents() {
+    try (ConfigurableApplicationContext context =
+        run("--spring.main.sources=" + StalledEvents.class.getName())) {
+      assertThat(keepers()).hasSize(1);
+
+      // Spring stops the other beans as soon as this returns.
+      context.publishEvent(new ContextClosedEvent(context));
+
+      assertThat(context.getBean(Worker.class).real.whenClosed())
+          .succeedsWithin(Duration.ofSeconds(30));
+    }
+    await().until(() -> keepers().isEmpty());
   }
 
   @Test

@@ -7,7 +7,6 @@ import io.pacekeeper.api.ResourceListener;
 import io.pacekeeper.api.Role;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
@@ -21,7 +20,7 @@ import org.springframework.core.Ordered;
  * longer than {@code spring.lifecycle.timeout-per-shutdown-phase} for an asynchronous stop.
  */
 final class NodeLifecycle
-    implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, Ordered {
+    implements SmartLifecycle, SynchronousListener<ContextClosedEvent>, Ordered {
   private final HaNode node;
   private final ApplicationContext context;
   private final ResourceBeans resources;

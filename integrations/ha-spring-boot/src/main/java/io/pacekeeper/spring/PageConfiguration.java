@@ -12,7 +12,6 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.env.Environment;
@@ -56,7 +55,7 @@ class PageConfiguration {
 
   /** Ends the streams of viewers, for which a graceful shutdown would wait. */
   @Bean
-  ApplicationListener<ContextClosedEvent> pacekeeperPageCloser(
+  SynchronousListener<ContextClosedEvent> pacekeeperPageCloser(
       ClusterPage page, ApplicationContext context) {
     return event -> {
       if (event.getApplicationContext().equals(context)) {

@@ -7,7 +7,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 
@@ -16,7 +15,7 @@ import org.springframework.core.env.Environment;
  * a node are daemons. If the node ends with an error, it ends the application: without a web
  * server, nobody could see that its health is DOWN.
  */
-final class WorkerLife implements ApplicationListener<ApplicationStartedEvent>, DisposableBean {
+final class WorkerLife implements SynchronousListener<ApplicationStartedEvent>, DisposableBean {
   private static final Logger LOG = LoggerFactory.getLogger(WorkerLife.class);
 
   private static final int FAILED = 1;
