@@ -8,13 +8,16 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /** Names the resources of an application that has turned the starter off. */
 @AutoConfiguration
 @ConditionalOnProperty(name = "pacekeeper.enabled", havingValue = "false")
 class DisabledConfiguration {
   @Bean
-  SmartInitializingSingleton pacekeeperDisabled(ListableBeanFactory factory) {
+  SmartInitializingSingleton pacekeeperDisabled(
+      ListableBeanFactory factory, Environment environment) {
+    FixedCondition.require(environment, "pacekeeper.enabled", false);
     return () -> {
       List<String> names = List.of(factory.getBeanNamesForAnnotation(HaResource.class));
       if (!names.isEmpty()) {

@@ -59,7 +59,9 @@ class PacekeeperAutoConfiguration {
 
   /** Static, because Spring creates it before all other beans. */
   @Bean
-  static ResourceBeans pacekeeperResourceBeans(ConfigurableListableBeanFactory factory) {
+  static ResourceBeans pacekeeperResourceBeans(
+      ConfigurableListableBeanFactory factory, Environment environment) {
+    FixedCondition.require(environment, "pacekeeper.enabled", true);
     return new ResourceBeans(factory);
   }
 

@@ -48,7 +48,8 @@ class PageConfiguration {
 
   @Bean
   ServletRegistrationBean<Servlet> pacekeeperPageServlet(
-      ClusterPage page, WebEndpointProperties actuator) {
+      ClusterPage page, WebEndpointProperties actuator, Environment environment) {
+    FixedCondition.require(environment, PREFIX + "enabled", true);
     return new ServletRegistrationBean<>(
         page.servlet(), actuator.getBasePath() + "/pacekeeper-page/*");
   }
