@@ -3,12 +3,18 @@ package io.pacekeeper.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.pacekeeper.api.process.ProgramRun;
 import java.io.InputStream;
 import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
@@ -54,5 +60,32 @@ class PacekeeperPropertiesTest {
   void propertiesOfTheClientKeepTheirDots() {
     assertThat(bind(Map.of("pacekeeper.client.zookeeper.client.secure", "true")).client())
         .containsEntry("zookeeper.client.secure", "true");
+  }
+
+  /** Prints the name that a node has by default. */
+  static final class Unnamed {
+    private Unnamed() {}
+
+    public static void main(String[] args) {
+      System.out.println("named " + bind(Map.of()).newBuilder("bank").build().name());
+    }
+  }
+
+  @Test
+  void aHostNeedsNoAddressToNameItsNode(@TempDir Path folder) throws Exception {
+    List<String> command =
+        List.of(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
+            "-Djdk.net.hosts.file=" + Files.createFile(folder.resolve("hosts")),
+            "-cp",
+            System.getProperty("java.class.path"),
+            Unnamed.class.getName());
+
+    ProgramRun run =
+        ProgramRun.of(
+            ProgramRun.builder(command, Map.of("HOSTNAME", "shop-7")), "", Duration.ofMinutes(2));
+
+    assertThat(run.out()).as(run.err()).contains("named shop-7");
   }
 }

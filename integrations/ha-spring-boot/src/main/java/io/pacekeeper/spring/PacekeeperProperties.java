@@ -123,8 +123,14 @@ record PacekeeperProperties(
     try {
       return InetAddress.getLocalHost().getHostName();
     } catch (UnknownHostException e) {
+      // Not before: an image may set the variable to something else, and a node must keep its name.
+      String name = System.getenv("HOSTNAME");
+      if (name != null && !name.isBlank()) {
+        return name;
+      }
       throw new IllegalArgumentException(
-          "the node has no name, and this host neither: set pacekeeper.node", e);
+          "the node has no name, because the host's name does not resolve and HOSTNAME is not set: set pacekeeper.node",
+          e);
     }
   }
 
