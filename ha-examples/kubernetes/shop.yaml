@@ -7,7 +7,7 @@ spec:
   replicas: 3
   serviceName: shop
   podManagementPolicy: Parallel
-  # Time to join the cluster, before an update goes on with the next pod.
+  # Time for services to start in a new pod, before an update goes on with the next pod.
   minReadySeconds: 10
   selector:
     matchLabels:
@@ -33,8 +33,28 @@ spec:
           env:
             - name: PACEKEEPER_SERVERS
               value: zookeeper:2181
+            # The path of the startup probe.
+            - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_JOINED_INCLUDE
+              value: pacekeeperJoined
+            - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_JOINED_STATUS_HTTPMAPPING_UNKNOWN
+              value: "503"
           ports:
             - containerPort: 8080
+          # An update waits until the new pod has joined the cluster.
+          startupProbe:
+            httpGet:
+              path: /actuator/health/joined
+              port: 8080
+            periodSeconds: 5
+            timeoutSeconds: 5
+            failureThreshold: 180
+          # Fails when the node has ended with an error, but not while ZooKeeper is away.
+          livenessProbe:
+            httpGet:
+              path: /actuator/health/liveness
+              port: 8080
+            timeoutSeconds: 5
+            failureThreshold: 6
           # Also pods on standby are ready.
           readinessProbe:
             httpGet:

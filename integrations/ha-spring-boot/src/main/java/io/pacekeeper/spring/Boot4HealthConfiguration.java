@@ -20,4 +20,10 @@ class Boot4HealthConfiguration {
     NodeHealth health = new NodeHealth(node);
     return () -> Health.status(health.status()).withDetails(health.details()).build();
   }
+
+  @Bean
+  HealthIndicator pacekeeperJoinedHealthIndicator(HaNode node) {
+    FirstJoin join = new FirstJoin(node);
+    return () -> Health.status(join.status()).build();
+  }
 }

@@ -11,6 +11,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnNotWebApplication;
@@ -23,7 +24,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
 /** Gives an application a node, unless it has a bean of that type. */
-@AutoConfiguration
+@AutoConfiguration(after = ApplicationAvailabilityAutoConfiguration.class)
 @ConditionalOnProperty(name = "pacekeeper.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(PacekeeperProperties.class)
 class PacekeeperAutoConfiguration {
@@ -49,6 +50,12 @@ class PacekeeperAutoConfiguration {
   NodeLifecycle pacekeeperLifecycle(
       HaNode node, ApplicationContext context, ResourceBeans resources) {
     return new NodeLifecycle(node, context, resources);
+  }
+
+  /** It corrects the state that Spring Boot's own listener keeps, so it is declared after that. */
+  @Bean
+  NodeLiveness pacekeeperLiveness(HaNode node, ApplicationContext context) {
+    return new NodeLiveness(node, context);
   }
 
   @Bean
