@@ -218,3 +218,66 @@ tests:
               description: pk status says why.
       - {eval_time: 10m, alertname: PacekeeperClusterFailed, exp_alerts: []}
       - {eval_time: 10m, alertname: PacekeeperClusterNotHealthy, exp_alerts: []}
+
+  - name: one cluster has failed, beside one in another namespace and one with the same target labels
+    interval: 1m
+    input_series:
+      - {series: 'pacekeeper_resource_active{namespace="prod", cluster="eu1", exported_cluster="shop", resource="ledger", role="started"}', values: '0x10'}
+      - {series: 'pacekeeper_resource_wanted{namespace="prod", cluster="eu1", exported_cluster="shop", resource="ledger", role="started"}', values: '1x10'}
+      - {series: 'pacekeeper_resource_missing{namespace="prod", cluster="eu1", exported_cluster="shop", resource="ledger", role="started"}', values: '1x10'}
+      - {series: 'pacekeeper_node_dc_known{namespace="prod", cluster="eu1", exported_cluster="shop"}', values: '0x10'}
+      - {series: 'pacekeeper_cluster_health{namespace="prod", cluster="eu1", exported_cluster="shop", health="healthy"}', values: '0x10'}
+      - {series: 'pacekeeper_cluster_health{namespace="prod", cluster="eu1", exported_cluster="shop", health="failed"}', values: '1x10'}
+      - {series: 'pacekeeper_resource_active{namespace="staging", cluster="eu1", exported_cluster="shop", resource="ledger", role="started"}', values: '1x10'}
+      - {series: 'pacekeeper_resource_wanted{namespace="staging", cluster="eu1", exported_cluster="shop", resource="ledger", role="started"}', values: '1x10'}
+      - {series: 'pacekeeper_resource_missing{namespace="staging", cluster="eu1", exported_cluster="shop", resource="ledger", role="started"}', values: '0x10'}
+      - {series: 'pacekeeper_node_dc_known{namespace="staging", cluster="eu1", exported_cluster="shop"}', values: '1x10'}
+      - {series: 'pacekeeper_cluster_health{namespace="staging", cluster="eu1", exported_cluster="shop", health="healthy"}', values: '1x10'}
+      - {series: 'pacekeeper_cluster_health{namespace="staging", cluster="eu1", exported_cluster="shop", health="failed"}', values: '0x10'}
+      - {series: 'pacekeeper_resource_active{namespace="prod", cluster="eu1", exported_cluster="mail", resource="ledger", role="started"}', values: '1x10'}
+      - {series: 'pacekeeper_resource_wanted{namespace="prod", cluster="eu1", exported_cluster="mail", resource="ledger", role="started"}', values: '1x10'}
+      - {series: 'pacekeeper_resource_missing{namespace="prod", cluster="eu1", exported_cluster="mail", resource="ledger", role="started"}', values: '0x10'}
+      - {series: 'pacekeeper_node_dc_known{namespace="prod", cluster="eu1", exported_cluster="mail"}', values: '1x10'}
+      - {series: 'pacekeeper_cluster_health{namespace="prod", cluster="eu1", exported_cluster="mail", health="healthy"}', values: '1x10'}
+      - {series: 'pacekeeper_cluster_health{namespace="prod", cluster="eu1", exported_cluster="mail", health="failed"}', values: '0x10'}
+    promql_expr_test:
+      - expr: count by (namespace, exported_cluster) (ALERTS{alertstate="firing"})
+        eval_time: 9m
+        exp_samples: [{labels: '{namespace="prod", exported_cluster="shop"}', value: 4}]
+
+  - name: a node that is scraped twice counts once
+    interval: 1m
+    input_series:
+      - {series: 'pacekeeper_resource_active{cluster="shop", node="node1", service="shop", resource="ledger", role="started"}', values: '1x12'}
+      - {series: 'pacekeeper_resource_wanted{cluster="shop", node="node1", service="shop", resource="ledger", role="started"}', values: '1x12'}
+      - {series: 'pacekeeper_resource_starts_total{cluster="shop", node="node1", service="shop", resource="ledger"}', values: '0+0.7x12'}
+      - {series: 'pacekeeper_resource_active{cluster="shop", node="node1", service="ledger", resource="ledger", role="started"}', values: '1x12'}
+      - {series: 'pacekeeper_resource_wanted{cluster="shop", node="node1", service="ledger", resource="ledger", role="started"}', values: '1x12'}
+      - {series: 'pacekeeper_resource_starts_total{cluster="shop", node="node1", service="ledger", resource="ledger"}', values: '0+0.7x12'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples: []
+
+  - name: two nodes on one host of Kubernetes count twice
+    interval: 1m
+    input_series:
+      - {series: 'pacekeeper_resource_active{cluster="shop", node="host1", exported_node="node1", resource="ledger", role="started"}', values: '1x3'}
+      - {series: 'pacekeeper_resource_wanted{cluster="shop", node="host1", exported_node="node1", resource="ledger", role="started"}', values: '1x3'}
+      - {series: 'pacekeeper_resource_active{cluster="shop", node="host1", exported_node="node2", resource="ledger", role="started"}', values: '1x3'}
+      - {series: 'pacekeeper_resource_wanted{cluster="shop", node="host1", exported_node="node2", resource="ledger", role="started"}', values: '1x3'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="PacekeeperNotExactlyOneActive"}', value: 1}]
+
+  - name: a service crashes each JVM 30 s after its start
+    interval: 15s
+    input_series:
+      - {series: 'pacekeeper_resource_starts_total{cluster="shop", node="node1", resource="ledger"}', values: '_x2 0 0 0 1 1 stale 0 0 0 1 1 stale 0 0 0 1 1 stale 0 0 0 1 1 stale 0 0 0 1 1 stale 0 0 0 1 1 stale 0 0 0 1 1 stale 0 0 0 1 1 stale'}
+      - {series: 'pacekeeper_resource_starts_total{cluster="shop", node="node2", resource="ledger"}', values: '_x4 0 0 0 1 1 stale 0 0 0 1 1 stale 0 0 0 1 1 stale 0 0 0 1 1 stale 0 0 0 1 1 stale 0 0 0 1 1 stale 0 0 0 1 1 stale 0 0 0 1 1 stale'}
+      - {series: 'pacekeeper_resource_starts_total{cluster="shop", node="node3", resource="ledger"}', values: '_x6 0 0 0 1 1 stale 0 0 0 1 1 stale 0 0 0 1 1 stale 0 0 0 1 1 stale 0 0 0 1 1 stale 0 0 0 1 1 stale 0 0 0 1 1 stale 0 0 0 1 1 stale'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples: [{labels: '{alertname="PacekeeperRestarts"}', value: 1}]

@@ -19,6 +19,7 @@ final class MeterNames {
   static final String MISSING = "pacekeeper.resource.missing";
   static final String START_TIME = "pacekeeper.resource.start.time";
   static final String BLOCKED = "pacekeeper.resource.blocked";
+  static final String STARTS = "pacekeeper.resource.starts";
   static final String FAILURES = "pacekeeper.resource.failures";
   static final String OPERATION = "pacekeeper.operation";
 

@@ -33,6 +33,7 @@ final class NodeMeters implements AutoCloseable {
   private final MeterRegistry registry;
   private final RecentStatus status;
   private final Tags tags;
+  private final boolean ownTimers;
   private final List<Meter> own = new ArrayList<>();
   private final Map<String, ResourceMeters> resources = new ConcurrentHashMap<>();
   private final Timer decisions;
@@ -42,7 +43,8 @@ final class NodeMeters implements AutoCloseable {
   private final Map<MoveCause, Counter> moves = new EnumMap<>(MoveCause.class);
   private boolean closed;
 
-  NodeMeters(HaNode node, MeterRegistry registry) {
+  NodeMeters(HaNode node, MeterRegistry registry, boolean ownTimers) {
+    this.ownTimers = ownTimers;
     this.node = node;
     this.registry = registry;
     this.status = new RecentStatus(node, System::nanoTime);
@@ -157,7 +159,9 @@ final class NodeMeters implements AutoCloseable {
         (id, state) ->
             resources.computeIfAbsent(
                 id,
-                added -> new ResourceMeters(registry, tags, node, status, id, state.promotable())));
+                added ->
+                    new ResourceMeters(
+                        registry, tags, node, status, id, state.promotable(), ownTimers)));
   }
 
   /** The roles in the tags change when an administrator makes a resource promotable. */
@@ -193,6 +197,14 @@ final class NodeMeters implements AutoCloseable {
     ResourceMeters meters = resources.get(resource);
     if (meters != null) {
       meters.operated(operation, outcome, nanos);
+    }
+  }
+
+  /** A start has succeeded. */
+  void started(String resource) {
+    ResourceMeters meters = resources.get(resource);
+    if (meters != null) {
+      meters.started();
     }
   }
 

@@ -55,7 +55,8 @@ public final class PacekeeperMetrics implements MeterBinder, AutoCloseable {
   /** Adds the meters to a registry. */
   @Override
   public void bindTo(MeterRegistry registry) {
-    bound.add(new NodeMeters(node, registry));
+    // Not isNoop(): a registry without handlers may get some later.
+    bound.add(new NodeMeters(node, registry, observations.equals(ObservationRegistry.NOOP)));
     if (watching.compareAndSet(false, true)) {
       node.addListener(this::heard);
       node.addObserver(new Observer());
@@ -96,6 +97,9 @@ public final class PacekeeperMetrics implements MeterBinder, AutoCloseable {
       long begun = System.nanoTime();
       return (outcome, thrown) -> {
         long took = System.nanoTime() - begun;
+        if (operation == Operation.START && outcome == Outcome.SUCCESS) {
+          tell(meters -> meters.started(resource));
+        }
         if (observed != null && observed.end(outcome, thrown)) {
           tell(meters -> meters.observed(resource));
         } else {

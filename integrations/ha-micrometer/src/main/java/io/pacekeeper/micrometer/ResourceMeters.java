@@ -30,6 +30,7 @@ final class ResourceMeters implements AutoCloseable {
   private final boolean promotable;
   private final Tags tags;
   private final List<Meter> own = new ArrayList<>();
+  private final Counter starts;
   private final Counter failures;
   private final Map<Timed, Timer> operations = new ConcurrentHashMap<>();
 
@@ -41,7 +42,8 @@ final class ResourceMeters implements AutoCloseable {
       HaNode node,
       RecentStatus status,
       String id,
-      boolean promotable) {
+      boolean promotable,
+      boolean ownTimers) {
     this.registry = registry;
     this.status = status;
     this.id = id;
@@ -81,6 +83,18 @@ final class ResourceMeters implements AutoCloseable {
             .tags(tags)
             .register(registry);
     own.add(failures);
+    // A rate misses the first value of a series. The timer of the starts can begin with 0 only
+    // without observations, whose handlers choose its tags. So there is a counter, too.
+    if (ownTimers) {
+      Timed start = new Timed(Operation.START, Outcome.SUCCESS);
+      operations.put(start, timer(start));
+    }
+    starts =
+        Counter.builder(MeterNames.STARTS)
+            .description("Successful starts")
+            .tags(tags)
+            .register(registry);
+    own.add(starts);
   }
 
   /** A node that is cut off still knows the configuration, so that alerts fire then, too. */
@@ -151,6 +165,10 @@ final class ResourceMeters implements AutoCloseable {
 
   boolean isPromotable() {
     return promotable;
+  }
+
+  void started() {
+    starts.increment();
   }
 
   void failed() {

@@ -21,6 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PacekeeperMetricsTest {
   private final FakeNode node = new FakeNode();
@@ -118,6 +120,7 @@ class PacekeeperMetricsTest {
     node.put("ledger", null, false, 1);
     new PacekeeperMetrics(node).bindTo(registry);
 
+    assertThat(timer(Operation.START, Outcome.SUCCESS).count()).isZero();
     operate(Operation.START, Outcome.SUCCESS);
     operate(Operation.MONITOR, Outcome.SUCCESS);
     operate(Operation.MONITOR, Outcome.SUCCESS);
@@ -235,5 +238,24 @@ class PacekeeperMetricsTest {
     node.remove("ledger");
     operate(Operation.STOP, Outcome.SUCCESS);
     assertThat(resources()).as("what is left of a removed resource").isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void startsAreCountedFromZero(boolean observed) {
+    node.put("ledger", null, false, 1);
+    ObservationRegistry observations = ObservationRegistry.create();
+    observations
+        .observationConfig()
+        .observationHandler(DefaultMeterObservationHandler.builder(registry).build());
+    new PacekeeperMetrics(node, observed ? observations : ObservationRegistry.NOOP)
+        .bindTo(registry);
+    assertThat(counter("pacekeeper.resource.starts", "resource", "ledger")).isZero();
+
+    operate(Operation.START, Outcome.FAILURE);
+    operate(Operation.START, Outcome.SUCCESS);
+    operate(Operation.MONITOR, Outcome.SUCCESS);
+
+    assertThat(counter("pacekeeper.resource.starts", "resource", "ledger")).isOne();
   }
 }
