@@ -103,8 +103,11 @@ function preview(action) {
     event.preventDefault();
     confirm.disabled = true;
     fill(effects, el('p', text('changing')));
-    ask('change', { ...request(), digest })
-      .then(closeDialogs, refusal => { fill(error, refusal.message); load(); });
+    ask('change', { ...request(), digest }).then(closeDialogs, refusal => {
+      fill(error, refusal.message);
+      if (refusal.answered) load();
+      else fill(effects, el('p', text('unknownOutcome')));
+    });
   };
   open(dialog, text(`${action.verb}.title`, action.resource, action.node), 'cancel', form);
   load();

@@ -8,12 +8,17 @@ export const INFINITY = 1_000_000;
 export const byId = id => document.getElementById(id);
 export const text = (key, ...values) => texts[key].replace(/\{(\d)}/g, (_, index) => values[index]);
 
-/** Returns the server's answer. Throws an error with its sentence and status. */
+/** Returns the server's answer. Throws an error with a sentence, the status, and whether the server itself has answered. */
 export async function ask(path, body) {
   const post = body && { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
   const response = await fetch(path, { ...post, signal: AbortSignal.timeout(path === 'change' ? CHANGE_TIMEOUT_MS : REQUEST_TIMEOUT_MS) })
     .catch(() => { throw new Error(text('noServer')); });
-  if (!response.ok) throw Object.assign(new Error(await response.text()), { status: response.status });
+  const { ok, status, headers } = response;
+  // Anything else is from a proxy, such as its page for a timeout or a login.
+  if (!headers.get('Content-Type')?.startsWith(ok ? 'application/json' : 'text/plain')) {
+    throw Object.assign(new Error(text('foreignAnswer', status)), { status });
+  }
+  if (!ok) throw Object.assign(new Error(await response.text()), { status, answered: true });
   return response.json();
 }
 

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -118,6 +122,37 @@ class BrowserTest {
     browser.sees("#connection", "Cut off", "server does not answer");
     shop.serve(shop.page(), port);
     browser.sees("#login", "Log in");
+  }
+
+  @Tag("slow")
+  @Test
+  void theErrorPageOfAProxyBecomesASentence() throws IOException {
+    browser.logIn(server, "ann");
+    browser.click(LEDGER);
+    browser.click("[title='Disable ledger?']");
+    browser.sees("#action .steps", "ledger");
+
+    InetSocketAddress address =
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port());
+    server.close();
+    HttpServer proxy = HttpServer.create(address, 0);
+    proxy.createContext(
+        "/",
+        exchange -> {
+          exchange.getResponseHeaders().set("Content-Type", "text/html");
+          exchange.sendResponseHeaders(504, 0);
+          exchange.getResponseBody().write("<h1>Too late</h1>".getBytes(StandardCharsets.UTF_8));
+          exchange.close();
+        });
+    proxy.start();
+    try {
+      browser.click(CONFIRM);
+
+      browser.sees("#action", "answer with status 504", "may still take effect");
+      browser.sees("#connection", "answer with status 504");
+    } finally {
+      proxy.stop(0);
+    }
   }
 
   @Tag("thorough")
