@@ -24,13 +24,11 @@ import io.pacekeeper.core.policy.model.OrderDefinition;
 import io.pacekeeper.core.policy.model.ResourceSetDefinition;
 import io.pacekeeper.core.policy.model.Tag;
 import io.pacekeeper.core.policy.model.TicketDefinition;
-import io.pacekeeper.core.policy.rule.AttributeExpression;
 import io.pacekeeper.core.policy.rule.Words;
 import io.pacekeeper.core.policy.working.Colocation;
 import io.pacekeeper.core.policy.working.Location;
 import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingResource;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -77,29 +75,25 @@ final class ImportedConstraints {
   }
 
   private void addLocations(LocationDefinition source) {
-    for (Location location : cib.decided().locations()) {
-      var rule = source.rules().stream().filter(one -> location.id().equals(one.id())).findAny();
-      if (rule.isEmpty() && !location.id().equals(source.id())) {
-        continue;
-      }
-      Rule plain = rule.map(ImportedConstraints::plain).orElse(null);
-      if (plain != null) {
-        addLocation(source, location, null, plain, Words.score(rule.orElseThrow().score()));
-        continue;
-      } else if (rule.isPresent()) {
-        cib.unsupported()
-            .add(
-                "rule "
-                    + location.id()
-                    + ": it is evaluated once, and becomes a fixed score for each node");
-      }
-      for (int i = 0; i < location.nodes().length; i++) {
-        addLocation(
-            source,
-            location,
-            cib.decided().nodes().get(location.nodes()[i]).name(),
-            null,
-            location.scores()[i]);
+    if (!source.lifetime().isEmpty()) {
+      throw new HaException("it has a lifetime, so it is left out");
+    }
+    List<Location> locations =
+        cib.decided().locations().stream().filter(one -> one.id().equals(source.id())).toList();
+    List<ImportedRule> rules = ImportedRule.of(cib, source);
+    for (int i = 0; i < locations.size(); i++) {
+      Location location = locations.get(i);
+      if (rules.isEmpty()) {
+        for (int n = 0; n < location.nodes().length; n++) {
+          String node = cib.decided().nodes().get(location.nodes()[n]).name();
+          addLocation(source, location, node, null, location.scores()[n]);
+        }
+      } else {
+        // For each resource, the engine has made one location of each rule, in order.
+        ImportedRule rule = rules.get(i % rules.size());
+        cib.attempt(
+            "constraint " + source.id(),
+            () -> addLocation(source, location, null, rule.translate(location), rule.score()));
       }
     }
     if (source.discovery() != null && !source.discovery().equals("always")) {
@@ -127,28 +121,6 @@ final class ImportedConstraints {
                 null));
       }
     }
-  }
-
-  /** Returns a rule that only compares attributes of nodes with values, and null for any other. */
-  private static @Nullable Rule plain(io.pacekeeper.core.policy.rule.Rule rule) {
-    List<Rule.Expression> expressions = new ArrayList<>();
-    for (var each : rule.expressions()) {
-      if (!(each instanceof AttributeExpression one)
-          || one.operation() == null
-          || "version".equals(one.type())
-          || !Objects.requireNonNullElse(one.valueSource(), "literal").equals("literal")
-          || !one.attribute().matches("#uname|#health.*|[^#%]+")) {
-        return null;
-      }
-      expressions.add(
-          new Rule.Expression(
-              one.attribute(),
-              AttributeValue.word(Rule.Operator.class, one.operation()),
-              one.operation().endsWith("defined") ? null : one.value()));
-    }
-    return rule.score() == null || expressions.isEmpty()
-        ? null
-        : new Rule(rule.any() ? Rule.Join.OR : Rule.Join.AND, expressions);
   }
 
   private void addColocation(Colocation one) {

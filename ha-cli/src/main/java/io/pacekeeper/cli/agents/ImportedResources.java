@@ -42,6 +42,10 @@ record ImportedResources(PacemakerCluster cib, ConfigEdit edit) {
     for (WorkingPrimitive primitive : cib.primitives()) {
       String id = primitive.definition().id();
       if (seen.add(id)) {
+        for (WorkingResource level = primitive; level != null; level = level.parent()) {
+          cib.noteRules(level.definition().meta());
+          cib.noteRules(level.definition().utilization());
+        }
         boolean device = primitive.definition().standard().equals("stonith");
         cib.attempt(
             (device ? "fencing device " : "resource ") + id,
@@ -123,7 +127,6 @@ record ImportedResources(PacemakerCluster cib, ConfigEdit edit) {
     for (WorkingResource level = primitive; level != null; level = level.parent()) {
       cib.values(level.definition().parameters(), cib.context())
           .forEach((name, value) -> all.putIfAbsent(name, value));
-      cib.noteRules(level.definition().meta());
     }
     for (String name : List.copyOf(all.keySet())) {
       if (all.remove(name, "lrm://")) {

@@ -1,0 +1,142 @@
+package io.pacekeeper.cli.agents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.api.LocationConstraint;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a CIB becomes. It needs neither a cluster nor agents. */
+class ClusterImportTest {
+  private static final String APP = unit("app");
+  private static final String PROMOTABLE =
+      "<clone id='c'><meta_attributes id='m'><nvpair id='p' name='promotable' value='true'/></meta_attributes>%s</clone>";
+
+  @TempDir Path folder;
+
+  @Test
+  void aRuleStaysARuleAndItsTransientAttributeIsNamed() throws IOException {
+    ImportedCluster imported =
+        read(
+            APP,
+            """
+            <rsc_location id='l' rsc='app'><rule id='r' score='-INFINITY' boolean-op='or'>
+              <expression id='e' attribute='pingd' operation='lt' value='1'/>
+              <expression id='f' attribute='pingd' operation='not_defined'/>
+            </rule></rsc_location>
+            """);
+
+    assertThat(locations(imported))
+        .containsExactly("app STARTED -1000000 pingd lt 1 or not_defined pingd");
+    assertThat(imported.cib().unsupported()).isEmpty();
+    assertThat(imported.cib().differences()).anyMatch(line -> line.contains("uses pingd"));
+  }
+
+  @Test
+  void eachRuleKeepsItsScoreAndRoleForGroupsAndClones() throws IOException {
+    ImportedCluster imported =
+        read(
+            "<group id='g'>"
+                + APP
+                + unit("log")
+                + "</group>"
+                + PROMOTABLE.formatted(
+                    "<primitive id='db' class='ocf' provider='pacemaker' type='Stateful'/>"),
+            """
+            <rsc_location id='l' rsc-pattern='.*'>
+              <rule id='r' score='50' role='Promoted'><expression id='e' attribute='#uname' operation='eq' value='b'/></rule>
+              <rule id='s' score='-INFINITY'><expression id='f' attribute='zone' operation='ne' value='west'/></rule>
+            </rsc_location>
+            """);
+
+    assertThat(locations(imported))
+        .containsExactlyInAnyOrder(
+            "app STARTED -1000000 zone ne west",
+            "log STARTED -1000000 zone ne west",
+            "db STARTED -1000000 zone ne west",
+            "db PROMOTED 50 #uname eq b");
+    assertThat(imported.cib().differences()).noneMatch(line -> line.contains("a rule uses"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+"""
+score-attribute='zone' | expression attribute='zone' operation='defined' | score from an attribute
+score='-INFINITY' | date_expression operation='lt' end='2030-01-01' | a date
+score='1' | expression attribute='os' operation='gt' value='1.10' type='version' | type version
+score='1' | expression attribute='os' operation='gt' value='10' type='string' | type string
+score='1' | expression attribute='os' operation='eq' value='os' value-source='param' | value-source
+score='1' | expression attribute='#is_dc' operation='eq' value='true' | #is_dc
+score='1' | expression attribute='zone' operation='eq' value='far west' | not one word
+score='1' | expression attribute='zone' operation='eq' value='WEST' | another result for a
+""")
+  void anyOtherRuleIsNamedAndLeftOut(String score, String expression, String reason)
+      throws IOException {
+    ImportedCluster imported =
+        read(
+            APP,
+            "<rsc_location id='l' rsc='app'><rule id='r' %s><%s id='e'/></rule></rsc_location>"
+                .formatted(score, expression));
+
+    assertThat(locations(imported)).isEmpty();
+    assertThat(imported.cib().unsupported())
+        .singleElement()
+        .asString()
+        .contains("constraint l: its rule r is left out", reason);
+  }
+
+  @Test
+  void rulesInOtherPlacesAreNamed() throws IOException {
+    String rule =
+        "<rule id='%1$s' score='0'><date_expression id='%1$s-e' operation='lt' end='2030-01-01'/></rule>";
+    ImportedCluster imported =
+        read(
+            "<group id='g'><meta_attributes id='m'>%s<nvpair id='p' name='priority' value='1'/></meta_attributes>%s</group>"
+                .formatted(rule.formatted("r"), APP),
+            "<rsc_location id='l' rsc='g' node='a' score='-INFINITY'><lifetime>%s</lifetime></rsc_location>"
+                .formatted(rule.formatted("s")));
+
+    assertThat(locations(imported)).isEmpty();
+    assertThat(imported.cib().unsupported().toString()).contains("rule of m", "has a lifetime");
+  }
+
+  private static String unit(String id) {
+    return "<primitive id='%1$s' class='systemd' type='%1$s'/>".formatted(id);
+  }
+
+  private static List<String> locations(ImportedCluster imported) {
+    return imported.config().constraints().stream()
+        .map(
+            one -> {
+              LocationConstraint where = one.location();
+              return "%s %s %s %s"
+                  .formatted(one.resource(), where.role(), where.score(), where.rule());
+            })
+        .toList();
+  }
+
+  private ImportedCluster read(String resources, String constraints) throws IOException {
+    String cib =
+        """
+        <cib validate-with='pacemaker-3.9' epoch='1' num_updates='0' admin_epoch='0'><configuration><crm_config/>
+        <nodes>
+          <node id='1' uname='a'><instance_attributes id='n'><nvpair id='z' name='zone' value='west'/></instance_attributes></node>
+          <node id='2' uname='b'/>
+        </nodes>
+        <resources>%s</resources><constraints>%s</constraints></configuration><status/></cib>
+        """
+            .formatted(resources, constraints);
+    return CibFile.read(
+        Files.writeString(folder.resolve("cib.xml"), cib), Instant.parse("2026-06-01T00:00:00Z"));
+  }
+}
