@@ -58,7 +58,7 @@ public final class ClusterImport implements Callable<Integer> {
   @Option(names = "--dry-run", description = "Only shows it. This needs no cluster.")
   private boolean dryRun;
 
-  @Option(names = "--force", description = "Imports it without what is not supported.")
+  @Option(names = "--force", description = "Imports it although not all is supported.")
   private boolean force;
 
   @Override

@@ -73,12 +73,14 @@ record ImportedResources(PacemakerCluster cib, ConfigEdit edit) {
     } else if (device.hosts().isEmpty() && device.ports().isEmpty()) {
       throw new HaException("its agent is not installed here, and it names no hosts");
     }
+    noteIfMissing(id, primitive.definition().type());
     edit.fencing((devices, topologies) -> devices.put(id, device));
   }
 
   private void add(WorkingPrimitive primitive) {
     String id = primitive.definition().id();
-    ResourceDefinition definition = AgentAdvice.NONE.definition(id, agent(primitive));
+    AgentDefinition agent = agent(primitive);
+    ResourceDefinition definition = AgentAdvice.NONE.definition(id, agent);
     Map<String, String> settings = settings(primitive);
     if (primitive.top() instanceof WorkingClone clone) {
       addCloning(clone, settings);
@@ -103,11 +105,26 @@ record ImportedResources(PacemakerCluster cib, ConfigEdit edit) {
                     + ": its members always share a node and start in order");
       }
     }
+    UnsupportedAgents.reason(definition)
+        .ifPresentOrElse(reason -> noteAgent(id, reason), () -> noteIfMissing(id, agent.name()));
     edit.put(AgentAdvice.NONE.monitored(definition, settings));
     settings.forEach(
         (name, value) ->
             cib.attempt(
                 "setting of " + id, () -> ResourceCreate.set(edit, id, Map.of(name, value))));
+  }
+
+  private void noteIfMissing(String id, String agent) {
+    if (!agent.startsWith("systemd:") && !AgentCatalog.ofHost().has(agent)) {
+      noteAgent(
+          id,
+          agent + " is not installed on this host: install it, or import on a host that has it");
+    }
+  }
+
+  /** The resource is kept, because what depends on it would otherwise start without it. */
+  private void noteAgent(String id, String problem) {
+    cib.unsupported().add("agent of " + id + ": " + problem);
   }
 
   private AgentDefinition agent(WorkingPrimitive primitive) {

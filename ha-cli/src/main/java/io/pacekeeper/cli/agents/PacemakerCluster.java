@@ -27,7 +27,7 @@ import java.util.TreeMap;
  *
  * @param decided the cluster after the policy engine has decided as Pacemaker does
  * @param differences the things that Pacekeeper does differently
- * @param unsupported the things that are left out
+ * @param unsupported the things that are left out, or will not work
  */
 record PacemakerCluster(WorkingSet decided, Set<String> differences, Set<String> unsupported) {
   static PacemakerCluster of(PolicyInput input, Instant now) {

@@ -42,6 +42,7 @@ public final class ResourceClones {
             if (cloned.isGloballyUnique()) {
               requireStopped(view, id);
             }
+            UnsupportedAgents.warn(spec, cloned);
             edit.put(advice.monitored(cloned));
             ResourceCreate.set(edit, id, settings);
           }

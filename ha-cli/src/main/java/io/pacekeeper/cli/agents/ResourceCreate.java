@@ -73,6 +73,7 @@ public final class ResourceCreate implements Callable<Integer> {
       settings.put("target-role", "Stopped");
     }
     ResourceDefinition definition = CommandInput.checked(() -> definition(parsed, settings));
+    UnsupportedAgents.warn(spec, definition);
     return ConfigEdit.apply(
         spec,
         "created the resource " + id,
@@ -120,6 +121,7 @@ public final class ResourceCreate implements Callable<Integer> {
               AgentAdvice.NONE.monitored(
                   DefinitionChanges.withAgent(before, external), parsed.settings()));
           set(edit, before.id(), parsed.settings());
+          UnsupportedAgents.warn(spec, edit.administered(before.id()));
         });
   }
 

@@ -431,6 +431,8 @@ class AgentCommandsTest {
     assertThat(pk("cluster import --cluster web " + cib).err()).contains("nothing was imported");
     assertThat(done("cluster import --cluster web --force " + cib))
         .contains("not been probed yet: host1, host2, host3", "maintenance-mode=false");
+    assertThat(done("resource create db pgsql rep_mode=sync promotable --cluster web"))
+        .contains("Warning: ocf:heartbeat:pgsql needs crm_mon");
     assertThat(done("resource config --cluster web"))
         .contains("Group: web", "interval=1s", "Fencing topology: host1");
   }

@@ -110,6 +110,48 @@ score='1' | expression attribute='zone' operation='eq' value='WEST' | another re
     assertThat(imported.cib().unsupported().toString()).contains("rule of m", "has a lifetime");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "heartbeat, pgsql, sync, true, true",
+    "heartbeat, pgsql, none, false, false",
+    "heartbeat, galera, none, true, true",
+    "heartbeat, redis, none, true, true",
+    "heartbeat, redis, none, false, false",
+    "pacemaker, controld, none, false, true"
+  })
+  void anAgentThatNeedsPacemakerIsNamedAndKept(
+      String provider, String type, String mode, boolean promotable, boolean named)
+      throws IOException {
+    String resource =
+        "<primitive id='db' class='ocf' provider='%s' type='%s'><instance_attributes id='i'><nvpair id='v' name='rep_mode' value='%s'/></instance_attributes></primitive>"
+            .formatted(provider, type, mode);
+
+    ImportedCluster imported = read(promotable ? PROMOTABLE.formatted(resource) : resource, "");
+
+    assertThat(imported.cib().unsupported())
+        .filteredOn(line -> line.contains(type + " needs "))
+        .hasSize(named ? 1 : 0);
+    assertThat(imported.config().administered().resources()).containsKey("db");
+  }
+
+  @Test
+  void agentsThatThisHostLacksAreNamed() throws IOException {
+    ImportedCluster imported =
+        read(
+            """
+            <primitive id='app' class='ocf' provider='shop' type='Absent'/>
+            <primitive id='power' class='stonith' type='fence_absent'>
+              <instance_attributes id='i'><nvpair id='v' name='pcmk_host_list' value='a'/></instance_attributes>
+            </primitive>
+            """,
+            "");
+
+    assertThat(imported.cib().unsupported().toString())
+        .contains(
+            "agent of app: ocf:shop:Absent is not installed",
+            "agent of power: fence_absent is not installed");
+  }
+
   private static String unit(String id) {
     return "<primitive id='%1$s' class='systemd' type='%1$s'/>".formatted(id);
   }

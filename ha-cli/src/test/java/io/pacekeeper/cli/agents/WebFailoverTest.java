@@ -58,7 +58,8 @@ class WebFailoverTest {
   void thePageComesBackAfterEachFault() throws Exception {
     try (HostLab lab = new HostLab(folder, NGINX)) {
       start(lab, HostLab.HOSTS);
-      lab.pk("cluster import " + lab.file("web.xml"));
+      // Only the hosts have the fence agent.
+      lab.pk("cluster import --force " + lab.file("web.xml"));
       for (int round = 0; round < ROUNDS; round++) {
         String killed = failOver(lab, "Pacekeeper, kill -9", 15, lab::killJvm);
         assertThat(lab.isOn(killed)).as("the companion spares the host the fencing").isTrue();
