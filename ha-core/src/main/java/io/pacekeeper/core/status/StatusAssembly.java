@@ -377,6 +377,7 @@ record StatusAssembly(
     new NodeNotices(documents, config).addTo(warnings);
     StopWarnings.addTo(warnings, documents, config, cib.nodes().values());
     NumberWarnings.addTo(warnings, config, effective, cib.nodes().values());
+    UnsupportedCalls.addTo(warnings, cib.nodes().values());
     addLackingCapacity(warnings);
     addHeldBack(warnings);
     warnings.addAll(Kind.RESOURCE, RetryWarning.of(cib, now));

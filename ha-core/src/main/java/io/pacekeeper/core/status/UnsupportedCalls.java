@@ -1,0 +1,34 @@
+package io.pacekeeper.core.status;
+
+import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.core.cib.NodeState;
+import java.util.Collection;
+
+/**
+ * Warns of agents that have called a tool of Pacemaker in a way that does not work here. Many
+ * ignore the error and report success, such as a replica that then follows nobody.
+ */
+public final class UnsupportedCalls {
+  /** With the name of an instance appended, the node attribute that has its agent's call. */
+  public static final String ATTRIBUTE = "#unsupported-";
+
+  private UnsupportedCalls() {}
+
+  static void addTo(Warnings warnings, Collection<NodeState> nodes) {
+    for (NodeState node : nodes) {
+      node.attributes()
+          .forEach(
+              (name, call) -> {
+                String instance =
+                    name.startsWith(ATTRIBUTE) ? name.substring(ATTRIBUTE.length()) : "";
+                if (node.resources().containsKey(instance)) {
+                  warnings.add(
+                      Warning.Kind.RESOURCE,
+                      node.name(),
+                      "%s may not work on %s, because its agent has called %s, which is not supported: change its parameters or its agent, and restart it"
+                          .formatted(instance, node.name(), call));
+                }
+              });
+    }
+  }
+}
