@@ -406,6 +406,14 @@ class AgentCommandsTest {
   }
 
   @Test
+  void theStatusNamesAnUnsupportedCallOfAnAgent() {
+    done("resource create info ocf:pacemaker:SysInfo clone");
+
+    eventually(() -> assertThat(pk("status").out()).contains("info may not work on node2"));
+    done("resource delete info");
+  }
+
+  @Test
   void anAgentThatSaysNotConfiguredRunsNowhere() throws Exception {
     done("resource create nowhere symlink --force");
 

@@ -2,6 +2,7 @@ package io.pacekeeper.agents.host;
 
 import com.google.common.collect.Sets;
 import io.pacekeeper.core.cib.AttributeValue;
+import io.pacekeeper.core.status.UnsupportedCalls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -15,9 +16,12 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads the promotion scores and node attributes that agents set with Pacemaker's tools. */
 final class AgentAttributes {
+  private static final Logger LOG = LoggerFactory.getLogger(AgentAttributes.class);
   private static final String SCORE = "master-";
 
   /** The same limits as for the attributes that an application sets. */
@@ -45,19 +49,32 @@ final class AgentAttributes {
     }
   }
 
+  /** Ends the warning for an instance that is not active. The log keeps the call. */
+  synchronized void forgetUnsupportedCall(String instance) throws IOException {
+    Path note = folder.unsupportedCall(instance);
+    String call = read(note);
+    if (Files.deleteIfExists(note)) {
+      LOG.warn("the agent of {} has called {}, which is not supported", instance, call);
+    }
+  }
+
   /** Tells the node which attributes have changed. */
   synchronized void publish() throws IOException {
     Map<String, String> found = new TreeMap<>();
+    // These have a limit of their own, so that they displace nothing that a rule needs.
+    Map<String, String> calls = new TreeMap<>();
     for (Path place : List.of(folder.attributes(), folder.transientAttributes())) {
       try (DirectoryStream<Path> files = Files.newDirectoryStream(place, "[!.]*")) {
         for (Path file : files) {
           String name = file.getFileName().toString();
-          if (!name.startsWith(SCORE) && found.size() < MAX_ATTRIBUTES) {
-            found.put(name, read(file));
+          Map<String, String> kind = name.startsWith(UnsupportedCalls.ATTRIBUTE) ? calls : found;
+          if (!name.startsWith(SCORE) && kind.size() < MAX_ATTRIBUTES) {
+            kind.put(name, read(file));
           }
         }
       }
     }
+    found.putAll(calls);
     for (String name : Sets.union(told.keySet(), found.keySet())) {
       if (!Objects.equals(told.get(name), found.get(name))) {
         node.accept(name, found.get(name));

@@ -4,6 +4,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.io.Resources;
 import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.core.status.UnsupportedCalls;
 import io.pacekeeper.runtime.external.AgentSettings;
 import io.pacekeeper.runtime.file.NodeFiles;
 import java.io.Closeable;
@@ -35,6 +36,12 @@ final class AgentFolder implements Closeable {
           "crm_node",
           "crm_mon",
           "crm_resource",
+          "crm_failcount",
+          "crm_simulate",
+          "crm_standby",
+          "crm_ticket",
+          "crmadmin",
+          "stonith_admin",
           "cibadmin");
   private static final String BOOT = "boot-";
   private static final long LOCK_POLL_MILLIS = 20;
@@ -124,6 +131,11 @@ final class AgentFolder implements Closeable {
 
   Path transientAttributes() {
     return boot.resolve("attributes");
+  }
+
+  /** Returns the attribute in which the tools note a call that they do not support. */
+  Path unsupportedCall(String instance) {
+    return transientAttributes().resolve(UnsupportedCalls.ATTRIBUTE + instance);
   }
 
   private Path tools() {

@@ -79,6 +79,10 @@ final class AgentOperations {
     return Found.UNKNOWN;
   }
 
+  boolean mayBeActive(String instance) {
+    return active.get(instance) != null;
+  }
+
   /**
    * Stops all that is listed. After a failure it leaves what the failed instance may still need.
    */

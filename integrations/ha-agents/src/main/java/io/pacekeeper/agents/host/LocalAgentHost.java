@@ -65,6 +65,9 @@ public final class LocalAgentHost implements AgentHost {
       if (operation.operation() != Operation.STOP && call.definition().isPromotable()) {
         promotionScore.accept(host.attributes().promotionScore(operation.resource()));
       }
+      if (!host.operations().mayBeActive(operation.resource())) {
+        host.attributes().forgetUnsupportedCall(operation.resource());
+      }
       host.attributes().publish();
     }
   }

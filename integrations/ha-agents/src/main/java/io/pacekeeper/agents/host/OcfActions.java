@@ -66,6 +66,7 @@ record OcfActions(String node, AgentCatalog catalog, AgentFolder folder) {
     String[] name = instance.agent().name().split(":", -1);
     Map<String, String> environment = new HashMap<>(folder.environment(name[1]));
     environment.put("PK_NODE", node);
+    environment.put("PK_UNSUPPORTED_CALL", folder.unsupportedCall(instance.name()).toString());
     environment.put("OCF_ROOT", catalog.ocfRoot().toString());
     environment.put("OCF_RA_VERSION_MAJOR", "1");
     environment.put("OCF_RA_VERSION_MINOR", "1");

@@ -3,8 +3,13 @@
 # which the node reads after every action. What needs the rest of the cluster fails with a message.
 tool=${0##*/}
 
+# Agents often discard that message, so the first such call is also noted for the status.
 unsupported() {
-  echo "ocf-exit-reason:Pacekeeper does not support $tool $1" >&2
+  call=$tool${1:+ ${1%%=*}} # A value could be a password.
+  folder=$PK_TRANSIENT_ATTRIBUTES
+  note=$PK_UNSUPPORTED_CALL
+  if [ -d "$folder" ] && [ ! -e "$note" ]; then printf %s "$call" >"$folder/.$$" && mv "$folder/.$$" "$note"; fi
+  echo "ocf-exit-reason:Pacekeeper does not support $call" >&2
   exit 3
 }
 

@@ -311,6 +311,20 @@ class OcfContractTest {
   }
 
   @Test
+  void theFirstUnsupportedCallIsReportedUntilTheStopEvenIfTheAgentHidesIt() throws Exception {
+    Resource.Builder web =
+        web("[ $1 = monitor ] || { cibadmin --xml-text=secret; crm_mon; } 2>/dev/null; exit 0");
+
+    host.run(web, Operation.START);
+    host.run(web, Operation.MONITOR);
+    assertThat(host.attributes)
+        .containsExactly(Map.entry("#unsupported-web", "cibadmin --xml-text"));
+
+    host.run(web, Operation.STOP);
+    assertThat(host.attributes).isEmpty();
+  }
+
+  @Test
   void aNotificationBecomesVariables() throws Exception {
     Notification.Instance first = new Notification.Instance("node1", 0);
     Notification.Instance second = new Notification.Instance("node2", 0);
