@@ -41,6 +41,15 @@ class ProgramRunTest {
   }
 
   @Test
+  void aProgramGetsSigquit() throws Exception {
+    assumeTrue(
+        ProgramRun.hasGroups() && run("env --default-signal=QUIT true", "").status() == 0,
+        "needs setsid and GNU's env");
+
+    assertThat(run("trap 'echo quit' QUIT; kill -s QUIT $$; :", "").out()).isEqualTo("quit\n");
+  }
+
+  @Test
   void onlyTheEndOfALongOutputIsKept() throws Exception {
     ProgramRun run = run("yes | head -c 400000; echo end; yes | head -c 400000 >&2", "");
 
