@@ -16,6 +16,7 @@ import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.controller.state.Notices;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.ReadState;
+import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -60,6 +61,7 @@ public final class Joining {
   private final LeaseKeeper keeper;
   private final AdmissionWait admissionWait;
   private final HostTakeover takeover;
+  private final VanishedCluster vanished;
   private boolean underWay;
   private boolean mayHaveJoined;
 
@@ -100,10 +102,12 @@ public final class Joining {
     this.keeper = keeper;
     this.admissionWait = new AdmissionWait(self, documents, out, reads, lifecycle);
     this.takeover = new HostTakeover(self, documents, lifecycle, profile);
+    this.vanished = new VanishedCluster(self, documents, lifecycle);
   }
 
   public void advance(Moment now) {
     takeover.forgetWait();
+    vanished.look(now);
     if (lifecycle.phase() == NodeLifecycle.Phase.LOST && !services.isArmed()) {
       joinAgain();
     }
@@ -142,6 +146,10 @@ public final class Joining {
         && lease.state() == LeaseDocument.State.HELD
         && lease.incarnation().equals(lifecycle.incarnation())) {
       adopt(stored, lease, now);
+    } else if (stored == null && !hasTrace() && vanished.mayHaveLeases()) {
+      observation = null;
+      long left = Duration.ofNanos(vanished.untilNanos() - now.nanos()).toMillis();
+      delayed("the cluster was deleted while it ran, and its leases may last " + left + " ms more");
     } else if (stored == null && !hasTrace()) {
       join(stored, null, now);
     } else if (lease != null && lease.state().isOver()) {
@@ -471,6 +479,6 @@ public final class Joining {
             && reads.isConnected()
             && !waitsForConfirmation
         ? observation.dueAtNanos()
-        : takeover.wakeAtNanos();
+        : WakeTimes.earlier(takeover.wakeAtNanos(), vanished.untilNanos());
   }
 }
