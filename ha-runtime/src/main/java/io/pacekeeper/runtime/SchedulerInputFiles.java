@@ -3,7 +3,7 @@ package io.pacekeeper.runtime;
 import io.pacekeeper.core.scheduler.SchedulerRun;
 import io.pacekeeper.runtime.file.FileProblem;
 import io.pacekeeper.runtime.file.NodeFiles;
-import io.pacekeeper.runtime.log.SafeLog;
+import io.pacekeeper.runtime.log.BackgroundLog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AtomicMoveNotSupportedException;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Failures are logged and have no other effect.
  */
 final class SchedulerInputFiles implements Consumer<SchedulerRun>, AutoCloseable {
-  private static final SafeLog LOG = new SafeLog(SchedulerInputFiles.class);
+  private static final BackgroundLog LOG = new BackgroundLog(SchedulerInputFiles.class);
 
   /** The default number of files. */
   static final int DEFAULT_MAX = 100;

@@ -2,8 +2,8 @@ package io.pacekeeper.runtime;
 
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.engine.FailoverWarmup;
+import io.pacekeeper.runtime.log.BackgroundLog;
 import io.pacekeeper.runtime.log.LogContext;
-import io.pacekeeper.runtime.log.SafeLog;
 import io.pacekeeper.runtime.operation.OperationWarmup;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
  * compiled it before the first real failover. Ends after a few seconds.
  */
 final class WarmupThread {
-  private static final SafeLog LOG = new SafeLog(WarmupThread.class);
+  private static final BackgroundLog LOG = new BackgroundLog(WarmupThread.class);
   private static final String PROPERTY = "pacekeeper.warmup";
   private static final int TIMES = 15;
 

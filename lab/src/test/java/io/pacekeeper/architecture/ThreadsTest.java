@@ -57,6 +57,7 @@ class ThreadsTest {
       SchedulerInputFiles  -inputs                 SchedulerInputFilesTest  aRunWhoseThreadIsMissingOrDies
       RecentClusterStatus  -status                 RecentClusterStatusTest  aStatusWhoseThreadIsMissingOrDies
       Observers            -observers              ObserversTest            aChangeThatNoThreadCouldTell
+      BackgroundLog        ha-log                  BackgroundLogTest        aLineWithoutAThread
       CompanionProcess     -companion              CompanionProcessTest     anErrorOnItsThread
       CompanionProcess     -companion-answers      CompanionProcessTest     aCompanionWhoseAnswersHaveNoThread
       ZooKeeperConnection  ha-zookeeper-supervisor ZooKeeperConnectionTest  theSupervisorSurvivesAnError

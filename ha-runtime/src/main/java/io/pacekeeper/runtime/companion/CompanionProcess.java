@@ -1,7 +1,7 @@
 package io.pacekeeper.runtime.companion;
 
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.runtime.log.SafeLog;
+import io.pacekeeper.runtime.log.BackgroundLog;
 import io.pacekeeper.runtime.thread.Persistent;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * and writes the newest state to it, another one reads the answers, so that callers never block.
  */
 public final class CompanionProcess implements OuterGuard {
-  private static final SafeLog LOG = new SafeLog(CompanionProcess.class);
+  private static final BackgroundLog LOG = new BackgroundLog(CompanionProcess.class);
 
   /**
    * The most unanswered messages. The limit ensures that the pipe is never full: it may have a

@@ -2,7 +2,7 @@ package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Operation;
-import io.pacekeeper.runtime.log.SafeLog;
+import io.pacekeeper.runtime.log.BackgroundLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The observers of a node. None of them can make an operation fail. */
 public final class Observers {
-  private static final SafeLog LOG = new SafeLog(Observers.class);
+  private static final BackgroundLog LOG = new BackgroundLog(Observers.class);
   private static final NodeObserver.Running NOBODY = (outcome, thrown) -> {};
 
   private final List<NodeObserver> all = new CopyOnWriteArrayList<>();

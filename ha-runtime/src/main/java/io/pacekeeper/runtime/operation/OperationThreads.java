@@ -1,6 +1,6 @@
 package io.pacekeeper.runtime.operation;
 
-import io.pacekeeper.runtime.log.SafeLog;
+import io.pacekeeper.runtime.log.BackgroundLog;
 import io.pacekeeper.runtime.thread.Persistent;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * the task itself.
  */
 public final class OperationThreads implements TaskThreads, AutoCloseable {
-  private static final SafeLog LOG = new SafeLog(OperationThreads.class);
+  private static final BackgroundLog LOG = new BackgroundLog(OperationThreads.class);
 
   private final String cluster;
   private final int limit;

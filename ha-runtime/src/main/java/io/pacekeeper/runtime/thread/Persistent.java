@@ -1,6 +1,6 @@
 package io.pacekeeper.runtime.thread;
 
-import io.pacekeeper.runtime.log.SafeLog;
+import io.pacekeeper.runtime.log.BackgroundLog;
 import java.lang.ref.Reference;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
  * catch} block, so create this object before it is needed.
  */
 public final class Persistent implements Runnable {
-  private static final SafeLog LOG = new SafeLog(Persistent.class);
+  private static final BackgroundLog LOG = new BackgroundLog(Persistent.class);
 
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long LOG_EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);

@@ -3,7 +3,7 @@ package io.pacekeeper.zookeeper.access;
 import io.pacekeeper.core.document.AccessDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
-import io.pacekeeper.runtime.log.SafeLog;
+import io.pacekeeper.runtime.log.BackgroundLog;
 import io.pacekeeper.store.json.DocumentFormat;
 import io.pacekeeper.store.json.JsonReader;
 import io.pacekeeper.zookeeper.connection.Identity;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * the roles unchanged.
  */
 public final class AccessTracker {
-  private static final SafeLog log = new SafeLog(AccessTracker.class);
+  private static final BackgroundLog log = new BackgroundLog(AccessTracker.class);
 
   private final ZooKeeperOptions options;
   private final ZnodePaths paths;

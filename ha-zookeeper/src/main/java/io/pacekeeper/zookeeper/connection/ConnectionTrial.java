@@ -6,10 +6,15 @@ import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.FourLetterWordMain;
@@ -45,23 +50,42 @@ public final class ConnectionTrial {
 
   /** Tries all servers in parallel, and describes the outcome. Takes at most two seconds. */
   public static String explain(ZooKeeperOptions options) {
-    return begin(options).join().text();
+    return find(options).text();
   }
 
   /** Like {@link #explain}, but runs in the background. */
   public static CompletableFuture<Finding> begin(ZooKeeperOptions options) {
+    return CompletableFuture.supplyAsync(() -> find(options), ConnectionTrial::run);
+  }
+
+  private static Finding find(ZooKeeperOptions options) {
     List<InetSocketAddress> servers =
         new ConnectStringParser(options.connectString()).getServerAddresses().stream().toList();
-    List<CompletableFuture<String>> trials =
-        servers.stream()
-            .map(
-                server ->
-                    CompletableFuture.supplyAsync(
-                            () -> tryOut(server, options), ConnectionTrial::run)
-                        .completeOnTimeout("no answer", 2 * TIMEOUT_MILLIS, TimeUnit.MILLISECONDS))
-            .toList();
-    return CompletableFuture.allOf(trials.toArray(CompletableFuture<?>[]::new))
-        .thenApply(done -> finding(servers, trials.stream().map(CompletableFuture::join).toList()));
+    Duration timeout = Duration.ofMillis(2L * TIMEOUT_MILLIS);
+    return finding(servers, askAll(servers, server -> tryOut(server, options), timeout));
+  }
+
+  /** Asks servers in parallel, and returns their answers in order, "no answer" for late ones. */
+  static List<String> askAll(
+      List<InetSocketAddress> servers,
+      Function<InetSocketAddress, String> question,
+      Duration timeout) {
+    long until = System.nanoTime() + timeout.toNanos();
+    List<FutureTask<String>> asked =
+        servers.stream().map(server -> new FutureTask<>(() -> question.apply(server))).toList();
+    asked.forEach(ConnectionTrial::run);
+    return asked.stream().map(one -> answer(one, until)).toList();
+  }
+
+  private static String answer(FutureTask<String> asked, long untilNanos) {
+    try {
+      return asked.get(untilNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      return "no answer";
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return "no answer";
+    }
   }
 
   private static Finding finding(List<InetSocketAddress> servers, List<String> results) {

@@ -1,12 +1,13 @@
 package io.pacekeeper.zookeeper.connection;
 
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.runtime.log.SafeLog;
+import io.pacekeeper.runtime.log.BackgroundLog;
 import io.pacekeeper.runtime.thread.Persistent;
 import io.pacekeeper.store.Credentials;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.curator.CuratorZookeeperClient;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * become unusable for any reason. It does not rely on events, because a broken client sends none.
  */
 public final class ZooKeeperConnection implements AutoCloseable {
-  private static final SafeLog log = new SafeLog(ZooKeeperConnection.class);
+  private static final BackgroundLog log = new BackgroundLog(ZooKeeperConnection.class);
 
   /** How long close() waits before it lets closing finish in the background. */
   private static final int CLOSE_TIMEOUT_MILLIS = 5_000;
@@ -79,6 +80,8 @@ public final class ZooKeeperConnection implements AutoCloseable {
   private final long lookNanos;
   private final CuratorZookeeperClient curator;
   private final Thread supervisor = thread(new Persistent(this::supervise), "supervisor");
+  private final DelayedTasks tasks = new DelayedTasks();
+  private volatile long lookAtNanos;
   private volatile @Nullable Handle latest;
   private volatile boolean closed;
 
@@ -136,7 +139,19 @@ public final class ZooKeeperConnection implements AutoCloseable {
           "the ZooKeeper client cannot be created for %s: %s"
               .formatted(options.describe(), ConnectionTrial.sentence(e)));
     }
+    lookAtNanos = System.nanoTime() + lookNanos;
     supervisor.start();
+  }
+
+  /**
+   * Returns an executor that runs short tasks on the supervisor, after a delay. The JDK's timer
+   * will not do, because any callback of the application can block it.
+   */
+  public Executor after(Duration delay) {
+    return task -> {
+      tasks.add(delay, task);
+      LockSupport.unpark(supervisor);
+    };
   }
 
   /** Returns why no client can be created now, or null if there is one. */
@@ -188,9 +203,11 @@ public final class ZooKeeperConnection implements AutoCloseable {
   private void supervise() {
     while (!closed) {
       Thread.interrupted();
-      LockSupport.parkNanos(this, lookNanos);
+      long untilTask = tasks.runDue();
+      LockSupport.parkNanos(this, Math.min(untilTask, lookAtNanos - System.nanoTime()));
       Handle current = latest;
-      if (current != null && !closed) {
+      if (current != null && !closed && System.nanoTime() - lookAtNanos >= 0) {
+        lookAtNanos = System.nanoTime() + lookNanos;
         look(current);
       }
     }
@@ -332,6 +349,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
           if (state == Event.KeeperState.AuthFailed) {
             listener.loginRefused();
           } else if (state == Event.KeeperState.Expired) {
+            lookAtNanos = System.nanoTime();
             LockSupport.unpark(supervisor);
           }
         }

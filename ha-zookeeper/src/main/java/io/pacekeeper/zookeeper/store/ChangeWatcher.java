@@ -5,17 +5,18 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.runtime.log.SafeLog;
+import io.pacekeeper.runtime.log.BackgroundLog;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
 import io.pacekeeper.zookeeper.json.DocumentChunks;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.curator.utils.ZKPaths;
@@ -31,15 +32,16 @@ import org.jspecify.annotations.Nullable;
  * most one read of a document is in flight. Any number of changes during that read cause one more.
  */
 final class ChangeWatcher {
-  private static final SafeLog log = new SafeLog(ChangeWatcher.class);
+  private static final BackgroundLog log = new BackgroundLog(ChangeWatcher.class);
 
   /** The delay before a refused watch is retried. */
-  private static final int ASK_AGAIN_MILLIS = 1_000;
+  private static final Duration ASK_AGAIN = Duration.ofSeconds(1);
 
   private final ZnodePaths paths;
   private final DocumentReader reader;
   private final Supplier<@Nullable ZooKeeper> connected;
   private final Predicate<DocumentKey> isToBeRead;
+  private final Executor later;
   private final Consumer<? super Input.FromLayer> mailbox;
   private final Watcher watcher = this::happened;
 
@@ -67,8 +69,10 @@ final class ChangeWatcher {
       DocumentReader reader,
       Supplier<@Nullable ZooKeeper> connected,
       Predicate<DocumentKey> isToBeRead,
+      Function<Duration, Executor> timer,
       Consumer<? super Input.FromLayer> mailbox) {
     this.isToBeRead = isToBeRead;
+    this.later = timer.apply(ASK_AGAIN);
     this.paths = paths;
     this.reader = reader;
     this.connected = connected;
@@ -191,8 +195,7 @@ final class ChangeWatcher {
       if (!again) {
         log.warn("{} cannot be watched ({}): changes are noticed late", path, code);
       }
-      CompletableFuture.delayedExecutor(ASK_AGAIN_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-          .execute(() -> askAgain(zooKeeper, path));
+      later.execute(() -> askAgain(zooKeeper, path));
     }
   }
 

@@ -1,9 +1,8 @@
 package io.pacekeeper.zookeeper.store;
 
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Detects a server that has answered no request for some time. It counts periodic looks instead of
@@ -25,11 +24,8 @@ final class SilenceWatch {
    * @param timeout how long the server may be silent
    * @param onSilence called after each such period of silence; must not block
    */
-  SilenceWatch(Duration timeout, Runnable onSilence) {
-    this(
-        CompletableFuture.delayedExecutor(
-            timeout.toNanos() / LOOKS, TimeUnit.NANOSECONDS, Runnable::run),
-        onSilence);
+  SilenceWatch(Duration timeout, Function<Duration, Executor> timer, Runnable onSilence) {
+    this(timer.apply(timeout.dividedBy(LOOKS)), onSilence);
   }
 
   /**

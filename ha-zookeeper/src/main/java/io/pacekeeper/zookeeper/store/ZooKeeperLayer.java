@@ -7,7 +7,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.runtime.ClusterLayer;
-import io.pacekeeper.runtime.log.SafeLog;
+import io.pacekeeper.runtime.log.BackgroundLog;
 import io.pacekeeper.store.json.DocumentFormat;
 import io.pacekeeper.store.json.JacksonCheck;
 import io.pacekeeper.zookeeper.access.AccessTracker;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * decisions, keeps no state that safety depends on, and never retries.
  */
 public final class ZooKeeperLayer implements ClusterLayer {
-  private static final SafeLog log = new SafeLog(ZooKeeperLayer.class);
+  private static final BackgroundLog log = new BackgroundLog(ZooKeeperLayer.class);
 
   private final ZooKeeperOptions options;
   private final String node;
@@ -100,7 +100,8 @@ public final class ZooKeeperLayer implements ClusterLayer {
     this.reader = new DocumentReader(paths, lastReadings, new CodeLists(paths, node));
     this.largestRequest = options.largestRequest();
     this.connection = new ZooKeeperConnection(options, new Connected());
-    this.silence = new SilenceWatch(options.serverTimeout(), connection::leaveServer);
+    this.silence =
+        new SilenceWatch(options.serverTimeout(), connection::after, connection::leaveServer);
   }
 
   @Override
@@ -111,7 +112,8 @@ public final class ZooKeeperLayer implements ClusterLayer {
         new Started(
             mailbox,
             new PendingRequests(mailbox, silence),
-            new ChangeWatcher(paths, reader, this::connected, isToBeRead, mailbox));
+            new ChangeWatcher(
+                paths, reader, this::connected, isToBeRead, connection::after, mailbox));
     connection.start();
   }
 

@@ -78,6 +78,7 @@ class ChangeWatcherTest {
               new DocumentReader(paths, new LastReadings()),
               () -> client,
               key -> true,
+              delay -> Runnable::run,
               inputs::add);
 
       watcher.watch(new Interest("node1", true));
