@@ -10,8 +10,10 @@ import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction.Create;
 import io.pacekeeper.store.Credentials;
+import io.pacekeeper.zookeeper.connection.ConnectionTrial;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.fixture.LayerUser;
+import io.pacekeeper.zookeeper.fixture.TcpProxy;
 import io.pacekeeper.zookeeper.fixture.TlsServer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -76,6 +78,25 @@ class TlsTest {
               }
             });
     assertThatThrownBy(nobody::connect).isInstanceOf(HaException.class);
+  }
+
+  @Test
+  void aClosedConnectionMayMeanARefusedCertificate() {
+    // The proxy closes each connection without an alert, because nothing is behind it.
+    try (TcpProxy gone = new TcpProxy(server.connectString());
+        TcpProxy closing = new TcpProxy(gone.connectString())) {
+      gone.refuse();
+      ZooKeeperOptions options =
+          ZooKeeperOptions.of(closing.connectString(), "shop")
+              .withProperty("zookeeper.client.secure", "true");
+
+      await()
+          .atMost(TIMEOUT)
+          .untilAsserted(
+              () ->
+                  assertThat(ConnectionTrial.explain(options))
+                      .contains("refuses this client's certificate"));
+    }
   }
 
   private static ZooKeeperClusterClient.Builder client() {

@@ -38,6 +38,11 @@ public final class ConnectionTrial {
       "the server closes the connection at once: this host has probably used up the server's"
           + " maxClientCnxns, or only one side uses TLS";
 
+  /** A server that refuses a certificate may close the connection before its alert is read. */
+  private static final String CLOSES_TLS =
+      "the server closes the connection at once: it refuses this client's certificate, or does not"
+          + " use TLS on this port, or this host has used up the server's maxClientCnxns";
+
   /**
    * The result of a trial.
    *
@@ -108,6 +113,7 @@ public final class ConnectionTrial {
   }
 
   private static String tryOut(InetSocketAddress server, ZooKeeperOptions options) {
+    String closes = options.usesTls() ? CLOSES_TLS : CLOSES;
     try {
       String answer =
           FourLetterWordMain.send4LetterWord(
@@ -119,7 +125,7 @@ public final class ConnectionTrial {
       if (answer.contains("not currently serving requests")) {
         return "the server has no quorum";
       } else if (answer.isEmpty()) {
-        return CLOSES;
+        return closes;
       }
       return answer.startsWith("Zookeeper version") || answer.startsWith(COMMAND)
           ? NO_SESSION
@@ -130,7 +136,7 @@ public final class ConnectionTrial {
       if (e.getCause() instanceof SocketTimeoutException) {
         return "no answer";
       }
-      return wasClosed(e) || wasClosed(e.getCause()) ? CLOSES : sentence(e);
+      return wasClosed(e) || wasClosed(e.getCause()) ? closes : sentence(e);
     } catch (SSLContextException | RuntimeException e) {
       return sentence(e);
     }

@@ -239,8 +239,11 @@ public record ZooKeeperOptions(
 
   /** Returns whether ZooKeeper's client is configured for TLS or a login. */
   public boolean hasLogin() {
-    return Boolean.parseBoolean(property(ZKClientConfig.SECURE_CLIENT))
-        || property(LOGIN_CONFIGURATION) != null;
+    return usesTls() || property(LOGIN_CONFIGURATION) != null;
+  }
+
+  boolean usesTls() {
+    return Boolean.parseBoolean(property(ZKClientConfig.SECURE_CLIENT));
   }
 
   private @Nullable String property(String name) {
