@@ -97,6 +97,7 @@ class DeadClientTest {
       thread.kill(client, proxy);
 
       assertThat(session.connected()).isNull();
+      session.resetDelay();
       session.repair();
       await().atMost(SOON).until(() -> session.connected() != null);
       assertThat(session.connected()).isNotSameAs(first);

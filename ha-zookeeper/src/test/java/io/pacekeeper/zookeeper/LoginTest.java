@@ -10,12 +10,17 @@ import io.pacekeeper.api.JoinException;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.document.AccessDocument.Role;
 import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.zookeeper.connection.DedicatedSession;
+import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.fixture.ServerProcess;
+import io.pacekeeper.zookeeper.fixture.TcpProxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import javax.security.auth.login.Configuration;
@@ -138,6 +143,63 @@ class LoginTest {
     assertThatThrownBy(() -> node("Wrong").join())
         .isInstanceOf(JoinException.class)
         .hasMessageContaining("refused the login");
+  }
+
+  @Test
+  void aRefusedSessionIsReplacedEverMoreSlowly() throws Exception {
+    try (TcpProxy proxy = new TcpProxy(server.connectString());
+        DedicatedSession session =
+            new DedicatedSession(
+                ZooKeeperOptions.of(proxy.connectString(), "shop")
+                    .withProperty("zookeeper.sasl.clientconfig", "Wrong")
+                    .withProperty("zookeeper.fips-mode", "false"))) {
+      long begun = System.nanoTime();
+
+      await()
+          .atMost(TIMEOUT)
+          .pollInterval(Duration.ofMillis(5))
+          .until(
+              () -> {
+                session.repair();
+                return proxy.connections() >= 6;
+              });
+
+      assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofSeconds(3));
+    }
+  }
+
+  @Test
+  void aLoginFileForSomethingElseDisturbsNobody(@TempDir Path data) throws Exception {
+    // The file has no section Client.
+    try (ServerProcess plain = ServerProcess.start(data, List.of());
+        TcpProxy proxy = new TcpProxy(plain.connectString());
+        HaNode node =
+            ZooKeeperNode.builder(proxy.connectString())
+                .cluster("shop")
+                .node("node2")
+                .companion(Companion.PREFERRED)
+                .companionLog(folder)
+                .join();
+        ZooKeeperClusterClient client =
+            ZooKeeperClusterClient.builder(plain.connectString()).connect()) {
+      await()
+          .atMost(TIMEOUT)
+          .untilAsserted(
+              () -> assertThat(companionLog(node)).content().contains("say ready to write"));
+      await().atMost(TIMEOUT).until(() -> "".equals(unguarded(client)));
+
+      assertThat(node.admin().standby("node2").preview()).isNotNull();
+      assertThat(proxy.connections()).isLessThan(10);
+    }
+  }
+
+  private static String unguarded(ZooKeeperClusterClient client) {
+    return client.documents().stream()
+        .map(stored -> stored.as(MemberDocument.class))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElseThrow()
+        .unguarded();
   }
 
   private static Path companionLog(HaNode node) {

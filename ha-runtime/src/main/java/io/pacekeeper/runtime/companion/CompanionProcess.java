@@ -2,6 +2,7 @@ package io.pacekeeper.runtime.companion;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.runtime.log.BackgroundLog;
+import io.pacekeeper.runtime.thread.Backoff;
 import io.pacekeeper.runtime.thread.Persistent;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -227,7 +228,7 @@ public final class CompanionProcess implements OuterGuard {
   }
 
   private void keepRunning(JarCopies jars) {
-    Duration backoff = FIRST_BACKOFF;
+    Backoff delays = new Backoff(FIRST_BACKOFF, MAX_BACKOFF);
     while (!closing) {
       Life current = null;
       String reason;
@@ -251,9 +252,10 @@ public final class CompanionProcess implements OuterGuard {
       if (closing) {
         return;
       }
-      boolean livedLong =
-          current != null && System.nanoTime() - current.bornNanos > LONG_LIFE.toNanos();
-      backoff = livedLong ? FIRST_BACKOFF : backoff;
+      if (current != null && System.nanoTime() - current.bornNanos > LONG_LIFE.toNanos()) {
+        delays.reset();
+      }
+      Duration backoff = delays.next();
       LOG.warn(
           "{} the companion does not work: {}; starting another one in {} ms",
           name,
@@ -261,8 +263,6 @@ public final class CompanionProcess implements OuterGuard {
           backoff.toMillis());
       missing.since(reason);
       sleep(backoff);
-      Duration doubled = backoff.multipliedBy(2);
-      backoff = doubled.compareTo(MAX_BACKOFF) < 0 ? doubled : MAX_BACKOFF;
     }
   }
 

@@ -182,6 +182,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
   public String confirm(String incarnation, LeaseDocument.Host host, long giveUpAtNanos) {
     boolean first = !closed;
     closed = true; // Ends the warm-up, if it is still running.
+    session.resetDelay();
     inUse.lock();
     try {
       DeathCertificate certificate = new DeathCertificate(node, incarnation, host, killedFor);

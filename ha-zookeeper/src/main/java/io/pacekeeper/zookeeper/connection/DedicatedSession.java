@@ -1,5 +1,6 @@
 package io.pacekeeper.zookeeper.connection;
 
+import io.pacekeeper.runtime.thread.Backoff;
 import io.pacekeeper.store.Credentials;
 import java.io.IOException;
 import java.time.Duration;
@@ -13,12 +14,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A session for a single purpose. It keeps trying to connect, and is replaced when it expires or
- * its server stops answering. Used by one thread at a time.
+ * its server stops answering. The time between two clients grows until {@link #resetDelay} is
+ * called. Thread-safe.
  */
 public final class DedicatedSession implements AutoCloseable {
   private static final long LOOK_EVERY_NANOS = Duration.ofMillis(2).toNanos();
 
   private final ZooKeeperOptions options;
+  private final Backoff delays = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10));
+  private long nextClientNanos = System.nanoTime();
   private volatile @Nullable Handle handle;
   private volatile boolean closed;
 
@@ -33,7 +37,12 @@ public final class DedicatedSession implements AutoCloseable {
                 new ConnectStringParser(options.connectString()).getServerAddresses()));
 
     boolean isOver() {
-      return over || threads.hasEnded();
+      return over || threads.hasEnded() || isRefused();
+    }
+
+    boolean isRefused() {
+      ZooKeeper mine = zooKeeper;
+      return mine != null && mine.getState() == ZooKeeper.States.AUTH_FAILED;
     }
 
     @Override
@@ -46,7 +55,10 @@ public final class DedicatedSession implements AutoCloseable {
           // Reconnect now, so that a session is ready when it is needed.
           daemon(() -> replaceQuietly(this));
         }
-        case AuthFailed, Closed -> over = true;
+        case Closed -> over = true;
+        case AuthFailed -> {
+          // Only the state tells a refusal from a JAAS file that has no section for ZooKeeper.
+        }
         case SaslAuthenticated -> {
           // SyncConnected arrives before this event.
         }
@@ -68,12 +80,11 @@ public final class DedicatedSession implements AutoCloseable {
     while (!closed && System.nanoTime() - untilNanos < 0) {
       Handle current = handle;
       if (current == null || current.isOver()) {
-        replace();
+        replace(current);
       } else if (current.connected) {
         return current.zooKeeper;
-      } else {
-        LockSupport.parkNanos(this, LOOK_EVERY_NANOS);
       }
+      LockSupport.parkNanos(this, LOOK_EVERY_NANOS);
     }
     return null;
   }
@@ -84,7 +95,13 @@ public final class DedicatedSession implements AutoCloseable {
     return current != null && current.connected && !current.isOver() ? current.zooKeeper : null;
   }
 
-  /** Replaces the session with a new one, possibly on another server. */
+  /** Lets the next client be created at once: this one has worked, or the need is urgent. */
+  public synchronized void resetDelay() {
+    delays.reset();
+    nextClientNanos = System.nanoTime();
+  }
+
+  /** Gives up the session. A new one follows when it is due, possibly on another server. */
   public void replace() throws IOException {
     replace(handle);
   }
@@ -92,22 +109,16 @@ public final class DedicatedSession implements AutoCloseable {
   /** Replaces a handle that will never connect again, if that is possible now. */
   public void repair() {
     Handle current = handle;
-    // A refused login is not retried, because it would be refused again.
-    ZooKeeper zooKeeper = current == null ? null : current.zooKeeper;
-    if (current != null
-        && current.isOver()
-        && zooKeeper != null
-        && zooKeeper.getState() != ZooKeeper.States.AUTH_FAILED) {
+    if (current == null || current.isOver()) {
       replaceQuietly(current);
     }
   }
 
-  private void replaceQuietly(Handle former) {
+  private void replaceQuietly(@Nullable Handle former) {
     try {
       replace(former);
     } catch (IOException e) {
       // The next call of await() tries again and throws the error.
-      former.over = true;
     }
   }
 
@@ -115,6 +126,13 @@ public final class DedicatedSession implements AutoCloseable {
     if (closed || handle != former) {
       return;
     }
+    if (former != null) {
+      former.over = true;
+    }
+    if (System.nanoTime() - nextClientNanos < 0) {
+      return;
+    }
+    nextClientNanos = System.nanoTime() + delays.next().toNanos();
     Handle next = new Handle();
     ZooKeeper zooKeeper =
         new ZooKeeper(

@@ -2,6 +2,7 @@ package io.pacekeeper.zookeeper.connection;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.runtime.log.BackgroundLog;
+import io.pacekeeper.runtime.thread.Backoff;
 import io.pacekeeper.runtime.thread.Persistent;
 import io.pacekeeper.store.Credentials;
 import java.io.IOException;
@@ -38,8 +39,8 @@ public final class ZooKeeperConnection implements AutoCloseable {
 
   private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
-  /** The number of looks after which a refused login is retried. */
-  private static final int LOGIN_AGAIN_LOOKS = 5;
+  /** The longest delay before a refused client is replaced, in looks. */
+  private static final int MAX_REFUSED_LOOKS = 30;
 
   /** The minimum number of looks that a handle gets for its first connection, and for an answer. */
   private static final int MIN_LOOKS = 20;
@@ -91,6 +92,9 @@ public final class ZooKeeperConnection implements AutoCloseable {
   /** The number of faults since a handle last worked. Only the supervisor uses it. */
   private int faults;
 
+  /** The delays after refusals. Only the supervisor uses it. */
+  private final Backoff refusals;
+
   public ZooKeeperConnection(ZooKeeperOptions options, Listener listener) {
     this(options, listener, clients(options), LOOK_EVERY);
   }
@@ -101,6 +105,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
     this.listener = listener;
     this.clients = clients;
     this.lookNanos = lookEvery.toNanos();
+    this.refusals = new Backoff(lookEvery, lookEvery.multipliedBy(MAX_REFUSED_LOOKS));
     int timeout = options.sessionTimeoutMillis();
     // The connection timeout is unused, but Curator warns if it exceeds the session timeout.
     this.curator =
@@ -152,6 +157,14 @@ public final class ZooKeeperConnection implements AutoCloseable {
       tasks.add(delay, task);
       LockSupport.unpark(supervisor);
     };
+  }
+
+  /** The servers do not serve this client, so another one replaces it after a growing delay. */
+  public void refused() {
+    Handle current = latest;
+    if (current != null) {
+      current.refused = true;
+    }
   }
 
   /** Returns why no client can be created now, or null if there is one. */
@@ -316,7 +329,9 @@ public final class ZooKeeperConnection implements AutoCloseable {
     /** Looks are counted instead of time, so that a pause of the JVM is not taken for a fault. */
     private int unconnectedLooks;
 
-    private int refusedLooks;
+    private long connectedLooks;
+    private volatile boolean refused;
+    private @Nullable Long retryAtNanos;
 
     @Override
     public void process(WatchedEvent event) {
@@ -334,7 +349,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
     }
 
     private synchronized void changed(ZooKeeper mine, Event.KeeperState state) {
-      if (abandoned || failed || closed) {
+      if (abandoned || failed || closed || (refused && !connected)) {
         return;
       }
       switch (state) {
@@ -344,11 +359,16 @@ public final class ZooKeeperConnection implements AutoCloseable {
           listener.connected(mine);
         }
         case SaslAuthenticated -> {}
+        case AuthFailed -> {
+          // A JAAS file without a usable section causes this event, too. That client goes on.
+          if (mine.getState() == ZooKeeper.States.AUTH_FAILED) {
+            disconnect();
+            listener.loginRefused();
+          }
+        }
         default -> {
           disconnect();
-          if (state == Event.KeeperState.AuthFailed) {
-            listener.loginRefused();
-          } else if (state == Event.KeeperState.Expired) {
+          if (state == Event.KeeperState.Expired) {
             lookAtNanos = System.nanoTime();
             LockSupport.unpark(supervisor);
           }
@@ -384,12 +404,19 @@ public final class ZooKeeperConnection implements AutoCloseable {
     boolean isSpent() {
       ZooKeeper mine = zooKeeper.join();
       ZooKeeper.States state = mine.getState();
-      if (abandoned || state == ZooKeeper.States.CLOSED) {
+      if (refused || state == ZooKeeper.States.AUTH_FAILED) {
+        // The cause may pass: a ticket server may only have been down briefly.
+        if (retryAtNanos == null) {
+          retryAtNanos = System.nanoTime() + refusals.next().toNanos();
+        }
+        return System.nanoTime() - retryAtNanos >= 0;
+      } else if (abandoned || state == ZooKeeper.States.CLOSED) {
         return true;
-      } else if (state == ZooKeeper.States.AUTH_FAILED) {
-        // This handle never retries, but the ticket server may only have been down briefly.
-        return ++refusedLooks > LOGIN_AGAIN_LOOKS;
       } else if (connected) {
+        // A refusal follows the connection, so one look is no proof.
+        if (++connectedLooks > MIN_LOOKS) {
+          refusals.reset();
+        }
         return false;
       }
       unconnectedLooks++;

@@ -8,8 +8,10 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import javax.security.auth.login.Configuration;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ZKConfig;
@@ -53,9 +55,6 @@ public record ZooKeeperOptions(
 
   /** A healthy server on a busy machine can take nearly this long, and leaving it would do harm. */
   private static final Duration MIN_SERVER_TIMEOUT = Duration.ofSeconds(2);
-
-  /** The system property with the location of Java's login configuration. */
-  private static final String LOGIN_CONFIGURATION = "java.security.auth.login.config";
 
   /** The maximum size of a reply. It exceeds that of a request, so all written data can be read. */
   private static final int MAX_REPLY = 4 * 1024 * 1024;
@@ -239,7 +238,16 @@ public record ZooKeeperOptions(
 
   /** Returns whether ZooKeeper's client is configured for TLS or a login. */
   public boolean hasLogin() {
-    return usesTls() || property(LOGIN_CONFIGURATION) != null;
+    String section =
+        Objects.requireNonNullElse(
+            property(ZKClientConfig.LOGIN_CONTEXT_NAME_KEY),
+            ZKClientConfig.LOGIN_CONTEXT_NAME_KEY_DEFAULT);
+    try {
+      return usesTls()
+          || Configuration.getConfiguration().getAppConfigurationEntry(section) != null;
+    } catch (SecurityException noConfiguration) {
+      return false;
+    }
   }
 
   boolean usesTls() {

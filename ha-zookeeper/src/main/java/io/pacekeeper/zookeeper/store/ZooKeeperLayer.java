@@ -389,6 +389,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
         return;
       }
       if (code == Code.SESSIONCLOSEDREQUIRESASLAUTH) {
+        connection.refused();
         notAdmitted(started, errors.describe(code));
         return;
       }

@@ -135,6 +135,19 @@ class ZooKeeperConnectionTest {
     awaitAnotherClient();
   }
 
+  @Test
+  void refusedClientsAreReplacedEverMoreSlowly() {
+    heard.onConnect = connection::refused;
+    connect();
+    soon(() -> heard.clients.size() >= 6);
+    long begun = System.nanoTime();
+    int before = heard.clients.size();
+
+    soon(() -> heard.clients.size() > before + 4);
+
+    assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofMillis(600));
+  }
+
   private String connect() {
     String client = ClientThread.named(connection::start);
     soon(() -> !heard.clients.isEmpty());
@@ -157,10 +170,12 @@ class ZooKeeperConnectionTest {
     final AtomicInteger unanswered = new AtomicInteger();
     final AtomicBoolean failsToConnect = new AtomicBoolean();
     final AtomicBoolean failsToLook = new AtomicBoolean();
+    volatile Runnable onConnect = () -> {};
 
     @Override
     public void connected(ZooKeeper zooKeeper) {
       failIf(failsToConnect);
+      onConnect.run();
       clients.add(zooKeeper);
     }
 
