@@ -78,8 +78,15 @@ final class NodeCompanion {
   private static OuterGuard.Listener listener(boolean required, Consumer<? super Input> mailbox) {
     return new OuterGuard.Listener() {
       @Override
+      public void obstacleChanged(String reason) {
+        // The node stays eligible, because such a companion still kills a paused JVM.
+        mailbox.accept(
+            new Input.GuardChanged(
+                reason.isEmpty() ? "" : "its companion cannot report a crash: " + reason));
+      }
+
+      @Override
       public void guards() {
-        mailbox.accept(new Input.GuardChanged(""));
         if (required) {
           mailbox.accept(new Input.EligibilityChanged(null));
         }

@@ -193,6 +193,23 @@ class LoginTest {
     }
   }
 
+  @Test
+  void aNodeWhoseCompanionLacksTheLoginRunsButIsNotGuarded() {
+    // This JVM keeps the logins that it has read, as if the application had set them in code.
+    assertThat(Configuration.getConfiguration().getAppConfigurationEntry("Shop")).isNotNull();
+    String file = System.clearProperty(CONFIGURATION);
+    try (HaNode node = node("Shop").cluster("in-code").join();
+        ZooKeeperClusterClient client = client("Shop").cluster("in-code").connect()) {
+      await()
+          .atMost(TIMEOUT)
+          .untilAsserted(
+              () -> assertThat(unguarded(client)).contains("cannot report a crash", CONFIGURATION));
+      await().atMost(TIMEOUT).until(() -> node.isActive("ledger"));
+    } finally {
+      System.setProperty(CONFIGURATION, file);
+    }
+  }
+
   private static String unguarded(ZooKeeperClusterClient client) {
     return client.documents().stream()
         .map(stored -> stored.as(MemberDocument.class))

@@ -104,6 +104,7 @@ public final class CompanionProcess implements OuterGuard {
 
     volatile boolean ready;
     volatile boolean ended;
+    volatile String obstacle = "";
     volatile long answered = -1;
     volatile long sent = -1;
     volatile long sentNanos;
@@ -262,6 +263,7 @@ public final class CompanionProcess implements OuterGuard {
           reason,
           backoff.toMillis());
       missing.since(reason);
+      missing.obstacle("it does not run");
       sleep(backoff);
     }
   }
@@ -332,6 +334,7 @@ public final class CompanionProcess implements OuterGuard {
         send(current, told.line() + "\n");
       }
       if (current.ready && current.answered >= current.sent) {
+        missing.obstacle(current.obstacle);
         missing.over(current.process.pid());
       }
       requireAnswer(current);
@@ -408,6 +411,7 @@ public final class CompanionProcess implements OuterGuard {
             current.ready = true;
           }
           case PipeProtocol.ACK -> current.answered = Long.parseLong(words[1]);
+          case PipeProtocol.OBSTACLE -> current.obstacle = PipeProtocol.text(words[1]);
           case PipeProtocol.SAY -> LOG.info("{} companion: {}", name, words[1]);
           default -> LOG.warn("{} companion: {}", name, words[words.length - 1]);
         }
@@ -426,6 +430,14 @@ public final class CompanionProcess implements OuterGuard {
     private @Nullable Long sinceNanos = System.nanoTime();
     private String reason = "it is being started";
     private boolean told;
+    private @Nullable String obstacle;
+
+    void obstacle(String newest) {
+      if (!newest.equals(obstacle)) {
+        listener.obstacleChanged(newest);
+        obstacle = newest;
+      }
+    }
 
     void since(String why) {
       reason = why;
@@ -452,6 +464,7 @@ public final class CompanionProcess implements OuterGuard {
       if (since != null && !told && System.nanoTime() - since > terms.missing().toNanos()) {
         LOG.warn("{} no companion has guarded this JVM for a while: {}", name, reason);
         listener.doesNotGuard();
+        obstacle = null;
         told = true;
       }
     }

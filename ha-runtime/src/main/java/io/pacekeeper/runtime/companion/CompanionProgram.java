@@ -182,6 +182,11 @@ public final class CompanionProgram {
     }
 
     @Override
+    public void obstacle(String reason) {
+      System.out.println(PipeProtocol.OBSTACLE + " " + PipeProtocol.word(reason));
+    }
+
+    @Override
     public void announceKill(String reason) {
       notice.write(reason);
     }

@@ -12,6 +12,12 @@ public interface DeathReporter extends AutoCloseable {
     /** Logs a problem. */
     void warn(String sentence);
 
+    /**
+     * Says why a death could not be reported now; empty if it could. A reporter that has to connect
+     * first says so before {@link DeathReporter#open} returns.
+     */
+    default void obstacle(String reason) {}
+
     /** Tells whoever watches the JVM why it has just been killed. Must not block. */
     default void announceKill(String reason) {}
 

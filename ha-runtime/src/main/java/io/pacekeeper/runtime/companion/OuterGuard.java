@@ -19,6 +19,9 @@ public interface OuterGuard extends AutoCloseable {
     /** The companion works, for the first time or again. */
     void guards();
 
+    /** Says why the companion could not report a death now; empty if it could. */
+    default void obstacleChanged(String reason) {}
+
     /** The companion has not worked for some time. */
     void doesNotGuard();
   }

@@ -30,6 +30,9 @@ final class PipeProtocol {
   /** {@code tick NANO_TIME}: the time, from the companion's own clock. */
   static final String TICK = "tick";
 
+  /** {@code obstacle REASON}: why the companion could not report a death; empty if it could. */
+  static final String OBSTACLE = "obstacle";
+
   static final String READY = "ready";
   static final String ACK = "ack";
   static final String SAY = "say";

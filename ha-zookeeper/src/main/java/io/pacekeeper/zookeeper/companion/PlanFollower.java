@@ -78,9 +78,14 @@ final class PlanFollower {
     changes.release();
   }
 
+  /** Has everything read again, because the connection has come or gone. */
+  void wake() {
+    current.clear();
+    changes.release();
+  }
+
   /** Reads what has changed, and waits for the next change. */
   void follow(ZooKeeper zooKeeper) throws InterruptedException {
-    changes.drainPermits();
     try {
       refresh(zooKeeper);
     } catch (KeeperException | RuntimeException e) {
@@ -90,6 +95,7 @@ final class PlanFollower {
     if (!changes.tryAcquire(LOOK_AGAIN.toNanos(), TimeUnit.NANOSECONDS)) {
       current.clear();
     }
+    changes.drainPermits();
   }
 
   private void refresh(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {

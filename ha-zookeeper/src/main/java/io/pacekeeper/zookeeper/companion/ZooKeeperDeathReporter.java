@@ -8,6 +8,7 @@ import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.DeathCertificate;
 import io.pacekeeper.core.lease.DeathReport;
 import io.pacekeeper.runtime.companion.DeathReporter;
+import io.pacekeeper.runtime.thread.Backoff;
 import io.pacekeeper.zookeeper.access.AccessTracker;
 import io.pacekeeper.zookeeper.connection.DedicatedSession;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
@@ -27,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -35,6 +37,8 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports deaths to ZooKeeper. The session is opened and the code is warmed up in advance, so a
@@ -44,12 +48,19 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
   /** With a longer session timeout, a server that is cut off would be detected too late. */
   private static final Duration MAX_SESSION = Duration.ofSeconds(10);
 
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
+  /** A change of servers takes less time, and is not worth a change of the node's status. */
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+
+  private static final String NO_SESSION = "it has no session with ZooKeeper";
+  private static final long CHECK_EVERY_NANOS = Duration.ofSeconds(30).toNanos();
+
+  /** Nobody writes the cluster's root so often that its version overflows to this. */
+  private static final int NO_VERSION = -2;
 
   /** Enough passes for the JIT to compile the code that reports a death. */
   private static final int WARM_UPS = 200;
 
-  private static final long WARM_AGAIN_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long LOOK_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final String node;
   private final ZooKeeperOptions options;
@@ -69,6 +80,17 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
   private volatile boolean closed;
   private volatile String killedFor = "";
 
+  /** Whether the connection has changed. Each one logs in anew, and may have other rights. */
+  private final AtomicBoolean reconnected = new AtomicBoolean();
+
+  /** The root's access list when the right to write was proved, or null if it is not. */
+  private @Nullable List<ACL> provedWith;
+
+  private long checkedNanos;
+  private String obstacle = NO_SESSION;
+  private String warnedOf = "";
+  private boolean warm;
+
   public ZooKeeperDeathReporter(CompanionSettings settings) {
     this.node = settings.node();
     Duration asked = settings.options().sessionTimeout();
@@ -79,33 +101,60 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     this.paths = options.paths();
     this.access = new AccessTracker(options);
     this.errors = new ZooKeeperErrors(options, access);
-    this.session = new DedicatedSession(options);
     this.plan = new PlanFollower(node, paths, access);
+    this.session =
+        new DedicatedSession(
+            options,
+            () -> {
+              reconnected.set(true);
+              plan.wake();
+            });
     this.encoder = steps -> new MultiRequest(paths, lastReadings, access.get(), steps).operations();
   }
 
   @Override
   public void open(Log log) {
-    Thread warming =
-        new Thread(
-            () -> {
-              warm(log);
-              followPlan();
-            },
-            "companion-connect");
-    warming.setDaemon(true);
-    warming.start();
+    log.obstacle(obstacle);
+    Thread thread = new Thread(() -> stayReady(log), "companion-connect");
+    thread.setDaemon(true);
+    thread.start();
   }
 
-  private void followPlan() {
+  /** Keeps a session that may write, follows the plan, and says when there is no such session. */
+  private void stayReady(Log log) {
+    long begun = System.nanoTime();
+    Backoff delays = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30));
+    boolean expected = true;
     while (!closed) {
       try {
-        ZooKeeper zooKeeper = session.connected();
+        session.repair();
+        ZooKeeper zooKeeper =
+            expected
+                ? session.await(System.nanoTime() + CONNECT_TIMEOUT.toNanos())
+                : session.connected();
+        expected = zooKeeper != null;
         if (zooKeeper == null) {
-          session.repair();
-          LockSupport.parkNanos(WARM_AGAIN_NANOS);
-        } else {
-          plan.follow(zooKeeper);
+          tell(log, NO_SESSION, begun);
+          LockSupport.parkNanos(LOOK_EVERY_NANOS);
+          continue;
+        }
+        requireRightToWrite(zooKeeper);
+        tell(log, "", begun);
+        if (!warm) {
+          warmUp(zooKeeper);
+          warm = true;
+          log.say("ready to write to " + options.connectString() + after(begun));
+        }
+        delays.reset();
+        session.resetDelay();
+        plan.follow(zooKeeper);
+      } catch (IOException | KeeperException | RuntimeException e) {
+        provedWith = null;
+        tell(log, obstacle(e), begun);
+        long delay = delays.next().toNanos();
+        LockSupport.parkNanos(delay);
+        if (delay > LOOK_EVERY_NANOS && !closed) {
+          replaceSession(); // Another login or another server may do better.
         }
       } catch (InterruptedException e) {
         return;
@@ -113,49 +162,78 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     }
   }
 
-  private void warm(Log log) {
-    long begun = System.nanoTime();
-    boolean warned = false;
-    while (!closed) {
-      inUse.lock();
-      try {
-        if (closed || warmUp()) {
-          log.say("ready to write to " + options.connectString() + after(begun));
-          return;
-        }
-        throw new IOException("it cannot be reached yet");
-      } catch (IOException | KeeperException e) {
-        if (!warned && !closed) {
-          warned = true;
-          log.warn("not ready to write to " + options.connectString() + ": " + sentence(e));
-        }
-      } finally {
-        inUse.unlock();
+  private void tell(Log log, String newest, long begun) {
+    if (closed) {
+      return;
+    }
+    if (!newest.equals(obstacle)) {
+      obstacle = newest;
+      log.obstacle(newest);
+    }
+    // At the start the node may still be creating the cluster.
+    if (!newest.equals(warnedOf) && System.nanoTime() - begun > MAX_SESSION.toNanos()) {
+      warnedOf = newest;
+      if (newest.isEmpty()) {
+        log.say("it can report a crash now");
+      } else {
+        log.warn("it cannot report a crash: " + newest);
       }
-      LockSupport.parkNanos(WARM_AGAIN_NANOS);
+    }
+  }
+
+  private String obstacle(Exception e) {
+    Code code = e instanceof KeeperException failure ? failure.code() : null;
+    if (code == Code.NONODE) {
+      return options.describe() + " does not exist";
+    }
+    boolean denied = code == Code.NOAUTH || code == Code.SESSIONCLOSEDREQUIRESASLAUTH;
+    if (denied && options.credentials() == null && !options.hasLogin()) {
+      return "it has no login: put that into the file that java.security.auth.login.config names";
+    }
+    return code == Code.NOAUTH && !access.lists().areForOthers()
+        ? "it needs the role node"
+        : sentence(e);
+  }
+
+  /**
+   * Tries a write that only nodes may make, and that cannot succeed: a server checks the right
+   * before the version. That costs a transaction, so it is repeated only if the answer may have
+   * changed.
+   */
+  private void requireRightToWrite(ZooKeeper zooKeeper) throws IOException, KeeperException {
+    if (reconnected.getAndSet(false)) {
+      provedWith = null;
+    }
+    if (provedWith != null && System.nanoTime() - checkedNanos < CHECK_EVERY_NANOS) {
+      return;
+    }
+    checkedNanos = System.nanoTime();
+    read(zooKeeper, List.of());
+    List<ACL> root = access.get().root();
+    if (root == null || !root.equals(provedWith)) {
+      try {
+        multi(zooKeeper, List.of(Op.setData(paths.root(), new byte[0], NO_VERSION)));
+      } catch (KeeperException.BadVersionException permitted) {
+        provedWith = root;
+      }
     }
   }
 
   /** Runs the code that reports a death, without writing anything. */
-  private boolean warmUp() throws IOException, KeeperException {
-    ZooKeeper zooKeeper = session.await(System.nanoTime() + CONNECT_TIMEOUT.toNanos());
-    if (zooKeeper == null) {
-      return false;
-    }
-    DeathCertificate sample = new DeathCertificate(node, "nobody");
-    for (int pass = 0; pass < WARM_UPS && !closed; pass++) {
-      sample.keys().forEach(lastReadings::forget); // So that the parser is warmed up, too.
-      DeathReport<Op> report = new DeathReport<>(sample, encoder, 0, 0);
-      report.begin(plan.prepared(), Instant.now());
-      decide(report, read(zooKeeper, sample.keys()));
-    }
+  private void warmUp(ZooKeeper zooKeeper) throws IOException, KeeperException {
+    inUse.lock();
     try {
+      DeathCertificate sample = new DeathCertificate(node, "nobody");
+      for (int pass = 0; pass < WARM_UPS && !closed; pass++) {
+        sample.keys().forEach(lastReadings::forget); // So that the parser is warmed up, too.
+        DeathReport<Op> report = new DeathReport<>(sample, encoder, 0, 0);
+        report.begin(plan.prepared(), Instant.now());
+        decide(report, read(zooKeeper, sample.keys()));
+      }
       multi(zooKeeper, List.of(Op.check(paths.root(), -1)));
-    } catch (KeeperException.NoNodeException e) {
-      // The first node of a cluster may be about to create it.
-      return true;
+    } finally {
+      inUse.unlock();
     }
-    return true;
   }
 
   private static DeathReport.Step<Op> decide(DeathReport<Op> report, Map<DocumentKey, Stored> read)

@@ -21,6 +21,7 @@ public final class DedicatedSession implements AutoCloseable {
   private static final long LOOK_EVERY_NANOS = Duration.ofMillis(2).toNanos();
 
   private final ZooKeeperOptions options;
+  private final Runnable onChange;
   private final Backoff delays = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10));
   private long nextClientNanos = System.nanoTime();
   private volatile @Nullable Handle handle;
@@ -64,10 +65,21 @@ public final class DedicatedSession implements AutoCloseable {
         }
         default -> connected = false;
       }
+      onChange.run();
     }
   }
 
   public DedicatedSession(ZooKeeperOptions options) {
+    this(options, () -> {});
+  }
+
+  /**
+   * Creates a session.
+   *
+   * @param onChange called when the connection comes or goes; must not block
+   */
+  public DedicatedSession(ZooKeeperOptions options, Runnable onChange) {
+    this.onChange = onChange;
     this.options = options;
   }
 

@@ -22,6 +22,7 @@ import io.pacekeeper.store.Credentials;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import io.pacekeeper.zookeeper.fixture.LayerUser;
+import io.pacekeeper.zookeeper.fixture.TcpProxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +34,9 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,8 +56,14 @@ class ZooKeeperDeathReporterTest {
   private static EmbeddedZooKeeper server;
 
   private final List<String> words = Collections.synchronizedList(new ArrayList<>());
+  private volatile String obstacle = "nothing was said";
   private final DeathReporter.Log log =
       new DeathReporter.Log() {
+        @Override
+        public void obstacle(String reason) {
+          obstacle = reason;
+        }
+
         @Override
         public void say(String sentence) {
           words.add(sentence);
@@ -209,6 +219,48 @@ class ZooKeeperDeathReporterTest {
         record.confirm("i1", soon());
       }
       assertConfirmed(user, State.DEAD, 1);
+    }
+  }
+
+  @Test
+  void itSaysWheneverItHasNoSession() {
+    try (LayerUser user = new LayerUser(options("cut")).connect();
+        TcpProxy network = new TcpProxy(server.connectString());
+        ZooKeeperDeathReporter record =
+            record(ZooKeeperOptions.of(network.connectString(), "cut"))) {
+      network.loseAnswers();
+      record.open(log);
+      assertThat(obstacle).contains("no session");
+      network.heal();
+      await().atMost(TIMEOUT).until(() -> obstacle.isEmpty());
+
+      network.refuse();
+      await().atMost(TIMEOUT).until(() -> obstacle.contains("no session"));
+
+      network.heal();
+      await().atMost(TIMEOUT).until(() -> obstacle.isEmpty());
+      assertThat(user.readAll()).isEmpty();
+    }
+  }
+
+  @Test
+  void theRightToReadIsNotEnough() throws Exception {
+    ZooKeeperOptions known =
+        options("reader").withCredentials(Credentials.of("ann", "secret".toCharArray()));
+    try (LayerUser user = new LayerUser(known).connect();
+        ZooKeeperDeathReporter record = record(known)) {
+      String root = known.paths().root();
+      List<ACL> list = user.handle().getACL(root, new Stat());
+      list.get(0).setPerms(Perms.READ | Perms.ADMIN);
+      user.handle().setACL(root, list, -1);
+
+      record.open(log);
+      await().atMost(TIMEOUT).until(() -> obstacle.equals("it needs the role node"));
+
+      list.get(0).setPerms(Perms.ALL);
+      user.handle().setACL(root, list, -1);
+      await().atMost(TIMEOUT).until(() -> obstacle.isEmpty());
+      assertThat(user.handle().exists(root, false).getVersion()).isZero();
     }
   }
 
