@@ -14,6 +14,7 @@ final class ClientThreads implements HostProvider {
   private final HostProvider servers;
   private volatile @Nullable Thread sender;
   private volatile @Nullable Thread events;
+  private volatile @Nullable InetSocketAddress server;
 
   ClientThreads(HostProvider servers) {
     this.servers = servers;
@@ -40,7 +41,14 @@ final class ClientThreads implements HostProvider {
   @Override
   public InetSocketAddress next(long spinDelay) {
     sender = Thread.currentThread();
-    return servers.next(spinDelay);
+    InetSocketAddress next = servers.next(spinDelay);
+    server = next;
+    return next;
+  }
+
+  /** Returns the server that the client has tried last, or null. */
+  @Nullable InetSocketAddress server() {
+    return server;
   }
 
   @Override

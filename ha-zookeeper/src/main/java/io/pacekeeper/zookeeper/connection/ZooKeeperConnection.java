@@ -59,6 +59,9 @@ public final class ZooKeeperConnection implements AutoCloseable {
     /** The servers refuse the credentials; another handle tries again. */
     void loginRefused();
 
+    /** The servers form no ensemble; another handle tries again. */
+    void noEnsemble(String reason);
+
     /** The handle was abandoned. Its pending requests may never be answered. */
     void abandoned();
 
@@ -340,11 +343,23 @@ public final class ZooKeeperConnection implements AutoCloseable {
         // The first event may come before the constructor of the handle has returned.
         ZooKeeper mine = zooKeeper.join();
         if (event.getType() == EventType.None) {
+          if (event.getState() == Event.KeeperState.SyncConnected && !wasConnected && !refused) {
+            checkEnsemble();
+          }
           changed(mine, event.getState());
         }
       } catch (RuntimeException | Error e) {
         failed = true;
         throw e;
+      }
+    }
+
+    /** May hold up the event thread, because nobody has this handle yet. */
+    private void checkEnsemble() {
+      String reason = SeparateServers.find(options, threads.server());
+      if (reason != null) {
+        refused = true;
+        listener.noEnsemble(reason);
       }
     }
 

@@ -390,7 +390,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
       }
       if (code == Code.SESSIONCLOSEDREQUIRESASLAUTH) {
         connection.refused();
-        notAdmitted(started, errors.describe(code));
+        notAdmitted(errors.describe(code));
         return;
       }
       if (code != Code.OK) {
@@ -414,15 +414,20 @@ public final class ZooKeeperLayer implements ClusterLayer {
 
     @Override
     public void loginRefused() {
-      Started started = sinceStart;
-      if (started != null && !closed.get()) {
-        notAdmitted(started, errors.loginRefused());
-      }
+      notAdmitted(errors.loginRefused());
     }
 
-    private void notAdmitted(Started started, String reason) {
-      refusal = reason;
-      started.mailbox().accept(new Input.NotAdmitted(reason));
+    @Override
+    public void noEnsemble(String reason) {
+      notAdmitted(reason);
+    }
+
+    private void notAdmitted(String reason) {
+      Started started = sinceStart;
+      if (started != null && !closed.get()) {
+        refusal = reason;
+        started.mailbox().accept(new Input.NotAdmitted(reason));
+      }
     }
 
     @Override

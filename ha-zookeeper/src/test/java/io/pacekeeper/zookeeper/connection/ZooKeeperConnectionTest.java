@@ -188,6 +188,9 @@ class ZooKeeperConnectionTest {
     public void loginRefused() {}
 
     @Override
+    public void noEnsemble(String reason) {}
+
+    @Override
     public void abandoned() {
       told.add("abandoned");
     }
