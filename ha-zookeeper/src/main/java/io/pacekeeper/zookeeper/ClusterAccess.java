@@ -10,9 +10,11 @@ import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.store.Credentials;
 import io.pacekeeper.zookeeper.access.AccessLists;
 import io.pacekeeper.zookeeper.access.OperatorDocuments;
+import io.pacekeeper.zookeeper.connection.AnonymousRead;
 import io.pacekeeper.zookeeper.connection.Identity;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.store.BlockingLayer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -67,6 +69,11 @@ public final class ClusterAccess {
       names.put(role.getKey(), of);
     }
     return names;
+  }
+
+  /** Reads the cluster without credentials at each server, and returns the results by address. */
+  public Map<String, AnonymousRead> readAnonymously(Duration timeout) {
+    return AnonymousRead.tryEach(options, timeout);
   }
 
   /** Returns the paths of the znodes whose access lists do not match the roles. */

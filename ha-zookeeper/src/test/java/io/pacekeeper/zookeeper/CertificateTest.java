@@ -15,6 +15,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.store.Credentials;
+import io.pacekeeper.zookeeper.connection.AnonymousRead;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.fixture.LayerUser;
 import io.pacekeeper.zookeeper.fixture.TlsServer;
@@ -126,6 +127,8 @@ class CertificateTest {
         assertThat(ann.access().grant(Role.OBSERVER, "x509:CN=olga", null, NOTE).lists())
             .isPositive();
         List<HostProofs.Result> results = new ArrayList<>();
+        assertThat(ann.access().readAnonymously(TIMEOUT))
+            .containsValue(AnonymousRead.ALLOWED_WITH_CERTIFICATE);
         ann.hostProofs().ask(List.of("node1", "node2"), "ann", TIMEOUT, results::add);
         assertThat(results)
             .hasSize(2)

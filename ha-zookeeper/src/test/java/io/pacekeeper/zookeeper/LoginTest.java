@@ -11,6 +11,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.document.AccessDocument.Role;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.zookeeper.connection.AnonymousRead;
 import io.pacekeeper.zookeeper.connection.DedicatedSession;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.fixture.ServerProcess;
@@ -122,6 +123,7 @@ class LoginTest {
         assertThatThrownBy(ann::status).hasMessageContaining("has no role in it");
         try (ZooKeeperClusterClient nodes = client("Shop").connect()) {
           nodes.access().grant(Role.OPERATOR, "sasl:ann", null, NOTE);
+          assertThat(nodes.access().readAnonymously(TIMEOUT)).containsValue(AnonymousRead.REFUSED);
         }
         assertThat(ann.setStandby("node1", true, NOTE)).isTrue();
       }

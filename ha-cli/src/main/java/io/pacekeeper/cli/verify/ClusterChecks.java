@@ -82,11 +82,10 @@ final class ClusterChecks {
   /**
    * Runs all checks.
    *
-   * @param open whether everybody who can reach the store may change the cluster
+   * @param credentials the findings about who may use the cluster
    */
-  List<Finding> findings(boolean open) {
-    List<Finding> findings = new ArrayList<>();
-    findings.add(credentials(open));
+  List<Finding> findings(List<Finding> credentials) {
+    List<Finding> findings = new ArrayList<>(credentials);
     findings.addAll(absentNodes());
     members.forEach(member -> findings.add(companion(member).about(member.name())));
     if (fencing == null) {
@@ -113,7 +112,8 @@ final class ClusterChecks {
     return findings;
   }
 
-  private static Finding credentials(boolean open) {
+  /** Returns the finding for a cluster that everybody may change, or not. */
+  static Finding credentials(boolean open) {
     return open
         ? problem(
             "credentials",

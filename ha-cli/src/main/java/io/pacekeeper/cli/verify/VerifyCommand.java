@@ -40,7 +40,7 @@ public final class VerifyCommand implements Callable<Integer> {
     try (ClusterClient client = CommandInput.checked(settings::connect)) {
       cluster = client.cluster();
       checks = new ClusterChecks(client.view());
-      findings.addAll(checks.findings(client.isOpen()));
+      findings.addAll(checks.findings(ZooKeeperChecks.credentials(client, settings)));
       findings.addAll(ZooKeeperChecks.accessLists(client));
     }
     findings.addAll(0, ZooKeeperChecks.ask(settings, checks.members(), checks.hasDevices()));

@@ -12,6 +12,7 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.StoreSettings;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.zookeeper.connection.AnonymousRead;
 import io.pacekeeper.zookeeper.connection.EnsembleAnswers;
 import io.pacekeeper.zookeeper.connection.EnsembleAnswers.Answer;
 import io.pacekeeper.zookeeper.connection.EnsembleAnswers.Server;
@@ -112,12 +113,52 @@ final class ZooKeeperChecks {
     if (!settings.provider().scheme().equals("zookeeper")) {
       return List.of();
     }
-    Duration timeout =
-        Objects.requireNonNullElse(
-            settings.timeout(), ZooKeeperClusterClient.Builder.DEFAULT_TIMEOUT);
     List<String> words = hasDevices ? List.of("srvr", "conf", "cons") : List.of("srvr", "conf");
-    return new ZooKeeperChecks(EnsembleAnswers.ask(settings, words, timeout), members)
+    return new ZooKeeperChecks(EnsembleAnswers.ask(settings, words, timeout(settings)), members)
         .findings(hasDevices);
+  }
+
+  private static Duration timeout(StoreSettings settings) {
+    return Objects.requireNonNullElse(
+        settings.timeout(), ZooKeeperClusterClient.Builder.DEFAULT_TIMEOUT);
+  }
+
+  /** Checks that each server refuses a client without credentials. Takes another store's word. */
+  static List<Finding> credentials(ClusterClient client, StoreSettings settings) {
+    boolean open = client.isOpen();
+    return client instanceof ZooKeeperClusterClient zooKeeper && !open
+        ? credentials(zooKeeper.access().readAnonymously(timeout(settings)))
+        : List.of(ClusterChecks.credentials(open));
+  }
+
+  static List<Finding> credentials(Map<String, AnonymousRead> reads) {
+    List<Finding> doubts =
+        reads.entrySet().stream()
+            .filter(read -> read.getValue() != AnonymousRead.REFUSED)
+            .map(read -> credentials(read.getValue()).about(read.getKey()))
+            .toList();
+    return doubts.isEmpty() ? List.of(credentials(AnonymousRead.REFUSED)) : doubts;
+  }
+
+  private static Finding credentials(AnonymousRead read) {
+    return switch (read) {
+      case REFUSED -> ClusterChecks.credentials(false);
+      case ALLOWED ->
+          problem(
+              "credentials",
+              "the server lets a client without credentials read the cluster",
+              "remove skipACL from its settings and restart it; if it has none, run pk access protect");
+      case ALLOWED_WITH_CERTIFICATE ->
+          manual(
+              "credentials",
+              "certificates have roles, so pk cannot try a client without one",
+              "make sure that the server does not have skipACL");
+      case UNANSWERED ->
+          unchecked(
+              "credentials",
+              "the server has not answered a client without credentials",
+              "repair the server or the connection to it");
+    };
   }
 
   /** Checks that no znode of a protected cluster is open, as after an interrupted protection. */

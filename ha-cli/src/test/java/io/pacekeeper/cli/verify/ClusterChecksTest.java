@@ -264,7 +264,9 @@ class ClusterChecksTest {
                         ? new Stored(key, 1, 1, 0, 1, null, "not JSON")
                         : new Stored(key, 1, 1, 0, 1, document, null)));
     return new ClusterChecks(ClusterView.of(stored, Instant.EPOCH))
-        .findings(open).stream().filter(finding -> finding.check().equals(check)).toList();
+        .findings(List.of(ClusterChecks.credentials(open))).stream()
+            .filter(finding -> finding.check().equals(check))
+            .toList();
   }
 
   private Map<DocumentKey, Document> documents() {

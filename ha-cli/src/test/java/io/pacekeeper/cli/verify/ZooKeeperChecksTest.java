@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.cli.verify.Finding.Result;
 import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.zookeeper.connection.AnonymousRead;
 import io.pacekeeper.zookeeper.connection.EnsembleAnswers;
 import io.pacekeeper.zookeeper.connection.EnsembleAnswers.Answer;
 import io.pacekeeper.zookeeper.connection.EnsembleAnswers.Server;
@@ -227,5 +228,19 @@ class ZooKeeperChecksTest {
   private List<Finding> findings(String check) {
     return new ZooKeeperChecks(new EnsembleAnswers(tls, membership, servers), members)
         .findings(true).stream().filter(finding -> finding.check().equals(check)).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "REFUSED, OK",
+    "ALLOWED, PROBLEM",
+    "ALLOWED_WITH_CERTIFICATE, MANUAL",
+    "UNANSWERED, UNCHECKED"
+  })
+  void aClusterIsProtectedOnlyIfEveryServerRefusesAStranger(
+      AnonymousRead second, Finding.Result result) {
+    assertThat(ZooKeeperChecks.credentials(Map.of("a:1", AnonymousRead.REFUSED, "b:1", second)))
+        .extracting(Finding::result)
+        .containsExactly(result);
   }
 }
