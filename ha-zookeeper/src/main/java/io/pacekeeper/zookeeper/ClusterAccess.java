@@ -71,6 +71,12 @@ public final class ClusterAccess {
     return names;
   }
 
+  /** Returns whether this user of a password has the role node. */
+  boolean isNode(String user) {
+    return layer.readAccess().lists().document().of(Role.NODE).stream()
+        .anyMatch(text -> names(text, Identity.DIGEST + ":" + user));
+  }
+
   /** Reads the cluster without credentials at each server, and returns the results by address. */
   public Map<String, AnonymousRead> readAnonymously(Duration timeout) {
     return AnonymousRead.tryEach(options, timeout);

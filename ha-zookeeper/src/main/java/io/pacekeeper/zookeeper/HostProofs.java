@@ -13,6 +13,7 @@ import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeRequest;
 import io.pacekeeper.core.document.RequestsDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.store.Credentials;
 import io.pacekeeper.zookeeper.access.CredentialsProof;
 import io.pacekeeper.zookeeper.connection.Identity;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
@@ -41,7 +42,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks the JVMs of nodes to prove that they hold the cluster's credentials. Each JVM answers a
  * fresh random challenge. If the node and the caller are one user, the answer must be computed from
- * the caller's password. Otherwise it must be in a znode that only the cluster's nodes may write.
+ * the caller's password. A caller with the role node accepts no other user. Otherwise it must be in
+ * a znode that only the cluster's nodes may write.
  */
 @ToolApi
 public final class HostProofs {
@@ -66,8 +68,12 @@ public final class HostProofs {
    */
   public record Result(String node, boolean authorized, String text) {}
 
-  /** A challenge that awaits its answer. */
-  private record Open(String request, String challenge, String process) {}
+  /**
+   * A challenge that awaits its answer.
+   *
+   * @param without the user that the node must not be, or null
+   */
+  private record Open(String request, String challenge, String process, @Nullable String without) {}
 
   /**
    * Challenges nodes in parallel.
@@ -79,6 +85,27 @@ public final class HostProofs {
    * @throws HaException if the challenges cannot be sent
    */
   public void ask(List<String> nodes, String by, Duration timeout, Consumer<? super Result> results)
+      throws InterruptedException {
+    ask(nodes, by, timeout, null, results);
+  }
+
+  /** Like {@link #ask}, but a node passes if it does not depend on the password of this user. */
+  public void askWithout(
+      String user,
+      List<String> nodes,
+      String by,
+      Duration timeout,
+      Consumer<? super Result> results)
+      throws InterruptedException {
+    ask(nodes, by, timeout, user, results);
+  }
+
+  private void ask(
+      List<String> nodes,
+      String by,
+      Duration timeout,
+      @Nullable String without,
+      Consumer<? super Result> results)
       throws InterruptedException {
     boolean open = client.access().isOpen();
     if (open && options.credentials() == null) {
@@ -103,7 +130,7 @@ public final class HostProofs {
             new Result(
                 node, false, "runs a version that cannot prove its credentials: upgrade it"));
       } else {
-        waiting.put(node, put(node, process, by));
+        waiting.put(node, put(node, process, by, without));
       }
     }
     long until = System.nanoTime() + timeout.toNanos();
@@ -151,7 +178,7 @@ public final class HostProofs {
     return process;
   }
 
-  private Open put(String node, String process, String by) {
+  private Open put(String node, String process, String by, @Nullable String without) {
     byte[] bytes = new byte[CHALLENGE_BYTES];
     new SecureRandom().nextBytes(bytes);
     String challenge = HexFormat.of().formatHex(bytes);
@@ -173,7 +200,7 @@ public final class HostProofs {
           }
           return new RequestsDocument(all);
         });
-    return new Open(request.id(), challenge, process);
+    return new Open(request.id(), challenge, process, without);
   }
 
   private void withdraw(String node, String request) {
@@ -211,6 +238,11 @@ public final class HostProofs {
       return new Result(node, false, answer.text());
     }
     CredentialsProof proof = CredentialsProof.parse(answer.text());
+    String holds =
+        proof.user().isEmpty() ? "it has no password" : "it has the credentials of " + proof.user();
+    if (asked.without() != null) {
+      return new Result(node, !proof.user().equals(asked.without()), holds);
+    }
     if (options.credentials() != null && proof.user().equals(options.credentials().user())) {
       boolean same =
           proof.isSame(CredentialsProof.of(options, node, asked.process(), asked.challenge()));
@@ -220,6 +252,10 @@ public final class HostProofs {
           same
               ? "by the password of " + proof.user()
               : "it has a different password for " + proof.user());
+    }
+    Credentials own = options.credentials();
+    if (own != null && client.access().isNode(own.user())) {
+      return new Result(node, false, holds + ": restart it with the credentials of " + own.user());
     }
     String writer =
         open ? "the cluster is open, and its credentials differ from yours" : whyUntrusted(node);

@@ -13,11 +13,13 @@ import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.zookeeper.ClusterAccess;
+import io.pacekeeper.zookeeper.HostProofs;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,9 @@ import picocli.CommandLine.Spec;
       AccessCommand.Protect.class
     })
 public final class AccessCommand extends CommandGroup {
+  /** How long a JVM may take to prove its credentials. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
   @ParentCommand private RootCommand pk;
 
   private static String rewritten(int lists) {
@@ -59,6 +64,42 @@ public final class AccessCommand extends CommandGroup {
     }
     client.close();
     throw new HaException("this command works only with ZooKeeper: use the tools of your store");
+  }
+
+  /** Throws if a running JVM may depend on the password of this user. */
+  private static void requireUnused(ZooKeeperClusterClient client, String user)
+      throws InterruptedException {
+    String name = user.replaceFirst("^digest:([^:]+).*", "$1");
+    Set<String> ofNodes = client.access().roles().getOrDefault(Role.NODE, new TreeSet<>());
+    // The last identity of the nodes cannot be revoked anyway.
+    if (ofNodes.size() > 1 && ofNodes.contains("digest:" + name)) {
+      List<HostProofs.Result> results = new ArrayList<>();
+      client
+          .hostProofs()
+          .askWithout(name, running(client), CommandAuthor.name(), TIMEOUT, results::add);
+      requireNoneLockedOut(results, "restart them with other credentials, or use --force");
+    }
+  }
+
+  private static List<String> running(ZooKeeperClusterClient client) {
+    return client.documents().stream()
+        .map(Stored::key)
+        .filter(key -> key.kind() == Kind.MEMBER || key.kind() == Kind.HOST)
+        .map(key -> key.node())
+        .toList();
+  }
+
+  private static void requireNoneLockedOut(List<HostProofs.Result> results, String remedy) {
+    List<String> refusals =
+        results.stream()
+            .filter(result -> !result.authorized())
+            .map(result -> result.node() + " (" + result.text() + ")")
+            .toList();
+    if (!refusals.isEmpty()) {
+      throw new HaException(
+          "nothing changed, because these nodes would be locked out: %s; %s"
+              .formatted(String.join(", ", refusals), remedy));
+    }
   }
 
   /** {@code pk access list}. */
@@ -183,9 +224,19 @@ public final class AccessCommand extends CommandGroup {
     @Parameters(paramLabel = "USER", description = "The user, as pk access list shows it.")
     private String user;
 
+    @Option(
+        names = "--force",
+        description =
+            "Revokes the role even if a JVM may still use it. The JVM is locked out, and its"
+                + " resources stop.")
+    private boolean force;
+
     @Override
     public Integer call() throws Exception {
       try (ZooKeeperClusterClient client = connect(parent.pk)) {
+        if (!force) {
+          requireUnused(client, user);
+        }
         ChangeNote note = CommandAuthor.note(spec, user);
         ClusterAccess.Change change =
             CommandInput.checked(() -> client.access().revoke(user, note));
@@ -210,8 +261,6 @@ public final class AccessCommand extends CommandGroup {
             + " that they have them."
       })
   static final class Protect implements Callable<Integer> {
-    /** How long a JVM may take to prove its credentials. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     @Spec private CommandSpec spec;
     @ParentCommand private AccessCommand parent;
@@ -243,30 +292,9 @@ public final class AccessCommand extends CommandGroup {
     }
 
     private static void requireProofs(ZooKeeperClusterClient client) throws InterruptedException {
-      TreeSet<String> nodes = new TreeSet<>();
-      for (Stored stored : client.documents()) {
-        if (stored.key().kind() == Kind.MEMBER || stored.key().kind() == Kind.HOST) {
-          nodes.add(stored.key().node());
-        }
-      }
-      List<String> refusals = new ArrayList<>();
-      client
-          .hostProofs()
-          .ask(
-              List.copyOf(nodes),
-              CommandAuthor.name(),
-              TIMEOUT,
-              result -> {
-                if (!result.authorized()) {
-                  refusals.add(result.node() + " (" + result.text() + ")");
-                }
-              });
-      if (!refusals.isEmpty()) {
-        throw new HaException(
-            "nothing changed, because these nodes would be locked out: "
-                + String.join(", ", refusals)
-                + "; restart them with the credentials given here");
-      }
+      List<HostProofs.Result> results = new ArrayList<>();
+      client.hostProofs().ask(running(client), CommandAuthor.name(), TIMEOUT, results::add);
+      requireNoneLockedOut(results, "restart them with the credentials given here");
     }
   }
 }

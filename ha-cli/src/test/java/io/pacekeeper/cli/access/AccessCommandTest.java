@@ -326,6 +326,34 @@ class AccessCommandTest {
     }
   }
 
+  @Test
+  void aJvmThatStillHasTheOldPasswordIsNamedAndNotLockedOut() throws Exception {
+    String next = file("shop2", "shop2:tulip");
+    Map<String, String> old =
+        Map.of("PACEKEEPER_CLUSTER", "change", "PACEKEEPER_CREDENTIALS_FILE", shop);
+    Map<String, String> fresh =
+        Map.of("PACEKEEPER_CLUSTER", "change", "PACEKEEPER_CREDENTIALS_FILE", next);
+    try (HaNode node = builder("change", "node1").credentialsFile(Path.of(shop)).join()) {
+      assertThat(pk(old, "access", "grant", "node", "shop2", "--password-file", next).err())
+          .isEmpty();
+
+      assertRefused(
+          pk(fresh, "host", "auth", node.name()),
+          "node1: it has the credentials of shop: restart it with the credentials of shop2");
+      assertRefused(pk(fresh, "access", "revoke", "shop"), "would be locked out: node1 (");
+    }
+    try (HaNode node = builder("change", "node1").credentialsFile(Path.of(next)).join()) {
+      assertThat(pk(fresh, "host", "auth", node.name()).out()).isEqualTo("node1: Authorized\n");
+      assertThat(pk(fresh, "access", "revoke", "shop").out()).contains("no longer has a role");
+
+      pk(fresh, "access", "grant", "node", "shop", "--password-file", shop);
+      assertThat(pk(old, "access", "revoke", "shop2", "--force").out())
+          .contains("no longer has a role");
+      // So that the node can leave.
+      pk(old, "access", "grant", "node", "shop2", "--password-file", next);
+    }
+  }
+
   private static final class Idle implements ResourceAgent {
     @Override
     public void start(Activation activation) {}

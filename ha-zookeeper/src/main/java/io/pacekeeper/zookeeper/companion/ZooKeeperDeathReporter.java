@@ -100,7 +100,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
             .withSessionTimeout(asked.compareTo(MAX_SESSION) < 0 ? asked : MAX_SESSION);
     this.paths = options.paths();
     this.access = new AccessTracker(options);
-    this.errors = new ZooKeeperErrors(options, access);
+    this.errors = new ZooKeeperErrors(options, access, true);
     this.plan = new PlanFollower(node, paths, access);
     this.session =
         new DedicatedSession(

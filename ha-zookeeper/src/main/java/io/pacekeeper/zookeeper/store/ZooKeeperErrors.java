@@ -15,8 +15,10 @@ import org.jspecify.annotations.Nullable;
 public final class ZooKeeperErrors {
   private final ZooKeeperOptions options;
   private final AccessTracker access;
+  private final boolean ofNode;
 
-  public ZooKeeperErrors(ZooKeeperOptions options, AccessTracker access) {
+  public ZooKeeperErrors(ZooKeeperOptions options, AccessTracker access, boolean ofNode) {
+    this.ofNode = ofNode;
     this.options = options;
     this.access = access;
   }
@@ -100,7 +102,7 @@ public final class ZooKeeperErrors {
         + " of "
         + options.describe()
         + ": this needs the role "
-        + AccessLists.word(role);
+        + AccessLists.word(ofNode ? Role.NODE : role);
   }
 
   private static int failedOperation(List<OpResult> results) {

@@ -95,7 +95,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
     this.node = node;
     this.paths = options.paths();
     this.access = new AccessTracker(options);
-    this.errors = new ZooKeeperErrors(options, access);
+    this.errors = new ZooKeeperErrors(options, access, !node.isEmpty());
     this.containers = new ContainerZnodes(options, access);
     this.reader = new DocumentReader(paths, lastReadings, new CodeLists(paths, node));
     this.largestRequest = options.largestRequest();
