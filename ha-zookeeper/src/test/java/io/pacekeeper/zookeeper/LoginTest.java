@@ -171,6 +171,7 @@ class LoginTest {
   }
 
   @Test
+  @Tag("slow")
   void aLoginFileForSomethingElseDisturbsNobody(@TempDir Path data) throws Exception {
     // The file has no section Client.
     try (ServerProcess plain = ServerProcess.start(data, List.of());

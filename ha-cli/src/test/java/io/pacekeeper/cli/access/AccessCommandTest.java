@@ -327,6 +327,7 @@ class AccessCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void aJvmThatStillHasTheOldPasswordIsNamedAndNotLockedOut() throws Exception {
     String next = file("shop2", "shop2:tulip");
     Map<String, String> old =

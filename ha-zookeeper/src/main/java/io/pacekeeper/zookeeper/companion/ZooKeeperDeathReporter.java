@@ -134,7 +134,8 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
                 : session.connected();
         expected = zooKeeper != null;
         if (zooKeeper == null) {
-          tell(log, NO_SESSION, begun);
+          // A refusal ends sessions, and is the better reason.
+          tell(log, obstacle.isEmpty() ? NO_SESSION : obstacle, begun);
           LockSupport.parkNanos(LOOK_EVERY_NANOS);
           continue;
         }

@@ -25,7 +25,8 @@ public final class PendingReplies {
 
   /** Counts a reply. */
   public void arrived(Code code) {
-    if (code != Code.OK && code != Code.NONODE) {
+    // A server that requires a login says so once, and the other requests lose their connection.
+    if (code != Code.OK && code != Code.NONODE && errors != Code.SESSIONCLOSEDREQUIRESASLAUTH) {
       errors = code;
     }
     if (outstanding.decrementAndGet() == 0) {

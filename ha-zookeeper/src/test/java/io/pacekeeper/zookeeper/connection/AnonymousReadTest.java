@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AnonymousReadTest {
   @ParameterizedTest
   @CsvSource({"yes, ALLOWED", "no, REFUSED"})
+  @Tag("slow")
   void itShowsWhetherAServerEnforcesAccessLists(
       String skips, AnonymousRead result, @TempDir Path folder) throws Exception {
     try (ServerProcess server = ServerProcess.start(folder, List.of("skipACL=" + skips))) {
