@@ -198,7 +198,7 @@ class ArchitectureTest {
         .and()
         .resideOutsideOfPackages("..cli.demo", "..cli.access")
         .and()
-        .haveSimpleNameNotStartingWith("ZooKeeper")
+        .haveNameNotMatching(".*[.$]ZooKeeper[^.]*")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(ZOOKEEPER, "org.apache.zookeeper..")

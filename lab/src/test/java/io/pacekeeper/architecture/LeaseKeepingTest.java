@@ -28,7 +28,7 @@ class LeaseKeepingTest {
           "runtime.lease.",
           "runtime.operation.Observers",
           "runtime.operation.OperationThreads",
-          "runtime.thread.",
+          "runtime.thread.Persistent",
           "store.json.",
           "zookeeper.access.",
           "zookeeper.connection.",
@@ -74,7 +74,8 @@ class LeaseKeepingTest {
       case "CompletableFuture", "CompletionStage" ->
           name.matches("delayedExecutor|defaultExecutor|.*Timeout")
               || (name.endsWith("Async") && !ownThread);
-      default -> name.matches("parallel|parallelStream|onExit|printStackTrace");
+      case "Stream", "IntStream", "LongStream" -> name.equals("parallel");
+      default -> name.matches("parallelStream|onExit|printStackTrace");
     };
   }
 }
