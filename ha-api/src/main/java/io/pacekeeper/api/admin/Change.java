@@ -58,7 +58,9 @@ public interface Change {
 
   /** A ban of a resource from a node. */
   interface Ban extends Change {
-    /** Returns a ban that ends by itself after this time. */
+    /**
+     * Returns a ban that ends by itself after this time. An earlier ban that lasts longer stays.
+     */
     Change lasting(Duration length);
   }
 

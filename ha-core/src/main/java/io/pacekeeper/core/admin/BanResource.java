@@ -31,7 +31,16 @@ public record BanResource(String resource, @Nullable String node, @Nullable Dura
     ResourceTarget target = ResourceTarget.of(view, resource);
     String from = node == null ? MoveConstraints.home(view, target) : node;
     ClusterLookup.requireNode(view, from);
-    Instant until = length == null ? null : view.now().plus(length);
+    ResourceLocation asked =
+        MoveConstraints.ban(view, target, from, length == null ? null : view.now().plus(length));
+    ResourceLocation longest =
+        MoveConstraints.directives(view).locations().stream()
+            .filter(
+                other -> other.id().equals(asked.id()) && other.location().equals(asked.location()))
+            .filter(other -> MoveConstraints.outlasts(other, asked))
+            .findFirst()
+            .orElse(asked);
+    Instant until = longest.until();
     ResourceLocation location = MoveConstraints.ban(view, target, from, until);
     ChangeNote note = caller.note(view, "ban of " + resource + " from " + from);
     Edits edits = new Edits(view);
@@ -45,6 +54,11 @@ public record BanResource(String resource, @Nullable String node, @Nullable Dura
                 from,
                 until == null ? "pk resource clear" : caller.time(until),
                 location.id()));
+    if (!location.equals(asked)) {
+      messages.add(
+          "an earlier ban lasts longer, and stays; to end it, run pk resource clear %s %s"
+              .formatted(resource, from));
+    }
     String first = target.first().id();
     if (view.forecast().nodeOf(first) != null && edits.view().forecast().nodeOf(first) == null) {
       messages.add(resource + " cannot run on any other node, and stops");

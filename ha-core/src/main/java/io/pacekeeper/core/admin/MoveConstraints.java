@@ -60,6 +60,11 @@ public final class MoveConstraints {
         until);
   }
 
+  static boolean outlasts(ResourceLocation one, ResourceLocation other) {
+    Instant end = other.until();
+    return end != null && one.holds(end);
+  }
+
   /** Returns whether a constraint was made for a group, even if it is stored with a member. */
   static boolean isOfGroup(ResourceLocation location, String group) {
     return location.id().equals(Moves.moveId(group))

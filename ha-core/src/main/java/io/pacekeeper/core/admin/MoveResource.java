@@ -59,7 +59,11 @@ public record MoveResource(
         .forEach(id -> messages.add(id + " cannot run on " + to + ", and stops"));
     MoveConstraints.directives(view).locations().stream()
         .filter(other -> other.id().equals(location.id()) && other.holds(view.now()))
-        .filter(other -> !sticky || !other.location().equals(location.location()))
+        .filter(
+            other ->
+                !sticky
+                    || !other.location().equals(location.location())
+                    || MoveConstraints.outlasts(other, location))
         .forEach(
             other ->
                 messages.add(

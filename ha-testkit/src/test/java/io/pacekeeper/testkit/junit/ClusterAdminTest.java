@@ -433,4 +433,25 @@ class ClusterAdminTest {
     cluster.reconnect("node2");
     assertThat(disable.apply().changed()).isTrue();
   }
+
+  @Test
+  void aShortBanDoesNotEndALongerOne() {
+    admin.as("ann").ban("mailer", "node3").lasting(MINUTE).applyAndWait(MINUTE);
+    admin.as("ann").ban("mailer", "node3").apply();
+
+    Change.Outcome second = admin.ban("mailer", "node3").lasting(Duration.ofSeconds(5)).apply();
+    cluster.advance(MINUTE.multipliedBy(2));
+
+    assertThat(cluster.activeOn("mailer")).hasSize(1).doesNotContain("node3");
+    assertThat(second.changed()).isFalse();
+    assertThat(second.messages()).anyMatch(line -> line.contains("earlier ban lasts longer"));
+  }
+
+  @Test
+  void aShortStickyMoveSaysThatItEndsALongerOne() {
+    admin.move("ledger", "node2").sticky().applyAndWait(MINUTE);
+
+    assertThat(admin.move("ledger", "node2").sticky(MINUTE).apply().messages())
+        .anyMatch(line -> line.startsWith("this ends the earlier move"));
+  }
 }
