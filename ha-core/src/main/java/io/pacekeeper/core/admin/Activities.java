@@ -6,7 +6,10 @@ import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.Phase;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.core.cib.FailedProbes;
+import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.PromotionState.Stage;
+import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import java.util.Collection;
@@ -73,6 +76,29 @@ public final class Activities {
         .map(resource -> of(view, resource))
         .allMatch(
             all -> all.size() == 1 && isStarted(all.get(0)) && all.get(0).node().equals(node));
+  }
+
+  /** Returns whether a living node has yet to say if it runs this resource or its group. */
+  static boolean isUnreported(ClusterView view, String name) {
+    ResourceTarget target = ResourceTarget.orNull(view, name);
+    return target != null
+        && (hasPendingNode(view)
+            || target.whole(view).members().stream()
+                .filter(view.cib()::manages)
+                .anyMatch(member -> isUnanswered(view, member.id())));
+  }
+
+  static boolean hasPendingNode(ClusterView view) {
+    return view.cib().nodes().values().stream()
+        .anyMatch(node -> node.membership() == NodeState.Membership.PENDING);
+  }
+
+  /** Returns whether the answer to an order or the result of a probe is about to come. */
+  private static boolean isUnanswered(ClusterView view, String id) {
+    return view.cib().nodes().values().stream()
+        .filter(node -> node.membership() == NodeState.Membership.ONLINE && !node.maintenance())
+        .filter(node -> FailedProbes.find(node.resources(), id) == null)
+        .anyMatch(node -> node.resource(id).phase() == ResourceState.Phase.UNKNOWN);
   }
 
   /** Returns whether nothing is under way, and the scheduler has nothing more to do. */

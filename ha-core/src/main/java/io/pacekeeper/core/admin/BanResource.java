@@ -26,6 +26,11 @@ public record BanResource(String resource, @Nullable String node, @Nullable Dura
   }
 
   @Override
+  public boolean isEarly(ClusterView view) {
+    return node == null && Activities.isUnreported(view, resource);
+  }
+
+  @Override
   public Plan plan(ClusterView view, Requester caller) {
     ConfigChecks.requireDirectives(view);
     ResourceTarget target = ResourceTarget.of(view, resource);

@@ -30,6 +30,11 @@ public record MoveResource(
   }
 
   @Override
+  public boolean isEarly(ClusterView view) {
+    return Activities.isUnreported(view, resource);
+  }
+
+  @Override
   public Plan plan(ClusterView view, Requester caller) {
     ConfigChecks.requireDirectives(view);
     ResourceTarget target = ResourceTarget.of(view, resource);

@@ -30,6 +30,11 @@ public record Rebalance(int maxMoves) implements Verb {
   }
 
   @Override
+  public boolean isEarly(ClusterView view) {
+    return Activities.hasPendingNode(view);
+  }
+
+  @Override
   public Plan plan(ClusterView view, Requester caller) {
     List<Rebalancing.Move> moves = moves(view);
     return Plan.saying(describe(moves).toArray(String[]::new)).then(making(moves));

@@ -24,7 +24,7 @@ import java.util.Set;
 record Relocation(String name, ResourceLocation location, List<String> moving) {
   /** Returns when a temporary constraint ends if its caller dies and cannot remove it. */
   static Instant expiry(ClusterView view, Requester caller) {
-    return view.now().plus(caller.timeoutOr(Goal.DEFAULT_TIMEOUT)).plus(Goal.GRACE);
+    return view.now().plus(caller.stepTimeout()).plus(Goal.GRACE);
   }
 
   /** Adds the constraint for good. */
@@ -47,7 +47,7 @@ record Relocation(String name, ResourceLocation location, List<String> moving) {
             .toList();
     return put(view, caller, messages)
         .awaiting(
-            arrival(view, caller.timeoutOr(Goal.DEFAULT_TIMEOUT), ""),
+            arrival(view, caller.stepTimeout(), ""),
             (later, by) -> remove(later, by, "done", List.of()).then(afterwards))
         .undoneBy(
             (later, by) -> remove(later, by, "taken back", replaced),

@@ -47,6 +47,11 @@ public record Requester(
     return new ChangeNote(name, via, view.now(), host, what);
   }
 
+  /** Returns how long a step may take. */
+  public Duration stepTimeout() {
+    return timeoutOr(Goal.DEFAULT_TIMEOUT);
+  }
+
   Duration timeoutOr(Duration usual) {
     return timeout == null ? usual : timeout;
   }

@@ -24,6 +24,11 @@ public record RestartResource(String resource) implements Verb {
   }
 
   @Override
+  public boolean isEarly(ClusterView view) {
+    return Activities.isUnreported(view, resource);
+  }
+
+  @Override
   public Plan plan(ClusterView view, Requester caller) {
     ConfigChecks.requireDirectives(view);
     ResourceTarget target = ResourceTarget.of(view, resource);

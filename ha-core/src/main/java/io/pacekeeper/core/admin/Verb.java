@@ -20,6 +20,14 @@ public interface Verb {
    */
   Plan plan(ClusterView view, Requester caller);
 
+  /**
+   * Returns whether it is too early to plan, because a living node has yet to say what it runs. The
+   * driver then waits, and plans anyway when its time is up.
+   */
+  default boolean isEarly(ClusterView view) {
+    return false;
+  }
+
   /** Returns what the cluster would do, as {@code pk simulate} says it. */
   default List<String> preview(ClusterView view, Requester caller) {
     return transition(Edits.after(view, plan(view, caller).writes()).cib(), view.now());

@@ -11,6 +11,7 @@ import io.pacekeeper.core.admin.Claimable;
 import io.pacekeeper.core.admin.ClearMoves;
 import io.pacekeeper.core.admin.EndClaims;
 import io.pacekeeper.core.admin.MoveResource;
+import io.pacekeeper.core.admin.Plan;
 import io.pacekeeper.core.admin.Rebalance;
 import io.pacekeeper.core.admin.Refusals;
 import io.pacekeeper.core.admin.Requester;
@@ -58,7 +59,10 @@ public final class Administration implements ClusterAdmin {
 
   List<String> preview(Verb verb) {
     Requester caller = caller(null);
-    return List.copyOf(connections.use(store -> verb.preview(existing(store.view()), caller)));
+    return connections.use(
+        store ->
+            new ChangeRun(store, caller, null, message -> {})
+                .preview(new OnExisting(verb, cluster)));
   }
 
   Change.Outcome run(Verb verb, @Nullable Duration timeout) {
@@ -66,17 +70,34 @@ public final class Administration implements ClusterAdmin {
     return connections.use(
         store ->
             new ChangeRun(store, caller, timeout, message -> {})
-                .run((view, by) -> verb.plan(existing(view), by)));
+                .run(new OnExisting(verb, cluster)));
   }
 
   /** A change must not come before the first node or the setup, which write the configuration. */
-  private ClusterView existing(ClusterView view) {
-    if (view.stored().stream().noneMatch(one -> one.key().equals(DocumentKey.CONFIG))) {
-      throw new ChangeRefusedException(
-          Reason.NOT_POSSIBLE,
-          "there is no cluster " + cluster + " yet: check its name, or start a node first");
+  private record OnExisting(Verb verb, String cluster) implements Verb {
+    @Override
+    public boolean isEarly(ClusterView view) {
+      return verb.isEarly(view);
     }
-    return view;
+
+    @Override
+    public Plan plan(ClusterView view, Requester caller) {
+      return verb.plan(existing(view), caller);
+    }
+
+    @Override
+    public List<String> preview(ClusterView view, Requester caller) {
+      return verb.preview(existing(view), caller);
+    }
+
+    private ClusterView existing(ClusterView view) {
+      if (view.stored().stream().noneMatch(one -> one.key().equals(DocumentKey.CONFIG))) {
+        throw new ChangeRefusedException(
+            Reason.NOT_POSSIBLE,
+            "there is no cluster " + cluster + " yet: check its name, or start a node first");
+      }
+      return view;
+    }
   }
 
   private Requester caller(@Nullable Duration timeout) {

@@ -98,14 +98,24 @@ public final class ChangeRun {
     }
   }
 
+  /** Returns what the cluster would do after a verb. */
+  List<String> preview(Verb verb) {
+    try {
+      return List.copyOf(verb.preview(readFor(verb), caller));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new HaException("interrupted", e);
+    }
+  }
+
   private void report(String message) {
     messages.add(message);
     listener.accept(message);
   }
 
   /** Plans and writes a step, again if somebody else has written meanwhile. */
-  private Step write(Verb verb) {
-    ClusterView view = read();
+  private Step write(Verb verb) throws InterruptedException {
+    ClusterView view = readFor(verb);
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       Step step = new Step(verb.plan(view, caller), view);
       List<Transaction.Step> writes = step.plan().writes();
@@ -136,11 +146,20 @@ public final class ChangeRun {
           write(step.plan().undo().verb());
         }
       }
-      view = read();
+      view = readFor(verb);
     }
     throw new HaException(
         "the cluster could not be changed in %s attempts: other clients keep changing it"
             .formatted(MAX_ATTEMPTS));
+  }
+
+  private ClusterView readFor(Verb verb) throws InterruptedException {
+    for (Polling polling = new Polling(store.waiting()); ; polling.pause()) {
+      ClusterView view = read();
+      if (!verb.isEarly(view) || polling.elapsed().compareTo(caller.stepTimeout()) >= 0) {
+        return view;
+      }
+    }
   }
 
   private ClusterView read() {
@@ -233,6 +252,9 @@ public final class ChangeRun {
       write(open.verb());
       return open.done();
     } catch (HaException e) {
+      return open.leftover();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
       return open.leftover();
     }
   }
