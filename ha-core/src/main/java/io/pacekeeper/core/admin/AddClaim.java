@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -74,15 +75,32 @@ public record AddClaim(
       case DISABLED ->
           plan.awaitingIfAsked(
               caller,
-              timeout -> stopped(subjects, timeout),
+              timeout ->
+                  stopped(subjects, timeout)
+                      .whileWanted(later -> whyEnded(later, subjects, wanted)),
               subjects.stream().map(id -> id + " is stopped").toArray(String[]::new));
       case STANDBY ->
           plan.awaitingIfAsked(
               caller,
-              timeout -> emptied(view, subjects, timeout),
+              timeout ->
+                  emptied(view, subjects, timeout)
+                      .whileWanted(later -> whyEnded(later, subjects, wanted)),
               "no resource is active on " + String.join(", ", subjects));
       default -> plan; // Maintenance is in force once the nodes have confirmed it.
     };
+  }
+
+  private Optional<String> whyEnded(ClusterView view, List<String> subjects, Claim wanted) {
+    String deed = state == Claimable.DISABLED ? "enabled" : "ended the standby of";
+    return subjects.stream()
+        .filter(subject -> state.holding(view, subject).isEmpty())
+        .findFirst()
+        .map(
+            subject ->
+                wanted.holds(view.now())
+                    ? "somebody else has %s %s meanwhile".formatted(deed, subject)
+                    : "the %s has expired before it was carried out; let it last longer"
+                        .formatted(state.deed(subject, true)));
   }
 
   private List<Claim> claims(ClusterView view, Edits edits, String holder) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +73,22 @@ public record BanResource(String resource, @Nullable String node, @Nullable Dura
         .plan(messages)
         .confirmedBy(from::equals)
         .awaitingIfAsked(
-            caller, timeout -> departure(target, from, timeout), resource + " is not on " + from);
+            caller,
+            timeout ->
+                departure(target, from, timeout).whileWanted(later -> whyEnded(later, location)),
+            resource + " is not on " + from);
+  }
+
+  private Optional<String> whyEnded(ClusterView view, ResourceLocation ban) {
+    if (MoveConstraints.holds(view, ban)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ban.holds(view.now())
+            ? "somebody else has cleared the ban of " + resource + " meanwhile"
+            : "the ban of "
+                + resource
+                + " has expired before it was carried out; let it last longer");
   }
 
   private Goal departure(ResourceTarget target, String from, Duration timeout) {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -66,9 +67,23 @@ public record EndClaims(
     return state == Claimable.DISABLED
         ? plan.awaitingIfAsked(
             caller,
-            timeout -> started(subjects, timeout),
+            timeout ->
+                started(subjects, timeout)
+                    .whileWanted(later -> disabledAgain(view, later, subjects)),
             subjects.stream().map(id -> id + " is started").toArray(String[]::new))
         : plan.awaitingIfAsked(caller, Goal::rest);
+  }
+
+  /** The caller was told of the claims that stayed, and may be waiting for their end. */
+  private Optional<String> disabledAgain(ClusterView before, ClusterView now, List<String> ids) {
+    return ids.stream()
+        .flatMap(
+            id ->
+                state.holding(now, id).stream()
+                    .filter(
+                        claim -> !claim.isOfRestart() && !state.holding(before, id).contains(claim))
+                    .map(claim -> "%s has disabled %s meanwhile".formatted(claim.owner(), id)))
+        .findFirst();
   }
 
   private String release(ClusterView view, Requester caller, Edits edits, String subject) {

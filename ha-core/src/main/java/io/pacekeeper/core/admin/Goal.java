@@ -1,10 +1,12 @@
 package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -54,6 +56,24 @@ public record Goal(
         view ->
             "the cluster is still busy after %s; the change stays in force; see pk status"
                 .formatted(Durations.format(timeout)));
+  }
+
+  /** Returns a goal that fails as soon as the request behind it is gone, unless it is reached. */
+  Goal whileWanted(Function<ClusterView, Optional<String>> whyNot) {
+    return new Goal(
+        timeout,
+        progress,
+        view -> {
+          if (reached.test(view)) {
+            return true;
+          }
+          Optional<String> reason = whyNot.apply(view);
+          if (reason.isPresent()) {
+            throw new HaException(reason.get());
+          }
+          return false;
+        },
+        late);
   }
 
   /** Returns the usual message for a resource that is late. */

@@ -60,6 +60,14 @@ public final class MoveConstraints {
         until);
   }
 
+  /** Returns whether this constraint is in force, whenever it ends. */
+  static boolean holds(ClusterView view, ResourceLocation location) {
+    return directives(view).locations().stream()
+        .filter(one -> one.holds(view.now()))
+        .anyMatch(
+            one -> one.id().equals(location.id()) && one.location().equals(location.location()));
+  }
+
   static boolean outlasts(ResourceLocation one, ResourceLocation other) {
     Instant end = other.until();
     return end != null && one.holds(end);

@@ -93,8 +93,13 @@ record Relocation(String name, ResourceLocation location, List<String> moving) {
         view -> {
           moving.forEach(id -> requireNoFailedStart(view, id, known, whatStays));
           boolean arrived = Activities.areOnlyOn(view, moving, node());
-          if (!arrived && !isStillWanted(view)) {
-            throw new HaException("somebody else has moved or cleared " + name + " meanwhile");
+          if (!arrived && !MoveConstraints.holds(view, location)) {
+            throw new HaException(
+                location.holds(view.now())
+                    ? "somebody else has moved or cleared " + name + " meanwhile"
+                    : "the move of "
+                        + name
+                        + " has expired before it was carried out; let it last longer");
           }
           NodeState target = view.cib().nodes().get(node());
           if (!arrived && (target == null || target.membership() != NodeState.Membership.ONLINE)) {
@@ -105,12 +110,6 @@ record Relocation(String name, ResourceLocation location, List<String> moving) {
           return arrived;
         },
         view -> Goal.late(name, "on " + node(), timeout, whatStays));
-  }
-
-  private boolean isStillWanted(ClusterView view) {
-    return MoveConstraints.directives(view).locations().stream()
-        .anyMatch(
-            one -> one.id().equals(location.id()) && one.location().equals(location.location()));
   }
 
   private void requireNoFailedStart(

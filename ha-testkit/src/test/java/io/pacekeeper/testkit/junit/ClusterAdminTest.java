@@ -454,4 +454,13 @@ class ClusterAdminTest {
     assertThat(admin.move("ledger", "node2").sticky(MINUTE).apply().messages())
         .anyMatch(line -> line.startsWith("this ends the earlier move"));
   }
+
+  @Test
+  void aWaitEndsWithItsRequest() {
+    Duration second = Duration.ofSeconds(1);
+    cluster.pause("node1");
+
+    assertThatThrownBy(() -> admin.move("ledger", "node2").sticky(second).applyAndWait(MINUTE))
+        .hasMessageStartingWith("the move of ledger has expired");
+  }
 }
