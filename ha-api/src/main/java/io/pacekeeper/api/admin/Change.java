@@ -25,7 +25,8 @@ public interface Change {
    *
    * <p>A restart, a rebalance, a cleanup and a move that is not sticky take several steps, so they
    * always wait: 20 seconds for the answers to a cleanup, and two minutes for each other step. If a
-   * step fails or takes longer, it is withdrawn; a start or stop that has begun goes on.
+   * step fails or takes longer, it is withdrawn; a restart, and a start or stop that has begun, go
+   * on.
    */
   Outcome apply();
 

@@ -48,7 +48,11 @@ public interface ClusterAdmin {
   /** Lets the cluster run a resource again, unless somebody else has disabled it, too. */
   Change.Release enable(String resource);
 
-  /** Stops a resource and starts it again, in order with what depends on it. */
+  /**
+   * Stops a resource and starts it again, in order with what depends on it. It is refused if any of
+   * that could not start again, and succeeds when all of it runs again. The cluster finishes a
+   * restart even if its caller has stopped waiting, unless it has nodes of an older version.
+   */
   Change restart(String resource);
 
   /** Forgets the failures of a resource, so that the cluster tries again. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Finds what a command names, or reports what the cluster has instead. */
 public final class ClusterLookup {
@@ -52,6 +53,10 @@ public final class ClusterLookup {
   /** Returns the configuration; complains if it is there and cannot be read. */
   public static ConfigDocument config(ClusterView view) {
     return document(view, DocumentKey.CONFIG, ConfigDocument.class, ConfigDocument.EMPTY);
+  }
+
+  static @Nullable Stored stored(ClusterView view, DocumentKey key) {
+    return view.stored().stream().filter(one -> one.key().equals(key)).findFirst().orElse(null);
   }
 
   static <D extends Document> D document(

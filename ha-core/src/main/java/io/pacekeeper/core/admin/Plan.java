@@ -1,6 +1,10 @@
 package io.pacekeeper.core.admin;
 
+import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.Document;
+import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -40,6 +44,29 @@ public record Plan(
   /** Returns a step that writes nothing. */
   public static Plan saying(String... messages) {
     return new Plan(List.of(), List.of(messages), null, null, null, null);
+  }
+
+  /** Returns whether the cluster shows these writes, for a caller who has got no answer. */
+  public boolean isWrittenIn(ClusterView view) {
+    return writes.stream()
+        .allMatch(step -> isWritten(step, ClusterLookup.stored(view, step.key())));
+  }
+
+  private static boolean isWritten(Transaction.Step step, @Nullable Stored stored) {
+    if (step instanceof Transaction.Set set) {
+      return stored != null && includes(stored.document(), set.document());
+    } else if (step instanceof Transaction.Create create) {
+      return stored != null && includes(stored.document(), create.document());
+    }
+    return step instanceof Transaction.Check || stored == null;
+  }
+
+  /** The DC may have acted on a write already, and replaced the document. */
+  private static boolean includes(@Nullable Document stored, Document written) {
+    if (stored instanceof DirectivesDocument now && written instanceof DirectivesDocument own) {
+      return now.changes().stream().anyMatch(note -> note.equals(own.change()));
+    }
+    return written.equals(stored);
   }
 
   Plan confirmedBy(Predicate<String> nodes) {

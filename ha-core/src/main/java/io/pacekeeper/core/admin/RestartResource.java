@@ -3,21 +3,23 @@ package io.pacekeeper.core.admin;
 import com.google.common.base.Ascii;
 import io.pacekeeper.api.ChangeRefusedException.Reason;
 import io.pacekeeper.api.Durations;
-import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.RestartRequests;
 import io.pacekeeper.core.document.Claim;
-import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.core.status.Forecast;
 import io.pacekeeper.core.whatif.ClusterSimulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** Stops a resource or group and starts it again, in order with what depends on it. */
+/**
+ * Stops a resource or group and starts it again, in order with what depends on it. The verb stores
+ * one request, which the DC carries out, and then only watches.
+ */
 public record RestartResource(String resource) implements Verb {
   public RestartResource {
     Objects.requireNonNull(resource, "resource");
@@ -53,29 +55,62 @@ public record RestartResource(String resource) implements Verb {
     }
     MoveConstraints.requireManaged(view, target, "restart");
     requireNoNodeInMaintenance(view, active);
-    Duration timeout = caller.timeoutOr(Goal.DEFAULT_TIMEOUT);
-    Duration length = timeout.plus(Goal.GRACE);
-    Claim claim = new Claim(owner(caller), "", view.now(), view.now().plus(length));
-
+    Duration length = caller.stepTimeout().plus(Goal.GRACE);
+    Claim claim =
+        new Claim(owner(caller), RestartRequests.REASON, view.now(), view.now().plus(length));
     // The other members of a group stop with the first one.
     String first = active.get(0);
-    return claims(view, caller, first, "", all -> Claim.with(all, claim))
+    Edits request = claims(view, caller, first, "", all -> Claim.with(all, claim));
+    RestartProgress progress =
+        new RestartProgress(
+            resource,
+            active,
+            view.cib(),
+            requireReturn(view, request.view().cib(), active),
+            caller.stepTimeout());
+    Predicate<ClusterView> ended = later -> !holding(later, first).contains(claim);
+    if (ClusterLookup.config(view).featureSet() >= FeatureSet.RESTARTS) {
+      return request
+          .plan(List.of())
+          .awaiting(
+              progress.stop(ended, "; the cluster goes on with the restart"),
+              (later, by) -> progress.start(later, new Edits(later)));
+    }
+    // An older DC does not end the request.
+    return request
         .plan(List.of())
         .awaiting(
-            Goal.of(
-                active,
-                timeout,
-                later -> active.stream().allMatch(id -> Activities.isStopped(later, id)),
-                later -> Goal.late(resource, "stopped", timeout, "")),
-            (later, by) ->
-                release(later, by, first, ": stopped")
-                    .plan(List.of(resource + ": stopped"))
-                    .awaiting(started(active, timeout), Verb.saying(resource + " was restarted")))
+            progress.stop(
+                ended.or(later -> active.stream().allMatch(id -> Activities.isStopped(later, id))),
+                ""),
+            (later, by) -> progress.start(later, release(later, by, first, ": stopped")))
         .undoneBy(
             (later, by) -> release(later, by, first, ": cancelled").plan(List.of()),
             "the restart was cancelled",
             "%s stays stopped for up to %s: start it with pk resource enable %s %s"
                 .formatted(resource, Durations.format(length), first, claim.ownerOption()));
+  }
+
+  /** Returns what the restart would stop, and refuses it unless all of that would run again. */
+  private RunningInstances requireReturn(ClusterView view, Cib disabled, List<String> active) {
+    Cib stopped = ClusterSimulation.of(disabled, List.of(), view.now()).revised();
+    Cib undisturbed = ClusterSimulation.of(view.cib(), List.of(), view.now()).revised();
+    RunningInstances affected =
+        RunningInstances.of(view.cib()).alsoIn(undisturbed).lackingIn(stopped);
+    if (affected.counts().keySet().stream().noneMatch(slot -> active.contains(slot.resource()))) {
+      throw Refusals.notPossible(
+          "nothing changed: %s cannot restart: it cannot be stopped now, or is about to stop for good; see pk resource explain %s"
+              .formatted(resource, active.get(0)));
+    }
+    ClusterSimulation start =
+        ClusterSimulation.of(view.cib().withNodes(stopped.nodes()), List.of(), view.now());
+    RunningInstances.Slot lost = affected.lackingIn(start.revised()).first(active);
+    if (lost != null && start.complete()) {
+      throw Refusals.notPossible(
+          "nothing changed: %s cannot restart: %s could not start again; check what it needs with pk constraint list and pk status"
+              .formatted(resource, affected.describe(lost)));
+    }
+    return affected;
   }
 
   @Override
@@ -122,44 +157,5 @@ public record RestartResource(String resource) implements Verb {
       Claimable.DISABLED.write(edits, id, after, caller.note(view, "restart of " + resource + how));
     }
     return edits;
-  }
-
-  private Goal started(List<String> active, Duration timeout) {
-    return Goal.of(
-        active,
-        timeout,
-        view -> {
-          requirePlace(view, active.get(0));
-          return active.stream().allMatch(id -> Activities.isStarted(view, id));
-        },
-        view ->
-            "%s was stopped, and has not started again after %s; to see why, run pk resource explain %s"
-                .formatted(resource, Durations.format(timeout), resource));
-  }
-
-  private void requirePlace(ClusterView view, String id) {
-    List<Claim> claims = holding(view, id);
-    if (!Activities.isStopped(view, id) || claims.stream().anyMatch(Claim::isOfRestart)) {
-      return;
-    } else if (!claims.isEmpty()) {
-      throw new HaException(
-          "%s was stopped, and %s has disabled it meanwhile"
-              .formatted(resource, claims.get(0).owner()));
-    }
-    Forecast forecast = view.forecast();
-    if (forecast.actions().isEmpty()
-        && forecast.assignment().keySet().stream()
-            .map(InstanceName::resource)
-            .noneMatch(id::equals)) {
-      String failure =
-          Activities.failures(view, id).stream()
-              .filter(one -> one.operation() == Operation.START)
-              .map(one -> " (its start failed on %s: %s)".formatted(one.node(), one.reason()))
-              .findFirst()
-              .orElse("");
-      throw new HaException(
-          "%s was stopped, and cannot run on any node now%s; to see why, run pk resource explain %1$s"
-              .formatted(resource, failure));
-    }
   }
 }

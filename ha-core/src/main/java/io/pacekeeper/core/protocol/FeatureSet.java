@@ -28,7 +28,8 @@ package io.pacekeeper.core.protocol;
  *
  * <p>9: the leases of former nodes are deleted, and a revoked lease names its last renewal.
  *
- * <p>10: what administrators set for a group is stored under its name.
+ * <p>10: what administrators set for a group is stored under its name, and the DC finishes
+ * restarts.
  */
 public final class FeatureSet {
   /** The oldest feature set that this version supports. */
@@ -69,6 +70,9 @@ public final class FeatureSet {
 
   /** The first feature set in which claims, overrides and constraints may name a group. */
   public static final int GROUP_SETTINGS = 10;
+
+  /** The first feature set in which every DC finishes a restart without its caller. */
+  public static final int RESTARTS = 10;
 
   private FeatureSet() {}
 }

@@ -22,6 +22,7 @@ import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.cib.MultiplyActive;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.cib.RestartRequests;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -96,7 +97,12 @@ record StatusAssembly(
     Map<String, List<Activity>> active = activities();
     WantedInstances wanted =
         new WantedInstances(
-            cib, config, idle, new UnusedCode(documents, cib, effective.kinds()), active, now);
+            afterRestarts(),
+            config,
+            idle,
+            new UnusedCode(documents, cib, effective.kinds()),
+            active,
+            now);
     Warnings warnings = warnings();
     return new ClusterStatus(
         stack,
@@ -450,5 +456,13 @@ record StatusAssembly(
     Failure failure = state.failure();
     return state.phase() == Phase.BLOCKED
         || (state.phase() == Phase.FAILED && failure != null && failure.onFail() == OnFail.BLOCK);
+  }
+
+  /** Nobody wants a resource to stay down that is stopped for a restart. */
+  private Cib afterRestarts() {
+    DirectivesDocument after = RestartRequests.withoutAny(directives);
+    return after.equals(directives)
+        ? cib
+        : cib.withResources(EffectiveResources.of(config, after, now).definitions());
   }
 }

@@ -9,16 +9,12 @@ import io.pacekeeper.core.admin.Plan;
 import io.pacekeeper.core.admin.Requester;
 import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.document.Document;
-import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -41,6 +37,9 @@ public final class ChangeRun {
   private boolean changed;
 
   private Plan.@Nullable Undo undo;
+
+  /** The keys of the progress that is no news any more. */
+  private final Set<Object> known = new HashSet<>();
 
   private record Done(boolean changed, List<String> messages) implements Change.Outcome {}
 
@@ -73,6 +72,7 @@ public final class ChangeRun {
    */
   public Change.Outcome run(Verb verb) {
     try {
+      ClusterView before = null;
       for (Verb next = verb; next != null; ) {
         if (next instanceof Verb.Report last) {
           last.messages().forEach(this::report); // Without a read, which could still fail.
@@ -80,12 +80,15 @@ public final class ChangeRun {
         }
         Step step = write(next);
         Plan plan = step.plan();
+        if (before == null || !plan.writes().isEmpty()) {
+          before = step.before();
+        }
         plan.messages().forEach(this::report);
         if (plan.confirming() != null) {
           ConfirmationWait.await(store, plan.confirming(), confirmationTimeout, this::report);
         }
         if (plan.goal() != null) {
-          await(plan.goal(), step.before());
+          await(plan.goal(), before);
         }
         next = plan.next();
       }
@@ -116,7 +119,13 @@ public final class ChangeRun {
   /** Plans and writes a step, again if somebody else has written meanwhile. */
   private Step write(Verb verb) throws InterruptedException {
     ClusterView view = readFor(verb);
+    List<Step> unanswered = new ArrayList<>();
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      for (Step earlier : unanswered) {
+        if (earlier.plan().isWrittenIn(view)) {
+          return written(earlier); // It has arrived late.
+        }
+      }
       Step step = new Step(verb.plan(view, caller), view);
       List<Transaction.Step> writes = step.plan().writes();
       if (writes.isEmpty()) {
@@ -138,12 +147,14 @@ public final class ChangeRun {
         throw new ChangeRefusedException(Reason.NOT_ALLOWED, refused.reason());
       }
       if (answer instanceof Input.Uncertain) {
-        if (holds(unsure(store::view), writes)) {
+        if (step.plan().isWrittenIn(unsure(store::view))) {
           return written(step);
         } else if (step.plan().undo() != null) {
           // It may be there under another write, and the next plan would take it for somebody
           // else's.
           write(step.plan().undo().verb());
+        } else {
+          unanswered.add(step);
         }
       }
       view = readFor(verb);
@@ -189,20 +200,8 @@ public final class ChangeRun {
     return step;
   }
 
-  private static boolean holds(ClusterView view, List<Transaction.Step> writes) {
-    Map<DocumentKey, @Nullable Document> stored = new HashMap<>();
-    view.stored().forEach(one -> stored.put(one.key(), one.document()));
-    return writes.stream()
-        .allMatch(
-            step ->
-                (step instanceof Transaction.Set set
-                        && set.document().equals(stored.get(step.key())))
-                    || (step instanceof Transaction.Create create
-                        && create.document().equals(stored.get(step.key()))));
-  }
-
   private void await(Goal goal, ClusterView before) throws InterruptedException {
-    Set<Object> known = new HashSet<>(goal.progress().apply(before).keySet());
+    known.addAll(goal.progress().apply(before).keySet());
     for (Polling polling = new Polling(store.waiting()); ; polling.pause()) {
       boolean isLast = polling.elapsed().compareTo(goal.timeout()) >= 0;
       ClusterView view = read();

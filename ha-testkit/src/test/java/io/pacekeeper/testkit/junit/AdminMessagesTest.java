@@ -108,10 +108,10 @@ class AdminMessagesTest {
   void aClusterIsNotHealthyWhileARestartWhoseCallerDiedKeepsAResourceStopped() {
     assertThat(status().health()).isEqualTo(ClusterStatus.Health.HEALTHY);
 
-    // What the first step of a restart stores.
+    // What the first step of a restart stores in older versions.
     admin.disable("mailer").ownedBy("restart by o'hara").lasting(MINUTE).applyAndWait(MINUTE);
 
-    assertThat(status().health()).isEqualTo(ClusterStatus.Health.DEGRADED);
+    assertThat(status().health()).isEqualTo(ClusterStatus.Health.FAILED);
     assertThat(status().warnings())
         .singleElement()
         .asString()

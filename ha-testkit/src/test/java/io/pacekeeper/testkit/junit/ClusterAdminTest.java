@@ -294,7 +294,7 @@ class ClusterAdminTest {
   void aChangeWaitsForEveryNumberedInstance() {
     cluster.pause("node3");
     assertThatThrownBy(() -> admin.restart("shard").applyAndWait(Duration.ofSeconds(2)))
-        .hasMessageContainingAll("shard is not stopped", "cancelled");
+        .hasMessageContainingAll("shard is not stopped", "goes on with the restart");
     cluster.resume("node3");
 
     admin.disable("shard").applyAndWait(MINUTE);

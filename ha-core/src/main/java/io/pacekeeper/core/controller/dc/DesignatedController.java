@@ -350,7 +350,7 @@ public final class DesignatedController {
   /** Writes what waits until there is nothing to order. Returns whether there was any. */
   private boolean tidy(Draft draft, Moment now) {
     List<Transaction.Step> steps = new ArrayList<>(draft.fenced.withdrawals());
-    steps.addAll(ExpiryCleanup.steps(documents, now.wall()));
+    steps.addAll(ExpiryCleanup.steps(documents, draft, resting, now.wall()));
     if (steps.isEmpty()) {
       steps.addAll(declarations.steps(draft.nodes, writer.takeConfigRefused(), now));
       dueAtNanos = WakeTimes.earlier(dueAtNanos, declarations.wakeAtNanos());

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.dc;
 
+import io.pacekeeper.core.cib.RestartRequests;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
@@ -13,20 +14,26 @@ import java.util.List;
 
 /**
  * Removes claims and location constraints that have expired, when the DC has nothing else to write.
- * They have no effect any more, removed or not. Each write compares versions, so that a change by
- * an administrator wins.
+ * They have no effect any more, removed or not. It also ends the requests to restart whose stop is
+ * over, so that their resources start again. Each write compares versions, so that a change by an
+ * administrator wins.
  */
 final class ExpiryCleanup {
   private ExpiryCleanup() {}
 
   /** Returns the writes that remove what has expired; none if nothing has. */
-  static List<Transaction.Step> steps(Documents documents, Instant now) {
+  static List<Transaction.Step> steps(
+      Documents documents, Draft draft, boolean resting, Instant now) {
     List<Transaction.Step> steps = new ArrayList<>();
     Stored stored = documents.get(DocumentKey.DIRECTIVES);
     DirectivesDocument directives = stored == null ? null : stored.as(DirectivesDocument.class);
-    if (stored != null && directives != null && !directives.without(now).equals(directives)) {
-      steps.add(
-          new Transaction.Set(DocumentKey.DIRECTIVES, stored.version(), directives.without(now)));
+    if (stored != null && directives != null) {
+      DirectivesDocument left =
+          RestartRequests.withoutFinished(
+              directives.without(now), draft.input().nodes().values(), resting);
+      if (!left.equals(directives)) {
+        steps.add(new Transaction.Set(DocumentKey.DIRECTIVES, stored.version(), left));
+      }
     }
     for (Stored said : documents.all(Kind.NODE)) {
       NodeDocument node = said.as(NodeDocument.class);

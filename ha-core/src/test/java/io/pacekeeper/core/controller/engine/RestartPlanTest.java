@@ -3,26 +3,78 @@ package io.pacekeeper.core.controller.engine;
 import static io.pacekeeper.core.controller.engine.Deployments.release;
 import static io.pacekeeper.core.controller.engine.Deployments.service;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pacekeeper.core.admin.AddClaim;
+import io.pacekeeper.core.admin.Claimable;
 import io.pacekeeper.core.admin.Plan;
 import io.pacekeeper.core.admin.Requester;
 import io.pacekeeper.core.admin.RestartResource;
+import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.Document;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.ZoneOffset;
-import java.util.Objects;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RestartPlanTest {
-  @Test
-  void theRemedyForARestartThatWasNotUndoneEndsOnlyTheRequestOfItsCaller() {
-    Deployments shop = new Deployments();
+  private final Deployments shop = new Deployments();
+  private final Requester ann = new Requester("ann", "a test", null, "id", ZoneOffset.UTC, null);
+
+  @BeforeEach
+  void start() {
     shop.start(release(service("ledger")), "n1");
-    ClusterView view = ClusterView.of(shop.cluster.store.values(), shop.cluster.now().wall());
-    Requester ann = new Requester("ann", "a test", null, "id", ZoneOffset.UTC, null);
+  }
 
-    Plan plan = new RestartResource("ledger").plan(view, ann);
+  private static Document written(Plan plan) {
+    Transaction.Step step = plan.writes().get(0);
+    return step instanceof Transaction.Set set
+        ? set.document()
+        : ((Transaction.Create) step).document();
+  }
 
-    assertThat(Objects.requireNonNull(plan.undo()).leftover())
+  @Test
+  void aCallerWhoSawNeitherTheAnswerNorTheStopStillSucceeds() {
+    Plan plan = new RestartResource("ledger").plan(shop.view(), ann);
+    assertThat(plan.isWrittenIn(shop.view())).isFalse();
+
+    shop.cluster.write(DocumentKey.DIRECTIVES, written(plan));
+    shop.pass(1);
+
+    assertThat(plan.isWrittenIn(shop.view())).isTrue();
+    assertThat(plan.goal().reached()).accepts(shop.view());
+    Plan start = plan.next().plan(shop.view(), ann);
+    assertThat(start.writes()).isEmpty();
+    assertThat(start.goal().reached()).accepts(shop.view());
+  }
+
+  @Test
+  void aRequestThatEndsBeforeTheStopIsNoSuccess() {
+    Plan plan = new RestartResource("ledger").plan(shop.view(), ann);
+
+    assertThatThrownBy(() -> plan.next().plan(shop.view(), ann))
+        .hasMessageStartingWith("ledger was not restarted on n1");
+  }
+
+  @Test
+  void withOlderNodesTheCallerEndsTheRequest() {
+    ClusterView old =
+        shop.view().with(DocumentKey.CONFIG, shop.config().withFeatureSet(FeatureSet.RESTARTS - 1));
+    Plan plan = new RestartResource("ledger").plan(old, ann);
+    shop.cluster.write(
+        DocumentKey.DIRECTIVES,
+        written(
+            new AddClaim(Claimable.DISABLED, List.of("ledger"), null, "", null).plan(old, ann)));
+    shop.pass(1);
+    ClusterView stopped = shop.view().with(DocumentKey.DIRECTIVES, written(plan));
+
+    assertThat(plan.goal().reached()).accepts(stopped);
+    assertThat(((DirectivesDocument) written(plan.next().plan(stopped, ann))).stopped()).isEmpty();
+    assertThat(plan.undo().leftover())
         .endsWith("start it with pk resource enable ledger --owner 'restart by ann'");
   }
 }

@@ -1,0 +1,81 @@
+package io.pacekeeper.core.cib;
+
+import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.PromotionState;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.protocol.InstanceName;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+
+/** A request to restart is a claim that stops a resource, and that the DC ends after the stop. */
+public final class RestartRequests {
+  /**
+   * The stored reason that marks a request. An older caller ends its own claim, and has to see the
+   * resource stopped for that, so the DC must leave such claims alone.
+   */
+  public static final String REASON = "the cluster starts it again";
+
+  private RestartRequests() {}
+
+  public static boolean isRequest(Claim claim) {
+    return claim.isOfRestart() && claim.reason().equals(REASON);
+  }
+
+  /**
+   * Returns the directives without the requests whose stop is over.
+   *
+   * @param resting whether the scheduler has nothing to do. If nothing is under way either, what
+   *     still runs cannot be stopped, and must not keep the rest down
+   */
+  public static DirectivesDocument withoutFinished(
+      DirectivesDocument directives, Collection<CibAssembly.NodeFacts> nodes, boolean resting) {
+    return without(
+        directives,
+        (id, claim) -> isRequest(claim) && (isStopped(id, nodes) || (resting && isQuiet(nodes))));
+  }
+
+  /** Returns the directives as they will be after all restarts, whoever ends them. */
+  public static DirectivesDocument withoutAny(DirectivesDocument directives) {
+    return without(directives, (id, claim) -> claim.isOfRestart());
+  }
+
+  private static DirectivesDocument without(
+      DirectivesDocument directives, BiPredicate<String, Claim> ended) {
+    TreeMap<String, List<Claim>> left = new TreeMap<>(directives.stopped());
+    left.replaceAll(
+        (id, claims) -> claims.stream().filter(claim -> !ended.test(id, claim)).toList());
+    return new DirectivesDocument(
+        directives.maintenance(),
+        directives.resourceMaintenance(),
+        left,
+        directives.locations(),
+        directives.changes());
+  }
+
+  private static boolean isStopped(String id, Collection<CibAssembly.NodeFacts> nodes) {
+    return nodes.stream()
+        .flatMap(node -> node.resources().entrySet().stream())
+        .filter(state -> state.getValue().phase().isPossiblyActive())
+        .noneMatch(state -> InstanceName.resource(state.getKey()).equals(id));
+  }
+
+  private static boolean isQuiet(Collection<CibAssembly.NodeFacts> nodes) {
+    return nodes.stream()
+        .flatMap(node -> node.resources().values().stream())
+        .noneMatch(RestartRequests::isUnderWay);
+  }
+
+  private static boolean isUnderWay(ResourceState state) {
+    PromotionState.Stage stage = state.promotion().stage();
+    return switch (state.phase()) {
+      case STARTING, STOPPING, UNKNOWN -> true;
+      case STOPPED -> false;
+      case BLOCKED -> state.haltsItsNode();
+      case STARTED, FAILED ->
+          stage != PromotionState.Stage.UNPROMOTED && stage != PromotionState.Stage.PROMOTED;
+    };
+  }
+}
