@@ -9,6 +9,7 @@ import io.pacekeeper.runtime.admin.Administration;
 import io.pacekeeper.runtime.admin.StoreConnection;
 import io.pacekeeper.runtime.admin.Waiting;
 import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -53,5 +54,10 @@ public final class LayerConnections implements Administration.Connections {
       store.awaitConnected();
       return work.apply(store);
     }
+  }
+
+  @Override
+  public void fork(Consumer<Administration.Connections> work) {
+    waiting.fork(own -> work.accept(new LayerConnections(layers, timeout, own)));
   }
 }

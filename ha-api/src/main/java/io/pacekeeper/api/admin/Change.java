@@ -2,15 +2,18 @@ package io.pacekeeper.api.admin;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /**
  * A change of the cluster that has not been made yet. It is immutable, and can be applied more than
  * once.
  *
- * <p>The methods below read the cluster and block, so do not call them in a callback of a service.
- * They throw a {@link io.pacekeeper.api.ChangeRefusedException} if the change is refused, and then
- * nothing has changed. After any other {@link io.pacekeeper.api.HaException}, such as for a timeout
- * or an interrupted thread, the message says what stays in force.
+ * <p>The methods below read the cluster, and block unless their name ends in {@code Async}. Use
+ * only those in the callbacks of a service, and on threads that its stop waits for. They throw a
+ * {@link io.pacekeeper.api.ChangeRefusedException} if the change is refused, and then nothing has
+ * changed. After any other {@link io.pacekeeper.api.HaException}, such as for a timeout or an
+ * interrupted thread, the message says what stays in force.
  */
 public interface Change {
   /**
@@ -38,6 +41,21 @@ public interface Change {
    * @param timeout how long to wait for each step, and for the nodes to confirm
    */
   Outcome applyAndWait(Duration timeout);
+
+  /**
+   * Does what {@link #apply} does, on another thread, and returns at once. The stage fails with
+   * what that method would throw. Cancelling it does not end the change. Changes that are under way
+   * together have no order.
+   */
+  default CompletionStage<Outcome> applyAsync() {
+    return CompletableFuture.supplyAsync(this::apply, task -> new Thread(task).start());
+  }
+
+  /** Does what {@link #applyAndWait} does, and returns at once. See {@link #applyAsync}. */
+  default CompletionStage<Outcome> applyAndWaitAsync(Duration timeout) {
+    return CompletableFuture.supplyAsync(
+        () -> applyAndWait(timeout), task -> new Thread(task).start());
+  }
 
   /** What a change has done. */
   interface Outcome {

@@ -29,6 +29,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +40,11 @@ public final class Administration implements ClusterAdmin {
   /** Lends a connection for one change. */
   public interface Connections {
     <T> T use(Function<StoreConnection, T> work);
+
+    /** Runs work beside the caller, and gives it the connections to use there. */
+    default void fork(Consumer<Connections> work) {
+      ChangeThreads.start(() -> work.accept(this));
+    }
   }
 
   private final Connections connections;
@@ -71,6 +79,20 @@ public final class Administration implements ClusterAdmin {
         store ->
             new ChangeRun(store, caller, timeout, message -> {})
                 .run(new OnExisting(verb, cluster)));
+  }
+
+  CompletionStage<Change.Outcome> start(Verb verb, @Nullable Duration timeout) {
+    try {
+      return detached(new OnExisting(verb, cluster), caller(timeout));
+    } catch (ChangeRefusedException refusal) {
+      return CompletableFuture.failedFuture(refusal);
+    }
+  }
+
+  private CompletionStage<Change.Outcome> detached(Verb verb, Requester caller) {
+    return ChangeThreads.run(
+        connections,
+        store -> new ChangeRun(store, caller, caller.timeout(), message -> {}).run(verb));
   }
 
   /** A change must not come before the first node or the setup, which write the configuration. */

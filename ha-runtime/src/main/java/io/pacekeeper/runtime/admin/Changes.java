@@ -11,6 +11,7 @@ import io.pacekeeper.core.admin.Verb;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** The kinds of {@link Change}. Each is a verb, and its options create another verb. */
@@ -35,6 +36,16 @@ final class Changes {
     @Override
     default Outcome applyAndWait(Duration timeout) {
       return admin().run(verb(), Objects.requireNonNull(timeout, "timeout"));
+    }
+
+    @Override
+    default CompletionStage<Outcome> applyAsync() {
+      return admin().start(verb(), null);
+    }
+
+    @Override
+    default CompletionStage<Outcome> applyAndWaitAsync(Duration timeout) {
+      return admin().start(verb(), Objects.requireNonNull(timeout, "timeout"));
     }
   }
 

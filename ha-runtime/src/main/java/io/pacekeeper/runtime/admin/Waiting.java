@@ -6,6 +6,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** How a caller lets time pass: in real time, or in the virtual time of a test. */
@@ -16,6 +17,11 @@ public interface Waiting {
   boolean until(Future<?> future, Duration timeout) throws InterruptedException;
 
   void pause(Duration length) throws InterruptedException;
+
+  /** Runs work beside the caller, and gives it its way to wait. */
+  default void fork(Consumer<Waiting> work) {
+    ChangeThreads.start(() -> work.accept(this));
+  }
 
   /** Returns a waiting that blocks the calling thread. */
   static Waiting inRealTime(Supplier<Moment> clock) {

@@ -13,6 +13,7 @@ import io.pacekeeper.testkit.store.NetworkConditions;
 import io.pacekeeper.testkit.store.SimulatedStore;
 import io.pacekeeper.testkit.store.StoreClient;
 import io.pacekeeper.testkit.time.Timeline;
+import io.pacekeeper.testkit.time.TimelineCaller;
 import io.pacekeeper.testkit.time.VirtualTimeline;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -51,6 +53,9 @@ final class MemoryWorld implements World {
   private final Set<String> cutOff = new HashSet<>();
   private final ReentrantLock turn = new ReentrantLock();
   private final Queue<Runnable> fromOthers = new ConcurrentLinkedQueue<>();
+
+  /** The changes that run beside the test. */
+  private final Queue<TimelineCaller> callers = new ConcurrentLinkedQueue<>();
 
   /** The time. Threads of services read it, too. */
   private volatile long nanos;
@@ -201,7 +206,7 @@ final class MemoryWorld implements World {
 
   @Override
   public boolean isTest() {
-    return !TurnThreads.isCurrent();
+    return !TurnThreads.isCurrent() && !TimelineCaller.isCurrent();
   }
 
   @Override
@@ -229,13 +234,13 @@ final class MemoryWorld implements World {
           return newAdminLayer(setup.node());
         },
         ADMIN_TIMEOUT,
-        new VirtualWaiting());
+        new VirtualWaiting(check));
   }
 
   private ClusterLayer newAdminLayer(String node) {
-    if (!isTest()) {
+    if (TurnThreads.isCurrent()) {
       throw new IllegalStateException(
-          "a change lets time pass, which a thread of a service cannot do in memory: apply it in the test, or run the cluster on ZooKeeper");
+          "a change lets time pass, which a thread of a service cannot do in memory: use applyAsync, apply it in the test, or run the cluster on ZooKeeper");
     }
     StoreClient client = new StoreClient(store, timeline, node + "-admin");
     if (cutOff.contains(node)) {
@@ -245,6 +250,33 @@ final class MemoryWorld implements World {
   }
 
   private final class VirtualWaiting implements Waiting {
+    /** Throws if the node of the change has ended. */
+    private final Runnable check;
+
+    VirtualWaiting(Runnable check) {
+      this.check = check;
+    }
+
+    @Override
+    public void fork(Consumer<Waiting> work) {
+      soon(
+          () -> {
+            TimelineCaller caller = new TimelineCaller(timeline, this::now, this::isAlive);
+            callers.removeIf(TimelineCaller::hasEnded);
+            callers.add(caller);
+            caller.start(work);
+          });
+    }
+
+    private boolean isAlive() {
+      try {
+        check.run();
+        return true;
+      } catch (IllegalStateException ended) {
+        return false;
+      }
+    }
+
     @Override
     public Moment now() {
       return clock().now();
@@ -252,6 +284,10 @@ final class MemoryWorld implements World {
 
     @Override
     public boolean until(Future<?> future, Duration timeout) {
+      if (!isTest()) {
+        throw new IllegalStateException(
+            "an action that follows a change cannot let time pass in memory: use applyAsync");
+      }
       turn.lock();
       try {
         return runAll(timeout, future::isDone);
@@ -273,6 +309,8 @@ final class MemoryWorld implements World {
 
   @Override
   public void close() {
+    hearOthers();
+    callers.forEach(TimelineCaller::kill);
     store.close();
   }
 

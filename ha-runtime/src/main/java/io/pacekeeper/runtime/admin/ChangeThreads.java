@@ -1,0 +1,63 @@
+package io.pacekeeper.runtime.admin;
+
+import io.pacekeeper.api.ChangeRefusedException;
+import io.pacekeeper.api.admin.Change;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+
+/** The threads of changes that no caller waits for. */
+final class ChangeThreads {
+  /** Each has a session, and by default a ZooKeeper server allows 60 for each host. */
+  private static final int LIMIT = 32;
+
+  private static final Semaphore FREE = new Semaphore(LIMIT);
+
+  private ChangeThreads() {}
+
+  static void start(Runnable work) {
+    Thread thread = new Thread(work, "ha-change");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  /**
+   * Begins a change.
+   *
+   * @throws ChangeRefusedException if too many are under way
+   */
+  static CompletionStage<Change.Outcome> run(
+      Administration.Connections connections, Function<StoreConnection, Change.Outcome> change) {
+    if (!FREE.tryAcquire()) {
+      throw new ChangeRefusedException(
+          ChangeRefusedException.Reason.NOT_POSSIBLE,
+          "this JVM has %s changes under way; wait until one has ended".formatted(LIMIT));
+    }
+    CompletableFuture<Change.Outcome> outcome = new CompletableFuture<>();
+    try {
+      connections.fork(
+          own -> {
+            try {
+              outcome.complete(useAndFree(own, change));
+            } catch (RuntimeException | Error e) {
+              outcome.completeExceptionally(e);
+            }
+          });
+    } catch (RuntimeException | Error noThread) {
+      FREE.release();
+      throw noThread;
+    }
+    return outcome;
+  }
+
+  /** Frees the place before the stage completes, because that may begin the next change. */
+  private static Change.Outcome useAndFree(
+      Administration.Connections connections, Function<StoreConnection, Change.Outcome> change) {
+    try {
+      return connections.use(change);
+    } finally {
+      FREE.release();
+    }
+  }
+}
