@@ -11,12 +11,12 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The observers of a node. None of them can make an operation fail. */
 public final class Observers {
   private static final BackgroundLog LOG = new BackgroundLog(Observers.class);
-  private static final NodeObserver.Running NOBODY = (outcome, thrown) -> {};
 
   private final List<NodeObserver> all = new CopyOnWriteArrayList<>();
   private final AtomicBoolean untold = new AtomicBoolean();
@@ -24,16 +24,34 @@ public final class Observers {
   /** What the observers have heard of, or null if they have missed a change. */
   private volatile @Nullable Map<String, Boolean> hosted = Map.of();
 
+  private final RunningOperations operations;
+  private final NodeObserver.Running unobserved;
+
+  public Observers() {
+    this(System::nanoTime);
+  }
+
+  /** Creates the observers of a node with this monotonic clock. */
+  public Observers(LongSupplier nanos) {
+    operations = new RunningOperations(nanos);
+    unobserved = (outcome, thrown) -> operations.end();
+  }
+
+  public RunningOperations operations() {
+    return operations;
+  }
+
   public void add(NodeObserver observer) {
     all.add(Objects.requireNonNull(observer, "observer"));
   }
 
   /** An operation begins. Returns what to call when it has returned. */
   NodeObserver.Running begins(String resource, Operation operation) {
+    operations.begin(resource, operation);
     if (all.isEmpty()) {
-      return NOBODY;
+      return unobserved;
     }
-    List<NodeObserver.Running> running = new ArrayList<>();
+    List<NodeObserver.Running> running = new ArrayList<>(List.of(unobserved));
     tell(
         observer -> {
           NodeObserver.Running one = observer.begins(resource, operation);
