@@ -8,6 +8,7 @@ import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.runtime.admin.Administration;
 import io.pacekeeper.runtime.admin.StoreConnection;
 import io.pacekeeper.runtime.admin.Waiting;
+import io.pacekeeper.runtime.operation.RunningOperations;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -33,10 +34,11 @@ public final class LayerConnections implements Administration.Connections {
   }
 
   /** Returns the administrator of a node. All nodes of an application are the same author. */
-  public ClusterAdmin admin(String cluster, String node, NodeOptions options) {
+  public ClusterAdmin admin(
+      String cluster, String node, NodeOptions options, RunningOperations operations) {
     String author =
         Ascii.truncate("application " + options.application().name(), Refusals.MAX_OWNER, "...");
-    return new Administration(this, cluster, author, node);
+    return new Administration(this, cluster, author, node, operations);
   }
 
   @Override

@@ -69,6 +69,11 @@ public record Plan(
     return written.equals(stored);
   }
 
+  /** Returns what is left of this step once it is written. */
+  public Plan afterWrite() {
+    return new Plan(List.of(), List.of(), confirming, goal, next, undo);
+  }
+
   Plan confirmedBy(Predicate<String> nodes) {
     return new Plan(writes, messages, nodes, goal, next, undo);
   }

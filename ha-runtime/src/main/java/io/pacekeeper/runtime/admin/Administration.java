@@ -2,6 +2,7 @@ package io.pacekeeper.runtime.admin;
 
 import io.pacekeeper.api.ChangeRefusedException;
 import io.pacekeeper.api.ChangeRefusedException.Reason;
+import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.admin.Change;
 import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.core.admin.AddClaim;
@@ -22,6 +23,7 @@ import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.runtime.operation.RunningOperations;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
@@ -51,6 +53,7 @@ public final class Administration implements ClusterAdmin {
   private final String cluster;
   private final String author;
   private final @Nullable String host;
+  private final DeadlockGuard guard;
 
   /**
    * Creates an administrator.
@@ -59,6 +62,17 @@ public final class Administration implements ClusterAdmin {
    */
   public Administration(
       Connections connections, String cluster, String author, @Nullable String host) {
+    this(connections, cluster, author, host, RunningOperations.NONE);
+  }
+
+  /** Creates the administrator of a node that runs these operations. */
+  public Administration(
+      Connections connections,
+      String cluster,
+      String author,
+      @Nullable String host,
+      RunningOperations operations) {
+    this.guard = new DeadlockGuard(operations);
     this.connections = connections;
     this.cluster = cluster;
     this.author = author;
@@ -69,16 +83,33 @@ public final class Administration implements ClusterAdmin {
     Requester caller = caller(null);
     return connections.use(
         store ->
-            new ChangeRun(store, caller, null, message -> {})
+            new ChangeRun(store, caller, null, message -> {}, guard)
                 .preview(new OnExisting(verb, cluster)));
   }
 
   Change.Outcome run(Verb verb, @Nullable Duration timeout) {
     Requester caller = caller(timeout);
-    return connections.use(
-        store ->
-            new ChangeRun(store, caller, timeout, message -> {})
-                .run(new OnExisting(verb, cluster)));
+    try {
+      return connections.use(
+          store ->
+              new ChangeRun(store, caller, timeout, message -> {}, guard)
+                  .run(new OnExisting(verb, cluster)));
+    } catch (DeadlockGuard.WaitEnded ended) {
+      throw new HaException(
+          "%s; %s; on a thread of a service, use applyAsync"
+              .formatted(ended.getMessage(), handOver(ended.rest, caller)),
+          ended);
+    }
+  }
+
+  /** Leaves the rest of a change to another thread, and returns what the caller can count on. */
+  private String handOver(Verb rest, Requester caller) {
+    try {
+      var unused = detached(rest, caller);
+      return "the change goes on";
+    } catch (ChangeRefusedException tooMany) {
+      return "what was stored stays in force";
+    }
   }
 
   CompletionStage<Change.Outcome> start(Verb verb, @Nullable Duration timeout) {
@@ -135,7 +166,8 @@ public final class Administration implements ClusterAdmin {
   @Override
   public ClusterAdmin as(String other) {
     Objects.requireNonNull(other, "author");
-    return new Administration(connections, cluster, Refusals.requireName("author", other), host);
+    return new Administration(
+        connections, cluster, Refusals.requireName("author", other), host, guard.operations());
   }
 
   @Override

@@ -31,6 +31,7 @@ public final class ChangeRun {
   private final Requester caller;
   private final @Nullable Duration confirmationTimeout;
   private final Consumer<String> listener;
+  private final DeadlockGuard guard;
   private final List<String> messages = new ArrayList<>();
 
   /** Whether anything was, or may have been, written. */
@@ -58,6 +59,16 @@ public final class ChangeRun {
       Requester caller,
       @Nullable Duration confirmationTimeout,
       Consumer<String> listener) {
+    this(store, caller, confirmationTimeout, listener, DeadlockGuard.NONE);
+  }
+
+  ChangeRun(
+      StoreConnection store,
+      Requester caller,
+      @Nullable Duration confirmationTimeout,
+      Consumer<String> listener,
+      DeadlockGuard guard) {
+    this.guard = guard;
     this.store = store;
     this.caller = caller;
     this.confirmationTimeout = confirmationTimeout;
@@ -84,11 +95,13 @@ public final class ChangeRun {
           before = step.before();
         }
         plan.messages().forEach(this::report);
+        Runnable check = () -> guard.check(step.before(), (view, by) -> plan.afterWrite());
         if (plan.confirming() != null) {
-          ConfirmationWait.await(store, plan.confirming(), confirmationTimeout, this::report);
+          ConfirmationWait.await(
+              store, plan.confirming(), confirmationTimeout, this::report, check);
         }
         if (plan.goal() != null) {
-          await(plan.goal(), before);
+          await(plan.goal(), before, check);
         }
         next = plan.next();
       }
@@ -96,6 +109,8 @@ public final class ChangeRun {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw failure(new HaException("interrupted", e));
+    } catch (DeadlockGuard.WaitEnded e) {
+      throw e;
     } catch (RuntimeException e) {
       throw failure(e);
     }
@@ -105,6 +120,8 @@ public final class ChangeRun {
   List<String> preview(Verb verb) {
     try {
       return List.copyOf(verb.preview(readFor(verb), caller));
+    } catch (DeadlockGuard.WaitEnded e) {
+      throw new HaException(String.valueOf(e.getMessage()), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new HaException("interrupted", e);
@@ -127,6 +144,9 @@ public final class ChangeRun {
         }
       }
       Step step = new Step(verb.plan(view, caller), view);
+      if (step.plan().goal() != null) {
+        guard.requireMayWait();
+      }
       List<Transaction.Step> writes = step.plan().writes();
       if (writes.isEmpty()) {
         return written(step);
@@ -165,11 +185,14 @@ public final class ChangeRun {
   }
 
   private ClusterView readFor(Verb verb) throws InterruptedException {
-    for (Polling polling = new Polling(store.waiting()); ; polling.pause()) {
+    Polling polling = new Polling(store.waiting());
+    while (true) {
       ClusterView view = read();
       if (!verb.isEarly(view) || polling.elapsed().compareTo(caller.stepTimeout()) >= 0) {
         return view;
       }
+      guard.requireMayWait();
+      polling.pause(() -> guard.check(view, verb));
     }
   }
 
@@ -200,9 +223,9 @@ public final class ChangeRun {
     return step;
   }
 
-  private void await(Goal goal, ClusterView before) throws InterruptedException {
+  private void await(Goal goal, ClusterView before, Runnable check) throws InterruptedException {
     known.addAll(goal.progress().apply(before).keySet());
-    for (Polling polling = new Polling(store.waiting()); ; polling.pause()) {
+    for (Polling polling = new Polling(store.waiting()); ; polling.pause(check)) {
       boolean isLast = polling.elapsed().compareTo(goal.timeout()) >= 0;
       ClusterView view = read();
       goal.progress()

@@ -32,10 +32,19 @@ public final class ConfirmationWait {
       Predicate<String> affected,
       @Nullable Duration timeout,
       Consumer<String> notices) {
+    await(store, affected, timeout, notices, () -> {});
+  }
+
+  static void await(
+      StoreConnection store,
+      Predicate<String> affected,
+      @Nullable Duration timeout,
+      Consumer<String> notices,
+      Runnable check) {
     Waiting clock = store.waiting();
     NodeConfirmations nodes = null;
     boolean noticed = false;
-    for (Polling polling = new Polling(clock); ; pause(polling)) {
+    for (Polling polling = new Polling(clock); ; pause(polling, check)) {
       Duration waited = polling.elapsed();
       long sent = clock.now().nanos();
       List<Stored> documents = read(store);
@@ -74,9 +83,9 @@ public final class ConfirmationWait {
     }
   }
 
-  private static void pause(Polling polling) {
+  private static void pause(Polling polling, Runnable check) {
     try {
-      polling.pause();
+      polling.pause(check);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new HaException("the change is stored, but the wait for the nodes was interrupted", e);

@@ -9,6 +9,7 @@ import java.time.Duration;
 final class Polling {
   private static final Duration MIN_PAUSE = Duration.ofMillis(5);
   private static final Duration MAX_PAUSE = Duration.ofMillis(500);
+  private static final long CHECK_EVERY_NANOS = Duration.ofMillis(50).toNanos();
 
   private final Waiting waiting;
   private final long begunNanos;
@@ -22,9 +23,13 @@ final class Polling {
     return Duration.ofNanos(waiting.now().nanos() - begunNanos);
   }
 
-  void pause() throws InterruptedException {
+  /** Pauses, and often runs a check that may end the wait by an exception. */
+  void pause(Runnable check) throws InterruptedException {
     long nanos =
         Math.max(MIN_PAUSE.toNanos(), Math.min(MAX_PAUSE.toNanos(), elapsed().toNanos() / 4));
-    waiting.pause(Duration.ofNanos(nanos));
+    for (long left = nanos; left > 0; left -= CHECK_EVERY_NANOS) {
+      check.run();
+      waiting.pause(Duration.ofNanos(Math.min(left, CHECK_EVERY_NANOS)));
+    }
   }
 }

@@ -51,7 +51,7 @@ final class TestNode implements HaNode {
   private final ServiceThreads threads;
   private final IntSupplier numbers;
   private final ActiveResources active = new ActiveResources(this::tellSoon);
-  private final Observers observers = new Observers();
+  private final Observers observers;
   private final List<ClusterListener> listeners;
   private final Queue<ClusterEvent> events = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean telling = new AtomicBoolean();
@@ -82,6 +82,7 @@ final class TestNode implements HaNode {
       ServiceThreads threads,
       IntSupplier numbers) {
     this.world = world;
+    this.observers = new Observers(() -> world.clock().now().nanos());
     this.surroundings = surroundings;
     this.setup = setup;
     this.threads = threads;
@@ -270,7 +271,7 @@ final class TestNode implements HaNode {
   public ClusterAdmin admin() {
     return world
         .adminConnections(setup, this::requireStarted)
-        .admin(setup.cluster(), name(), setup.options());
+        .admin(setup.cluster(), name(), setup.options(), observers.operations());
   }
 
   private void requireStarted() {
