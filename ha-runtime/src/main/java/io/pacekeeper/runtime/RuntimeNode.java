@@ -230,11 +230,10 @@ final class RuntimeNode implements HaNode {
   @Override
   public ClusterAdmin admin() {
     return settings.admin(
+        observers.operations(),
         () -> {
           // A layer creates its cluster's place in the store, which a mere preview must not do.
-          if (current() == null) {
-            throw notRunning();
-          }
+          Optional.ofNullable(current()).orElseThrow(this::notRunning);
           return settings.layers().get();
         });
   }

@@ -14,6 +14,7 @@ import io.pacekeeper.runtime.fencing.FencingSettings;
 import io.pacekeeper.runtime.file.LocalHost;
 import io.pacekeeper.runtime.lease.Halter;
 import io.pacekeeper.runtime.log.LogContext;
+import io.pacekeeper.runtime.operation.RunningOperations;
 import java.lang.module.ModuleDescriptor;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -89,9 +90,9 @@ record RuntimeSettings(
     return new LogContext(cluster, node);
   }
 
-  ClusterAdmin admin(Supplier<ClusterLayer> connections) {
+  ClusterAdmin admin(RunningOperations operations, Supplier<ClusterLayer> connections) {
     return new LayerConnections(connections, readTimeout, Waiting.inRealTime(clock::now))
-        .admin(cluster, node, options);
+        .admin(cluster, node, options, operations);
   }
 
   static String requireNamed(String what, @Nullable String name) {
