@@ -5,6 +5,7 @@ import static io.pacekeeper.store.ClusterClient.MAX_ATTEMPTS;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.core.admin.RemoveNode;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -127,8 +128,11 @@ final class ClusterDestroy implements Callable<Integer> {
       requireOver(snapshot);
       boolean done = true;
       for (String node : withTraces(snapshot)) {
-        Transaction removal = NodeRemoval.transaction(snapshot, node);
-        boolean removed = removal == null || client.write(removal) == WriteResult.WRITTEN;
+        List<Transaction.Step> steps = RemoveNode.deletions(node, snapshot::stored);
+        boolean removed =
+            steps.isEmpty()
+                || client.write(new Transaction(steps).restingOnLeases(snapshot::stored))
+                    == WriteResult.WRITTEN;
         done &= removed;
         if (removed) {
           out.println(node + ": removed");
@@ -168,7 +172,7 @@ final class ClusterDestroy implements Callable<Integer> {
 
   private static void requireOver(ClusterSnapshot snapshot) {
     for (Stored lease : snapshot.all(Kind.LEASE)) {
-      if (!NodeRemoval.isOver(lease)) {
+      if (!LeaseExpiryWait.isOver(lease)) {
         throw new HaException(
             "nothing was deleted: %s has joined again; try again".formatted(lease.key().node()));
       }

@@ -3,11 +3,13 @@ package io.pacekeeper.cli.cluster;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.Names;
-import io.pacekeeper.cli.fence.ManualConfirmation;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.cli.shared.VerbRunner;
+import io.pacekeeper.core.admin.ConfirmDead;
+import io.pacekeeper.core.admin.RemoveNode;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -201,8 +203,7 @@ final class ClusterNode extends CommandGroup {
         } else {
           new ParticipationProgress(client, out, note).stop(List.of(node), limit);
         }
-        new NodeRemoval(client, node, note).remove(force);
-        out.println(node + ": deleted");
+        new VerbRunner(spec).run(client, new RemoveNode(node, force));
         printRemarks(ClusterSnapshot.of(client), out);
       }
       return ExitStatus.DONE;
@@ -234,13 +235,15 @@ final class ClusterNode extends CommandGroup {
       }
     }
 
-    private void confirm(ClusterClient client, PrintWriter out) throws InterruptedException {
-      ManualConfirmation confirmation = new ManualConfirmation(client, node);
+    private void confirm(ClusterClient client, PrintWriter out) {
+      ConfirmDead confirmation =
+          new ConfirmDead(
+              node,
+              (who, incarnation) -> who + ": confirmed dead by hand, incarnation " + incarnation);
       out.println(
           "%s: unclean; checking for %s whether it renews its lease"
-              .formatted(node, Durations.format(confirmation.watchFor())));
-      ManualConfirmation.Confirmed dead = confirmation.confirm(CommandAuthor.name());
-      out.println(dead.who() + ": confirmed dead by hand, incarnation " + dead.incarnation());
+              .formatted(node, Durations.format(confirmation.watchFor(client.view()))));
+      new VerbRunner(spec).run(client, confirmation);
     }
 
     private void printRemarks(ClusterSnapshot snapshot, PrintWriter out) {

@@ -60,7 +60,7 @@ final class LeaseExpiryWait {
       boolean over = true;
       for (Stored lease : snapshot.all(Kind.LEASE)) {
         String node = lease.key().node();
-        if (NodeRemoval.isOver(lease)) {
+        if (isOver(lease)) {
           reportEnd(node, lease);
           continue;
         }
@@ -119,5 +119,10 @@ final class LeaseExpiryWait {
       out.println(node + ": its lease was not renewed, and has been revoked");
       unreported.remove(node);
     }
+  }
+
+  /** Returns whether the lease has ended, so that its holder can no longer run resources. */
+  static boolean isOver(Stored lease) {
+    return lease.document() instanceof LeaseDocument read && read.state().isOver();
   }
 }

@@ -46,12 +46,6 @@ final class ParticipationChange {
     return want(node, wanted);
   }
 
-  /** Forgets a node. */
-  ParticipationChange forget(String node) {
-    byNode.remove(node);
-    return this;
-  }
-
   private Participation before(String node) {
     return byNode.getOrDefault(node, Participation.ENABLED);
   }

@@ -10,6 +10,8 @@ import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.RootCommand;
+import io.pacekeeper.cli.shared.VerbRunner;
+import io.pacekeeper.core.admin.ConfirmDead;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.Stored;
@@ -226,11 +228,11 @@ public final class FenceCommand extends CommandGroup {
     private boolean force;
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() {
       PrintWriter out = spec.commandLine().getOut();
       try (ClusterClient client = parent.pk.connect()) {
-        ManualConfirmation confirmation = new ManualConfirmation(client, node);
-        String period = Durations.format(confirmation.watchFor());
+        ConfirmDead confirmation = new ConfirmDead(node);
+        String period = Durations.format(confirmation.watchFor(client.view()));
         if (!force
             && client.view().cib().resources().values().stream()
                 .anyMatch(one -> one.agent() != null)) {
@@ -246,8 +248,7 @@ public final class FenceCommand extends CommandGroup {
                   + " its host is off, and use --force");
         }
         out.println("checking for " + period + " whether " + node + " renews its lease");
-        ManualConfirmation.Confirmed dead = confirmation.confirm(CommandAuthor.name());
-        out.println(dead.who() + " is now confirmed dead, incarnation " + dead.incarnation());
+        new VerbRunner(spec).run(client, confirmation);
       }
       return ExitStatus.DONE;
     }

@@ -64,7 +64,7 @@ final class ManualFencing {
       boolean device = setup.canFence(node);
       requireMeans(device, wanted, lease);
       DocumentKey key = DocumentKey.fencing(node);
-      Stored stored = ManualConfirmation.find(documents, key);
+      Stored stored = find(documents, key);
       FencingDocument read = stored == null ? null : stored.as(FencingDocument.class);
       FencingDocument known = read == null ? FencingDocument.EMPTY : read;
       Request request = request(known.request(), lease, device, setup, wanted, by);
@@ -86,7 +86,7 @@ final class ManualFencing {
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       List<Stored> documents = client.documents();
       ClusterLookup.requireNode(documents, node);
-      Stored stored = ManualConfirmation.find(documents, DocumentKey.fencing(node));
+      Stored stored = find(documents, DocumentKey.fencing(node));
       FencingDocument known = stored == null ? null : stored.as(FencingDocument.class);
       if (stored == null || known == null || known.request() == null) {
         throw new HaException("there is no request to fence " + node);
@@ -247,7 +247,11 @@ final class ManualFencing {
 
   private static <D extends Document> @Nullable D read(
       List<Stored> documents, DocumentKey key, Class<D> type) {
-    Stored stored = ManualConfirmation.find(documents, key);
+    Stored stored = find(documents, key);
     return stored == null ? null : stored.as(type);
+  }
+
+  private static @Nullable Stored find(List<Stored> documents, DocumentKey key) {
+    return documents.stream().filter(stored -> stored.key().equals(key)).findFirst().orElse(null);
   }
 }

@@ -1,15 +1,14 @@
 package io.pacekeeper.cli.fence;
 
 import io.pacekeeper.cli.shared.CommandGroup;
-import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.RootCommand;
+import io.pacekeeper.cli.shared.VerbRunner;
+import io.pacekeeper.core.admin.RaiseTokens;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.store.ClusterClient;
-import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -55,26 +54,8 @@ public final class TokenCommand extends CommandGroup {
       String token = above;
       OrderNumber largest = token == null ? null : parse(token);
       try (ClusterClient client = parent.pk.connect()) {
-        OrderNumber base = new TokenBase(client).raise(largest);
-        PrintWriter out = spec.commandLine().getOut();
-        out.println("every new token is larger than " + base.token() + " (" + base + ")");
-        String active = smaller(client, base);
-        if (!active.isEmpty()) {
-          out.println(
-              "these resources keep their smaller token until they are restarted: " + active);
-        }
+        return new VerbRunner(spec).run(client, new RaiseTokens(client.cluster(), largest));
       }
-      return ExitStatus.DONE;
-    }
-
-    private static String smaller(ClusterClient client, OrderNumber base) {
-      return client.status().resources().stream()
-          .flatMap(
-              resource ->
-                  resource.active().stream()
-                      .filter(place -> place.confirmed() && place.fencingToken() <= base.token())
-                      .map(place -> resource.id() + " on " + place.node()))
-          .collect(Collectors.joining(", "));
     }
 
     private OrderNumber parse(String token) {

@@ -59,6 +59,13 @@ public final class ClusterLookup {
     return view.stored().stream().filter(one -> one.key().equals(key)).findFirst().orElse(null);
   }
 
+  /** Returns a document, or null if it is absent or unreadable. */
+  static <D extends Document> @Nullable D readable(
+      ClusterView view, DocumentKey key, Class<D> type) {
+    Stored stored = stored(view, key);
+    return stored == null ? null : stored.as(type);
+  }
+
   static <D extends Document> D document(
       ClusterView view, DocumentKey key, Class<D> type, D absent) {
     return Refusals.checked(

@@ -65,7 +65,7 @@ final class Edits {
     Map<DocumentKey, Stored> read = Maps.uniqueIndex(view.stored(), Stored::key);
     List<Transaction.Step> writes = new ArrayList<>();
     changed.forEach((key, document) -> writes.add(Transaction.write(key, read.get(key), document)));
-    return new Plan(writes, messages, null, null, null, null);
+    return Plan.writing(writes, messages);
   }
 
   /** Returns the cluster as it would be after these writes. */

@@ -9,19 +9,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A state of the cluster that a change waits for.
  *
  * @param progress what there is to report. Each line is reported once, when its key first appears.
  * @param reached may throw a {@link io.pacekeeper.api.HaException} if waiting is of no use any more
- * @param late the message if the time is up
+ * @param late the message if the time is up; null if the change then goes on
  */
 public record Goal(
     Duration timeout,
     Function<ClusterView, Map<Object, String>> progress,
     Predicate<ClusterView> reached,
-    Function<ClusterView, String> late) {
+    @Nullable Function<ClusterView, String> late) {
   /** How long a step may take if the caller has set no timeout. */
   static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(2);
 

@@ -3,6 +3,7 @@ package io.pacekeeper.core.admin;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
@@ -46,6 +47,15 @@ public record Plan(
     return new Plan(List.of(), List.of(messages), null, null, null, null);
   }
 
+  static Plan writing(List<Transaction.Step> writes, List<String> messages) {
+    return new Plan(writes, messages, null, null, null, null);
+  }
+
+  /** Returns the transaction of a step that writes, and was planned from this view. */
+  public Transaction transaction(ClusterView view) {
+    return new Transaction(writes).restingOnLeases(key -> ClusterLookup.stored(view, key));
+  }
+
   /** Returns whether the cluster shows these writes, for a caller who has got no answer. */
   public boolean isWrittenIn(ClusterView view) {
     return writes.stream()
@@ -65,6 +75,8 @@ public record Plan(
   private static boolean includes(@Nullable Document stored, Document written) {
     if (stored instanceof DirectivesDocument now && written instanceof DirectivesDocument own) {
       return now.changes().stream().anyMatch(note -> note.equals(own.change()));
+    } else if (stored instanceof TermDocument now && written instanceof TermDocument own) {
+      return now.term() >= own.term();
     }
     return written.equals(stored);
   }

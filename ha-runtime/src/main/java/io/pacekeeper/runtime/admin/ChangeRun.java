@@ -9,7 +9,6 @@ import io.pacekeeper.core.admin.Plan;
 import io.pacekeeper.core.admin.Requester;
 import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -147,8 +147,7 @@ public final class ChangeRun {
       if (step.plan().goal() != null) {
         guard.requireMayWait();
       }
-      List<Transaction.Step> writes = step.plan().writes();
-      if (writes.isEmpty()) {
+      if (step.plan().writes().isEmpty()) {
         return written(step);
       }
       boolean changedBefore = changed;
@@ -156,7 +155,7 @@ public final class ChangeRun {
       // Until the store says otherwise, the write may take effect.
       changed = true;
       undo = step.plan().undo() == null ? undo : step.plan().undo();
-      Input.FromLayer answer = commit(writes);
+      Input.FromLayer answer = unsure(() -> store.commit(step.plan().transaction(step.before())));
       if (answer instanceof Input.Committed) {
         return written(step);
       } else if (!(answer instanceof Input.Uncertain)) {
@@ -204,10 +203,6 @@ public final class ChangeRun {
     }
   }
 
-  private Input.FromLayer commit(List<Transaction.Step> writes) {
-    return unsure(() -> store.commit(new Transaction(writes)));
-  }
-
   /** Asks the store while a write is open. */
   private static <T> T unsure(Supplier<T> request) {
     try {
@@ -239,7 +234,11 @@ public final class ChangeRun {
       if (goal.reached().test(view)) {
         return;
       } else if (isLast) {
-        throw new HaException(goal.late().apply(view));
+        Function<ClusterView, String> late = goal.late();
+        if (late == null) {
+          return;
+        }
+        throw new HaException(late.apply(view));
       }
     }
   }

@@ -1,0 +1,97 @@
+package io.pacekeeper.core.admin;
+
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.status.ClusterView;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Raises the base of fencing tokens: every new token is larger. A token begins with the term of the
+ * DC, and the next term is above the stored one.
+ *
+ * <p>The base is raised by writing an unused term with compare-and-set. From then on the DC cannot
+ * write, because all its writes check the term. It notices that the term has changed, and runs for
+ * election in a higher one.
+ *
+ * @param above a token that all later ones must exceed, or null to add a million terms
+ */
+public record RaiseTokens(String cluster, @Nullable OrderNumber above) implements Verb {
+  /**
+   * The default number of terms to add. It must cover the elections since a backup, and allows for
+   * one each second for eleven days.
+   */
+  private static final long DEFAULT_TERMS = 1_000_000;
+
+  /** The number of terms that must remain, so that a mistyped token cannot use them up. */
+  private static final long MIN_TOKENS_LEFT = 1_000_000;
+
+  private static final long MAX_NUMBER = 0xFFFF_FFFFL;
+
+  @Override
+  public Plan plan(ClusterView view, Requester caller) {
+    Stored stored = ClusterLookup.stored(view, DocumentKey.TERM);
+    if (stored == null) {
+      throw Refusals.notPossible(
+          "cluster " + cluster + " never had a DC, so it has no tokens yet; start a node first");
+    }
+    TermDocument before = stored.as(TermDocument.class);
+    if (before == null) {
+      throw Refusals.notPossible(
+          "nothing was raised: cannot read dc/term: %s; the next election replaces it"
+              .formatted(stored.problem()));
+    }
+    long wanted = above == null ? before.term() + DEFAULT_TERMS : base(above, before.term());
+    requireRoom(wanted);
+    TermDocument after = new TermDocument(wanted, before.node(), before.incarnation());
+    OrderNumber base = new OrderNumber(wanted, MAX_NUMBER);
+    return Plan.writing(
+            List.of(Transaction.write(DocumentKey.TERM, stored, after)),
+            List.of("every new token is larger than " + base.token() + " (" + base + ")"))
+        .then((later, by) -> smaller(later, base));
+  }
+
+  private static Plan smaller(ClusterView view, OrderNumber base) {
+    String active =
+        view.status().resources().stream()
+            .flatMap(
+                resource ->
+                    resource.active().stream()
+                        .filter(place -> place.confirmed() && place.fencingToken() <= base.token())
+                        .map(place -> resource.id() + " on " + place.node()))
+            .collect(Collectors.joining(", "));
+    return active.isEmpty()
+        ? Plan.saying()
+        : Plan.saying(
+            "these resources keep their smaller token until they are restarted: " + active);
+  }
+
+  private static long base(OrderNumber above, long term) {
+    if (above.term() < term) {
+      throw Refusals.notPossible(
+          "nothing to raise: the term is "
+              + term
+              + ", so every new token is already larger than "
+              + above.token()
+              + " ("
+              + above
+              + ")");
+    }
+    return Math.max(above.term(), term + 1);
+  }
+
+  private static void requireRoom(long base) {
+    if (base > TermDocument.MAX_TERM - MIN_TOKENS_LEFT) {
+      throw Refusals.notPossible(
+          "a base of term "
+              + base
+              + " leaves fewer than "
+              + MIN_TOKENS_LEFT
+              + " terms for future elections; nothing was raised");
+    }
+  }
+}

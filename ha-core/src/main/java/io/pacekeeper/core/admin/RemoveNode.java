@@ -1,0 +1,110 @@
+package io.pacekeeper.core.admin;
+
+import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.FencingDocument;
+import io.pacekeeper.core.document.HostDocument;
+import io.pacekeeper.core.document.Participation;
+import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.status.ClusterView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Removes a node from the list and deletes its documents in one transaction, once nothing can run
+ * there. The lease and the election record are left to the DC, which knows when it is safe to
+ * delete them.
+ *
+ * @param force whether to remove it even if a request to fence it is pending
+ */
+public record RemoveNode(String node, boolean force) implements Verb {
+  @Override
+  public Plan plan(ClusterView view, Requester caller) {
+    if (ClusterLookup.stored(view, DocumentKey.CONFIG) == null) {
+      throw Refusals.notPossible(node + " was not deleted: the cluster is not set up");
+    }
+    requireGone(view);
+    ChangeNote note = caller.note(view, "node delete " + node);
+    HostDocument waiting = ClusterLookup.readable(view, DocumentKey.host(node), HostDocument.class);
+    Edits edits = new Edits(view);
+    edits.config(config -> without(config, waiting, note));
+    edits.directives(all -> MoveConstraints.without(all, this::isOnNode, note));
+    List<Transaction.Step> steps = new ArrayList<>(edits.plan(List.of()).writes());
+    steps.addAll(deletions(node, key -> ClusterLookup.stored(view, key)));
+    return Plan.writing(steps, List.of(node + ": deleted"));
+  }
+
+  private void requireGone(ClusterView view) {
+    NodeState state = view.cib().nodes().get(node);
+    if (state != null && state.membership() != NodeState.Membership.OFFLINE) {
+      throw Refusals.notPossible(
+          state.membership() == NodeState.Membership.UNCLEAN
+              ? "%s was not deleted: it is unclean; check that nothing runs there, run pk fence confirm %1$s and try again"
+                  .formatted(node)
+              : node + " was not deleted: it takes part; stop it and try again");
+    }
+    FencingDocument fencing =
+        ClusterLookup.readable(view, DocumentKey.fencing(node), FencingDocument.class);
+    if (fencing != null && fencing.request() != null && !force) {
+      throw Refusals.notPossible(
+          "%s was not deleted: %s has requested to fence it; wait for that, cancel it with pk fence withdraw %s, or use --force"
+              .formatted(node, fencing.request().by(), node));
+    }
+  }
+
+  private ConfigDocument without(
+      ConfigDocument config, @Nullable HostDocument waiting, ChangeNote note) {
+    TreeMap<String, Participation> participation = new TreeMap<>(config.participation());
+    Participation own = config.participation(node);
+    if (config.nodes() != null || waiting == null) {
+      participation.remove(node);
+    } else if (own.isWanted(waiting.process())) {
+      // Any node may join an open cluster, so keep the running JVM from rejoining by itself.
+      participation.put(
+          node,
+          own.withWish(new Participation.Wish(false, waiting.process(), note.by(), note.at())));
+    }
+    ConfigDocument next =
+        config
+            .withParticipation(participation)
+            .withConstraints(config.constraints().stream().filter(one -> !isOnNode(one)).toList())
+            .with(note);
+    if (config.nodes() == null) {
+      return next;
+    }
+    TreeMap<String, Integer> others = new TreeMap<>(config.nodes());
+    others.remove(node);
+    return next.withNodes(others);
+  }
+
+  private boolean isOnNode(ResourceLocation location) {
+    return node.equals(location.location().node());
+  }
+
+  /**
+   * Returns the steps that delete a node's documents if its lease is unchanged; none if it has
+   * none.
+   */
+  public static List<Transaction.Step> deletions(
+      String node, Function<DocumentKey, @Nullable Stored> read) {
+    List<Transaction.Step> steps = new ArrayList<>();
+    for (DocumentKey.Kind kind : DocumentKey.Kind.TRACES) {
+      Stored trace = read.apply(new DocumentKey(kind, node));
+      if (trace != null) {
+        steps.add(new Transaction.Delete(trace.key(), trace.version()));
+      }
+    }
+    Stored lease = read.apply(DocumentKey.lease(node));
+    if (lease != null && !steps.isEmpty()) {
+      steps.add(0, new Transaction.Check(lease.key(), lease.version()));
+    }
+    return steps;
+  }
+}
