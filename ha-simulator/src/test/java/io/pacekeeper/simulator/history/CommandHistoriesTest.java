@@ -3,6 +3,7 @@ package io.pacekeeper.simulator.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.ImmutableSortedMultiset;
 import com.google.common.collect.Multiset;
 import io.pacekeeper.api.LossPolicy;
 import io.pacekeeper.core.document.DocumentKey;
@@ -15,6 +16,7 @@ import io.pacekeeper.testkit.invariant.NobodyIsFencedWithoutCause;
 import io.pacekeeper.testkit.simulation.RandomFeatures;
 import io.pacekeeper.testkit.simulation.SeededRandom;
 import io.pacekeeper.testkit.simulation.SimulatedCluster;
+import io.pacekeeper.testkit.simulation.SimulatedNode;
 import io.pacekeeper.testkit.simulation.SimulatedResources;
 import io.pacekeeper.testkit.simulation.SimulationOptions;
 import java.io.IOException;
@@ -41,14 +43,17 @@ class CommandHistoriesTest {
   }
 
   private final Multiset<Seen> seen = ConcurrentHashMultiset.create();
+  private final Multiset<String> outcomes = ConcurrentHashMultiset.create();
 
   @Test
   void nothingBeginsThatASuccessfulCommandHasForbidden() {
     assertThat(SEEDS.stream().parallel().mapToObj(this::failure).flatMap(Optional::stream).toList())
         .isEmpty();
 
-    System.out.println(SEEDS.count() + " histories: " + seen);
+    System.out.println(
+        SEEDS.count() + " histories: " + seen + " " + ImmutableSortedMultiset.copyOf(outcomes));
     if (!SEEDS.isReplay()) {
+      assertThat(outcomes).contains("RestartResource done");
       assertThat(seen.count(Seen.SUCCESS)).isGreaterThan(seen.count(Seen.COMMAND) / 2);
       assertThat(seen.count(Seen.PLAN_USED)).isGreaterThan((int) (SEEDS.count() / 50));
     }
@@ -65,8 +70,9 @@ class CommandHistoriesTest {
     if (SEEDS.isReplay()) {
       cluster.history().listen(lines::add);
     }
-    try {
-      run(cluster, random, racing);
+    try (RandomCallers callers = new RandomCallers(cluster, outcomes::add)) {
+      run(cluster, random, racing, callers);
+      abandonChanges(cluster, callers);
       return Optional.empty();
     } catch (RuntimeException | Error e) {
       return Optional.of("-Dpacekeeper.seed=" + seed + " writes this history to target: " + e);
@@ -91,7 +97,8 @@ class CommandHistoriesTest {
                 drawn.resources().definitions(), List.of(RandomCommands.TICKET), random)));
   }
 
-  private static void run(SimulatedCluster cluster, SeededRandom random, boolean racing) {
+  private static void run(
+      SimulatedCluster cluster, SeededRandom random, boolean racing, RandomCallers callers) {
     // A node with an external resource has no plan.
     if (random.chance(racing ? 0.2 : 0.6)) {
       LossPolicy policy =
@@ -106,12 +113,37 @@ class CommandHistoriesTest {
     if (racing) {
       raceWithPlan(cluster, chaos, commands);
     } else {
-      forbidAmidFaults(cluster, chaos, commands);
+      forbidAmidFaults(cluster, chaos, commands, callers);
     }
+    callers.close();
     commands.end();
     chaos.end();
     cluster.hosts().behave();
     commands.grantTicket();
+    assertHeals(cluster);
+  }
+
+  /** Callers and nodes die, and no administrator repairs the documents afterwards. */
+  private static void abandonChanges(SimulatedCluster cluster, RandomCallers callers) {
+    SeededRandom random = cluster.random();
+    callers.restart();
+    for (int more = random.below(4); more > 0; more--) {
+      cluster.runFor(Duration.ofMillis(random.logBetween(5, 2_000)));
+      if (random.chance(0.3)) {
+        SimulatedNode node = random.pick(cluster.nodes());
+        cluster.happen(new Happening.Fault("kill " + node.name()));
+        node.kill();
+      } else {
+        callers.issue();
+      }
+    }
+    cluster.runFor(Duration.ofSeconds(3));
+    callers.close();
+    cluster.startAll();
+    assertHeals(cluster);
+  }
+
+  private static void assertHeals(SimulatedCluster cluster) {
     cluster.runUntil(Duration.ofSeconds(90), () -> cluster.unrest(Duration.ZERO) == null);
     assertThat(cluster.unrest(Duration.ZERO)).as("90 s after the last fault").isNull();
   }
@@ -130,7 +162,7 @@ class CommandHistoriesTest {
   }
 
   private static void forbidAmidFaults(
-      SimulatedCluster cluster, Chaos chaos, RandomCommands commands) {
+      SimulatedCluster cluster, Chaos chaos, RandomCommands commands, RandomCallers callers) {
     SeededRandom random = cluster.random();
     cluster.runFor(Duration.ofMillis(random.between(0, 2_000)));
     if (random.chance(0.7)) {
@@ -141,7 +173,10 @@ class CommandHistoriesTest {
     chaos.begin();
     cluster.hosts().misbehave();
     commands.begin();
-    cluster.runFor(Duration.ofMillis(random.between(2_000, 10_000)));
+    for (int i = 0; i < 4; i++) {
+      callers.issue();
+      cluster.runFor(Duration.ofMillis(random.between(500, 2_500)));
+    }
   }
 
   private void count(Happening happening) {

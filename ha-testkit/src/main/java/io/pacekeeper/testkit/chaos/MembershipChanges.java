@@ -1,9 +1,9 @@
 package io.pacekeeper.testkit.chaos;
 
+import io.pacekeeper.core.admin.RemoveNode;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HostDocument;
-import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Participation;
 import io.pacekeeper.core.document.Stored;
@@ -85,25 +85,15 @@ final class MembershipChanges {
     store.write(DocumentKey.CONFIG, config.get().withNodes(nodes));
   }
 
-  /** Takes a node off the list, and its traces away if its lease is over. */
+  /** Removes a node. One that cannot be removed is only taken off the list, so that it leaves. */
   private void remove(String node) {
     happen("somebody removes " + node);
-    SortedMap<String, Integer> nodes = nodes();
-    nodes.remove(node);
-    store.write(DocumentKey.CONFIG, config.get().withNodes(nodes));
-    LeaseDocument lease = read(DocumentKey.lease(node), LeaseDocument.class);
-    if (lease != null && lease.state().isOver()) {
-      for (DocumentKey key :
-          List.of(
-              DocumentKey.node(node),
-              DocumentKey.orders(node),
-              DocumentKey.report(node),
-              DocumentKey.fencing(node))) {
-        Stored stored = store.log().get(key);
-        if (stored != null && !isLastTraceOfTerm(stored)) {
-          store.delete(key);
-        }
-      }
+    Stored orders = store.log().get(DocumentKey.orders(node));
+    if ((orders != null && isLastTraceOfTerm(orders))
+        || cluster.administrator().attempt(new RemoveNode(node, true)) == null) {
+      SortedMap<String, Integer> nodes = nodes();
+      nodes.remove(node);
+      store.write(DocumentKey.CONFIG, config.get().withNodes(nodes));
     }
   }
 

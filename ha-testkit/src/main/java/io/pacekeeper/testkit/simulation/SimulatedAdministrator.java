@@ -7,7 +7,6 @@ import io.pacekeeper.core.admin.EndClaims;
 import io.pacekeeper.core.admin.Plan;
 import io.pacekeeper.core.admin.Requester;
 import io.pacekeeper.core.admin.Verb;
-import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.testkit.invariant.Happening;
 import java.time.Instant;
@@ -17,10 +16,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes a simulated cluster with the verbs of production. It writes the first step of a verb and
- * waits for nothing, like a caller who dies after that step.
+ * Changes a simulated cluster with the verbs of production. An attempt writes the first step of a
+ * verb and waits for nothing, like a caller who dies after that step.
  */
 public final class SimulatedAdministrator {
+  /** The name of a client of the store whose writes are those of an administrator. */
+  public static final String CLIENT = "pk";
+
   private final SimulatedCluster cluster;
   private int attempts;
 
@@ -55,15 +57,16 @@ public final class SimulatedAdministrator {
   }
 
   private @Nullable Step attempt(Verb verb, Requester caller, Instant now) {
+    ClusterView view = ClusterView.of(cluster.store().readAll(), now);
     Plan plan;
     try {
-      plan = verb.plan(ClusterView.of(cluster.store().readAll(), now), caller);
+      plan = verb.plan(view, caller);
     } catch (ChangeRefusedException refusal) {
       cluster.happen(new Happening.Said("pk", "refused: " + refusal.getMessage()));
       return null;
     }
     if (!plan.writes().isEmpty()) {
-      cluster.store().commit(new Transaction(plan.writes()));
+      cluster.store().commit(plan.transaction(view));
     }
     return new Step(plan, caller);
   }

@@ -415,7 +415,8 @@ public final class SimulatedCluster implements World {
   private void written(StoreLog.Entry entry) {
     if (!entry.changes().isEmpty()) {
       String client = entry.session() == 0 ? null : store.clientOf(entry.session());
-      happen(new Happening.Written(entry.zxid(), client, entry.transaction(), entry.changes()));
+      String process = SimulatedAdministrator.CLIENT.equals(client) ? null : client;
+      happen(new Happening.Written(entry.zxid(), process, entry.transaction(), entry.changes()));
     }
   }
 }
