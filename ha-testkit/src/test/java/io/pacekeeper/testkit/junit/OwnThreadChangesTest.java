@@ -3,11 +3,18 @@ package io.pacekeeper.testkit.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pacekeeper.api.ChangeRefusedException;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.admin.Change;
+import io.pacekeeper.core.controller.LeaseOptions;
+import io.pacekeeper.runtime.ClusterLayer;
+import io.pacekeeper.runtime.NodeBuilder;
+import io.pacekeeper.testkit.InMemoryStore;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -47,6 +54,52 @@ class OwnThreadChangesTest {
       assertThat(home.admin().clear("relay").apply().changed())
           .as("a constraint was left")
           .isFalse();
+    }
+  }
+
+  @Test
+  void aCallbackMayStoreAChangeButNotWaitForTheCluster() throws Exception {
+    CompletableFuture<String> refusal = new CompletableFuture<>();
+    try (InMemoryStore store = InMemoryStore.create(Duration.ofMinutes(1));
+        HaNode node =
+            new RealNode(store).cluster("shop").node("n1").startupDelay(Duration.ZERO).join()) {
+      Change standby = node.admin().standby("n1");
+      node.add(
+          Resource.whileOpen(
+                  "relay",
+                  activation -> {
+                    node.admin().setProperty("batch-limit", "5").apply();
+                    try {
+                      standby.applyAndWait(Duration.ofSeconds(5));
+                    } catch (ChangeRefusedException e) {
+                      refusal.complete(e.getMessage());
+                    }
+                    return () -> {};
+                  })
+              .build());
+
+      assertThat(refusal.get(1, TimeUnit.MINUTES)).contains("the start of relay", "use applyAsync");
+      assertThat(standby.applyAsync().toCompletableFuture().get(1, TimeUnit.MINUTES).changed())
+          .isTrue();
+    }
+  }
+
+  /** Builds a node with the threads of production. */
+  private static final class RealNode extends NodeBuilder<RealNode> {
+    private final InMemoryStore store;
+
+    RealNode(InMemoryStore store) {
+      this.store = store;
+    }
+
+    @Override
+    protected RealNode self() {
+      return this;
+    }
+
+    @Override
+    protected ClusterLayer newLayer(String cluster, String node, LeaseOptions lease) {
+      return store.newLayer();
     }
   }
 }

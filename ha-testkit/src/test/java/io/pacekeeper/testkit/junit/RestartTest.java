@@ -8,12 +8,16 @@ import io.pacekeeper.api.ChangeRefusedException;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.Role;
+import io.pacekeeper.api.Score;
+import io.pacekeeper.api.admin.Change;
 import io.pacekeeper.api.admin.ClusterAdmin;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -97,6 +101,46 @@ class RestartTest {
           .hasMessageContaining("job could not start again");
     }
     assertThat(cluster.activeOn("job")).hasSize(1);
+  }
+
+  @Test
+  void itWaitsForAPromotionThatComesLate() {
+    List<Activation> instances = new CopyOnWriteArrayList<>();
+    start(
+        Resource.of(
+                "db",
+                () ->
+                    new ResourceAgent() {
+                      @Override
+                      public void start(Activation activation) {
+                        activation.promotionScore(-Score.INFINITY);
+                        instances.add(activation);
+                      }
+
+                      @Override
+                      public void stop() {}
+
+                      @Override
+                      public void promote(Activation activation) {
+                        starts.add("promotion");
+                      }
+
+                      @Override
+                      public void demote() {}
+                    })
+            .promotable(clone -> clone.max(3)));
+    instances.forEach(one -> one.promotionScore(10));
+    cluster.await(() -> starts.size() == 1);
+    cluster.advance(MINUTE);
+
+    CompletionStage<Change.Outcome> restart = admin.restart("db").applyAsync();
+    cluster.advance(MINUTE);
+    assertThat(restart).isNotDone();
+    instances.forEach(one -> one.promotionScore(10));
+    cluster.advance(MINUTE);
+
+    assertThat(restart).isCompleted();
+    assertThat(starts).hasSize(2);
   }
 
   @Test

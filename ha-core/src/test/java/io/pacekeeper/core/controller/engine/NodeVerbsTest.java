@@ -1,0 +1,72 @@
+package io.pacekeeper.core.controller.engine;
+
+import static io.pacekeeper.core.controller.engine.Deployments.release;
+import static io.pacekeeper.core.controller.engine.Deployments.service;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pacekeeper.core.admin.ConfirmDead;
+import io.pacekeeper.core.admin.Plan;
+import io.pacekeeper.core.admin.RaiseTokens;
+import io.pacekeeper.core.admin.RemoveNode;
+import io.pacekeeper.core.admin.Requester;
+import io.pacekeeper.core.admin.Verb;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.document.Transaction;
+import java.time.ZoneOffset;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The verbs that write leases and terms, or rest on them. */
+class NodeVerbsTest {
+  private final Deployments shop = new Deployments();
+  private final Requester ann = new Requester("ann", "a test", null, "id", ZoneOffset.UTC, null);
+
+  @BeforeEach
+  void start() {
+    shop.start(release(service("ledger")), "n1", "n2");
+  }
+
+  @Test
+  void aNodeThatMayRunSomethingIsNotRemoved() {
+    Verb removal = new RemoveNode("n2", true);
+
+    assertThatThrownBy(() -> removal.plan(shop.view(), ann)).hasMessageContaining("takes part");
+    shop.crash("n2");
+    assertThatThrownBy(() -> removal.plan(shop.view(), ann)).hasMessageContaining("is unclean");
+  }
+
+  @Test
+  void aRemovalIsOneTransactionThatRestsOnTheLease() {
+    shop.crash("n2");
+    shop.pass(12);
+
+    Transaction removal =
+        new RemoveNode("n2", false).plan(shop.view(), ann).transaction(shop.view());
+
+    assertThat(removal.steps())
+        .extracting(Transaction.Step::key)
+        .contains(DocumentKey.CONFIG, DocumentKey.report("n2"));
+    assertThat(removal.leases()).containsOnlyKeys(DocumentKey.lease("n2"));
+  }
+
+  @Test
+  void aRenewalAfterTheWatchStillPreventsAConfirmation() {
+    Verb afterWatch = new ConfirmDead("n2").plan(shop.view(), ann).next();
+    shop.pass(5);
+
+    assertThatThrownBy(() -> afterWatch.plan(shop.view(), ann)).hasMessageContaining("is alive");
+  }
+
+  @Test
+  void aRaiseWithoutAnAnswerIsRecognizedAfterTheNextElection() {
+    Plan raise = new RaiseTokens("shop", new OrderNumber(50, 1)).plan(shop.view(), ann);
+
+    assertThat(raise.isWrittenIn(shop.view())).isFalse();
+    assertThat(
+            raise.isWrittenIn(shop.view().with(DocumentKey.TERM, new TermDocument(51, "n2", "i"))))
+        .isTrue();
+  }
+}
