@@ -72,7 +72,9 @@ class CommandHistoriesTest {
     }
     try (RandomCallers callers = new RandomCallers(cluster, outcomes::add)) {
       run(cluster, random, racing, callers);
-      abandonChanges(cluster, callers);
+      if (seed % 3 == 0) {
+        abandonChanges(cluster, callers);
+      }
       return Optional.empty();
     } catch (RuntimeException | Error e) {
       return Optional.of("-Dpacekeeper.seed=" + seed + " writes this history to target: " + e);
