@@ -163,7 +163,7 @@ class DailyWorkTest {
     shop.failing.add("stop billing");
     assertThat(shop.refused("resource", "restart", "billing"))
         .isEqualTo(
-            "billing is blocked because it failed to stop on %s; see pk status, then run pk resource cleanup billing; the restart was cancelled"
+            "billing is blocked because it failed to stop on %s; see pk status, then run pk resource cleanup billing"
                 .formatted(home));
     assertThat(shop.active).containsEntry("billing", home);
     shop.done("resource", "cleanup", "billing", "--node", home);
