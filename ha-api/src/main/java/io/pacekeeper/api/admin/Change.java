@@ -2,7 +2,6 @@ package io.pacekeeper.api.admin;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -48,13 +47,12 @@ public interface Change {
    * together have no order.
    */
   default CompletionStage<Outcome> applyAsync() {
-    return CompletableFuture.supplyAsync(this::apply, task -> new Thread(task).start());
+    throw new UnsupportedOperationException("only the changes of Pacekeeper can do this");
   }
 
   /** Does what {@link #applyAndWait} does, and returns at once. See {@link #applyAsync}. */
   default CompletionStage<Outcome> applyAndWaitAsync(Duration timeout) {
-    return CompletableFuture.supplyAsync(
-        () -> applyAndWait(timeout), task -> new Thread(task).start());
+    throw new UnsupportedOperationException("only the changes of Pacekeeper can do this");
   }
 
   /** What a change has done. */

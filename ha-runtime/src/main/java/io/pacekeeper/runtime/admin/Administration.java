@@ -107,7 +107,7 @@ public final class Administration implements ClusterAdmin {
     try {
       var unused = detached(rest, caller);
       return "the change goes on";
-    } catch (ChangeRefusedException tooMany) {
+    } catch (ChangeRefusedException noThread) {
       return "what was stored stays in force";
     }
   }

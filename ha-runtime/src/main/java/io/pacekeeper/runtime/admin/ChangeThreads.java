@@ -25,7 +25,7 @@ final class ChangeThreads {
   /**
    * Begins a change.
    *
-   * @throws ChangeRefusedException if too many are under way
+   * @throws ChangeRefusedException if too many are under way, or there is no thread
    */
   static CompletionStage<Change.Outcome> run(
       Administration.Connections connections, Function<StoreConnection, Change.Outcome> change) {
@@ -44,9 +44,11 @@ final class ChangeThreads {
               outcome.completeExceptionally(e);
             }
           });
-    } catch (RuntimeException | Error noThread) {
+    } catch (OutOfMemoryError noThread) {
       FREE.release();
-      throw noThread;
+      throw new ChangeRefusedException(
+          ChangeRefusedException.Reason.NOT_POSSIBLE,
+          "this JVM cannot start a thread for the change; check its limits of threads and memory");
     }
     return outcome;
   }
