@@ -58,6 +58,7 @@ class ThreadsTest {
       RecentClusterStatus  -status                 RecentClusterStatusTest  aStatusWhoseThreadIsMissingOrDies
       Observers            -observers              ObserversTest            aChangeThatNoThreadCouldTell
       BackgroundLog        ha-log                  BackgroundLogTest        aLineWithoutAThread
+      ChangeThreads        ha-change               ChangeThreadsTest        aChangeWhoseThreadIsMissingOrDies
       CompanionProcess     -companion              CompanionProcessTest     anErrorOnItsThread
       CompanionProcess     -companion-answers      CompanionProcessTest     aCompanionWhoseAnswersHaveNoThread
       ZooKeeperConnection  ha-zookeeper-supervisor ZooKeeperConnectionTest  theSupervisorSurvivesAnError
