@@ -233,7 +233,9 @@ final class RuntimeNode implements HaNode {
         observers.operations(),
         () -> {
           // A layer creates its cluster's place in the store, which a mere preview must not do.
-          Optional.ofNullable(current()).orElseThrow(this::notRunning);
+          if (current() == null) {
+            throw notRunning();
+          }
           return settings.layers().get();
         });
   }
