@@ -33,7 +33,9 @@ record RestartProgress(
         Goal.of(active, timeout, over, view -> Goal.late(name, "stopped", timeout, whatStays));
     return new Goal(
         timeout,
-        view -> over.test(view) ? Map.of() : goal.progress().apply(view),
+        // Before the request is written, its absence does not mean that the stop is over.
+        view ->
+            over.test(view) && !view.cib().equals(before) ? Map.of() : goal.progress().apply(view),
         goal.reached(),
         goal.late());
   }

@@ -53,6 +53,13 @@ class RestartPlanTest {
   }
 
   @Test
+  void theOldInstanceIsKnownBeforehandAndSoIsNoNews() {
+    Plan plan = new RestartResource("ledger").plan(shop.view(), ann);
+
+    assertThat(plan.goal().progress().apply(shop.view())).containsValue("ledger: started on n1");
+  }
+
+  @Test
   void aRequestThatEndsBeforeTheStopIsNoSuccess() {
     Plan plan = new RestartResource("ledger").plan(shop.view(), ann);
 
