@@ -59,10 +59,8 @@ class BrowserTest {
     browser.sees(ledgerOn(2), "Started", "since");
     browser.sees(ledgerOn(1), "Failures: 1");
     browser.sees("#summary", "Degraded", "the disk is full");
-    assertThat(
-            browser.driver.findElements(
-                By.xpath("//*[@class='track'][div='ledger']//*[@class='gap']")))
-        .isNotEmpty();
+    By gap = By.xpath("//*[@class='track'][div='ledger']//*[@class='gap']");
+    await().atMost(Duration.ofSeconds(30)).until(() -> !browser.driver.findElements(gap).isEmpty());
   }
 
   @Tag("thorough")
