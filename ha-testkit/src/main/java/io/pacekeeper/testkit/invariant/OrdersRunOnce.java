@@ -5,8 +5,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Each order to start or promote is carried out at most once, however often it is read; for clones,
- * at most once on each node.
+ * Each order to start or promote is carried out at most once, however often it is read; for clones
+ * and promotions, at most once on each node. With {@code promoted-max}, one order may promote on
+ * several.
  */
 public final class OrdersRunOnce implements Invariant {
   private record Begun(Operation operation, String resource, long token, String where) {}
@@ -22,7 +23,9 @@ public final class OrdersRunOnce implements Invariant {
                 began.operation(),
                 began.resource(),
                 began.token(),
-                began.exclusive() ? "" : world.nodeOf(began.process())))) {
+                began.exclusive() && began.operation() == Operation.START
+                    ? ""
+                    : world.nodeOf(began.process())))) {
       throw new InvariantViolation(
           OrdersRunOnce.class,
           began.process()
