@@ -4,6 +4,7 @@ import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -13,6 +14,7 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ReportDocument.Spared;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.protocol.InstanceName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -56,8 +58,7 @@ public final class SparedResources {
     if (report == null || (lease != null && isKnownToBeGone(lease))) {
       return earlier;
     }
-    SortedSet<String> spared =
-        ofReporter(report, documents.get(DocumentKey.orders(node), OrdersDocument.class), config);
+    SortedSet<String> spared = ofReporter(documents, node, report, config);
     if (spared.isEmpty()) {
       return earlier;
     }
@@ -89,7 +90,7 @@ public final class SparedResources {
   }
 
   private static SortedSet<String> ofReporter(
-      ReportDocument report, @Nullable OrdersDocument orders, ConfigDocument config) {
+      Documents documents, String node, ReportDocument report, ConfigDocument config) {
     SortedSet<String> spared = new TreeSet<>();
     // An older version reports no policy.
     NoQuorumPolicy policy =
@@ -99,13 +100,20 @@ public final class SparedResources {
     if (policy != NoQuorumPolicy.DEMOTE && !policy.spares()) {
       return spared;
     }
+    // The node has not read what came into force since it was cut off.
+    List<Application> releases = new ArrayList<>(config.applications().values());
+    DeclaredDocument own = documents.get(DocumentKey.declared(node), DeclaredDocument.class);
+    if (own != null) {
+      releases.add(own.declarations());
+    }
+    OrdersDocument orders = documents.get(DocumentKey.orders(node), OrdersDocument.class);
     SortedMap<String, ResourceState> states =
         orders == null || report.consumed().compareTo(orders.number()) >= 0
             ? report.resources()
             : orders.unreported(report.resources());
     states.forEach(
         (name, state) -> {
-          for (Application application : config.applications().values()) {
+          for (Application application : releases) {
             ResourceDefinition one = application.resources().get(InstanceName.resource(name));
             if (one != null && state.phase().isPossiblyActive() && isSpared(one, policy)) {
               spared.add(one.id());

@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller.membership;
 
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
@@ -182,7 +183,7 @@ public final class LeaseKeeper {
 
   /** Returns what happens to a resource when the lease ends. */
   private LocalResources.End end(LocalResource service, NoQuorumPolicy policy) {
-    ResourceDefinition definition = profile.definition(service.resource);
+    ResourceDefinition definition = stricter(service.resource);
     if (policy == NoQuorumPolicy.STOP || policy == NoQuorumPolicy.SUICIDE) {
       return LocalResources.End.STOPPED;
     }
@@ -204,7 +205,15 @@ public final class LeaseKeeper {
 
   /** Returns whether any resource that must not run twice is or could be active. */
   private boolean isArmed() {
-    return services.isExclusivelyArmed(profile::definition);
+    return services.isExclusivelyArmed(this::stricter);
+  }
+
+  /** Code that requires fencing gets it. So the DC can tell from its declaration what is spared. */
+  private ResourceDefinition stricter(String id) {
+    ResourceDefinition inForce = profile.definition(id);
+    return inForce.requires() == Requires.FENCING
+        ? inForce
+        : profile.declared().getOrDefault(id, inForce);
   }
 
   private void stopAll(String reason, Moment now) {
