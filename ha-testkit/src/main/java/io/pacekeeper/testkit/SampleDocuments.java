@@ -31,6 +31,7 @@ import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.CrashedStart;
 import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DeclaredKinds;
 import io.pacekeeper.core.document.DirectivesDocument;
@@ -183,7 +184,8 @@ public final class SampleDocuments {
         maintained,
         stopped,
         List.of(constraint("cli-ban-mail-node1")),
-        List.of(NOTE));
+        List.of(NOTE),
+        List.of(new CrashedStart("mail", 7, 3, 1, "node1", WHEN)));
   }
 
   private static ResourceLocation constraint(String id) {

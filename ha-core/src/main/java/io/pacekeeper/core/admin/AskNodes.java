@@ -8,6 +8,8 @@ import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.controller.resources.AdministratorRequests;
 import io.pacekeeper.core.document.AnswersDocument;
 import io.pacekeeper.core.document.AnswersDocument.Answer;
+import io.pacekeeper.core.document.CrashedStart;
+import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeRequest;
 import io.pacekeeper.core.document.RequestsDocument;
@@ -217,9 +219,27 @@ public record AskNodes(
           && !damaged
           && !asked.argument.equals("monitor")
           && answers(view, caller).values().stream().anyMatch(Answer::done)) {
-        edits.directives(all -> all.with(caller.note(view, deed())));
+        DirectivesDocument before =
+            edits.get(DocumentKey.DIRECTIVES, DirectivesDocument.class, DirectivesDocument.EMPTY);
+        edits.directives(all -> forgiving(all).with(caller.note(view, deed())));
+        return edits.plan(
+            before.crashes().stream()
+                .filter(crash -> forgives(crash) && crash.heldUntil(view.now()) != null)
+                .map(crash -> crash.name() + " is not held back any more")
+                .toList());
       }
       return edits.plan(List.of());
+    }
+
+    /** The deaths during a start count for the whole cluster, whichever node is cleaned up. */
+    private DirectivesDocument forgiving(DirectivesDocument all) {
+      return all.withCrashes(
+          all.crashes().stream().map(one -> forgives(one) ? one.forgiven() : one).toList());
+    }
+
+    private boolean forgives(CrashedStart crash) {
+      return asked.kind == NodeRequest.Kind.CLEANUP
+          && (resources.isEmpty() || resources.contains(InstanceName.resource(crash.name())));
     }
 
     private String deed() {

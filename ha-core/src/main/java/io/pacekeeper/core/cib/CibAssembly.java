@@ -2,11 +2,18 @@ package io.pacekeeper.core.cib;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import io.pacekeeper.api.OnFail;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.document.CrashedStart;
+import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -64,7 +71,11 @@ public final class CibAssembly {
   public static Cib assemble(
       EffectiveResources effective, Map<String, NodeFacts> nodes, Instant now) {
     ImmutableSortedMap.Builder<String, NodeState> states = ImmutableSortedMap.naturalOrder();
-    nodes.forEach((name, facts) -> states.put(name, state(name, facts, effective.kinds(), now)));
+    nodes.forEach(
+        (name, facts) ->
+            states.put(
+                name,
+                holdingBack(state(name, facts, effective.kinds(), now), effective.crashes(), now)));
     return new Cib(
         effective.options(),
         effective.definitions(),
@@ -98,5 +109,31 @@ public final class CibAssembly {
         member == null ? null : member.obstacle(),
         capacity,
         facts.released());
+  }
+
+  /** A start that ends JVMs counts as failed wherever it could be tried. What runs, stays. */
+  private static NodeState holdingBack(NodeState node, List<CrashedStart> crashes, Instant now) {
+    NodeState held = node;
+    for (CrashedStart crash : crashes) {
+      Instant until = crash.heldUntil(now);
+      if (until != null
+          && node.agents().contains(InstanceName.resource(crash.name()))
+          && !node.resource(crash.name()).phase().isPossiblyActive()) {
+        Failure failure =
+            new Failure(
+                Operation.START,
+                OnFail.RESTART,
+                false,
+                crash.reason(),
+                crash.at(),
+                new Failure.Retry(until, false));
+        SortedMap<String, ResourceState> states = new TreeMap<>(held.resources());
+        states.put(
+            crash.name(),
+            new ResourceState(ResourceState.Phase.STOPPED, crash.token(), Score.INFINITY, failure));
+        held = held.withResources(states);
+      }
+    }
+    return held;
   }
 }

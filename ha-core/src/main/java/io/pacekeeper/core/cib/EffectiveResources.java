@@ -11,6 +11,7 @@ import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
+import io.pacekeeper.core.document.CrashedStart;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.PlacementOptions;
 import io.pacekeeper.core.document.ResourceLocation;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  *     never
  * @param tickets the tickets that were granted at some time, by name
  * @param kinds whose code may run each resource
+ * @param crashes the starts during which JVMs have died
  */
 public record EffectiveResources(
     ClusterOptions options,
@@ -46,7 +48,8 @@ public record EffectiveResources(
     List<String> warnings,
     @Nullable Instant nextEnd,
     SortedMap<String, TicketStatus> tickets,
-    KindsInForce kinds) {
+    KindsInForce kinds,
+    List<CrashedStart> crashes) {
 
   public EffectiveResources {
     definitions = ImmutableSortedMap.copyOfSorted(definitions);
@@ -107,7 +110,8 @@ public record EffectiveResources(
                 .formatted(problem)),
         null,
         config.tickets(),
-        KindsInForce.of(config));
+        KindsInForce.of(config),
+        List.of());
   }
 
   private static EffectiveResources assemble(
@@ -172,7 +176,8 @@ public record EffectiveResources(
         warnings,
         nextEnd,
         config.tickets(),
-        KindsInForce.of(config));
+        KindsInForce.of(config),
+        directives.crashes());
   }
 
   /** A node without support for clones could not carry out orders for them. */

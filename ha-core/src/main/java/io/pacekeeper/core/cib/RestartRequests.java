@@ -52,7 +52,8 @@ public final class RestartRequests {
         directives.resourceMaintenance(),
         left,
         directives.locations(),
-        directives.changes());
+        directives.changes(),
+        directives.crashes());
   }
 
   private static boolean isStopped(String id, Collection<CibAssembly.NodeFacts> nodes) {

@@ -17,13 +17,16 @@ import org.jspecify.annotations.Nullable;
  * @param stopped the claims that stop a resource, by resource or group
  * @param locations the constraints of moves and bans
  * @param changes who changed it, newest last, at most {@link ChangeNote#LIMIT} of them
+ * @param crashes the starts during which JVMs have died. The nodes write these, and a cleanup
+ *     forgives them
  */
 public record DirectivesDocument(
     List<Claim> maintenance,
     SortedMap<String, List<Claim>> resourceMaintenance,
     SortedMap<String, List<Claim>> stopped,
     List<ResourceLocation> locations,
-    List<ChangeNote> changes)
+    List<ChangeNote> changes,
+    List<CrashedStart> crashes)
     implements Document {
   /** Nothing wanted. */
   public static final DirectivesDocument EMPTY =
@@ -36,6 +39,17 @@ public record DirectivesDocument(
     stopped = copy(stopped);
     locations = List.copyOf(locations);
     changes = ChangeNote.newest(changes);
+    crashes = List.copyOf(crashes);
+  }
+
+  /** Creates directives without crashes. */
+  public DirectivesDocument(
+      List<Claim> maintenance,
+      SortedMap<String, List<Claim>> resourceMaintenance,
+      SortedMap<String, List<Claim>> stopped,
+      List<ResourceLocation> locations,
+      List<ChangeNote> changes) {
+    this(maintenance, resourceMaintenance, stopped, locations, changes, List.of());
   }
 
   private static SortedMap<String, List<Claim>> copy(SortedMap<String, List<Claim>> claims) {
@@ -54,7 +68,7 @@ public record DirectivesDocument(
     return claims.getOrDefault(resource, List.of());
   }
 
-  /** Returns when the next claim or constraint expires, or null for never. */
+  /** Returns when the next claim, constraint or delay of a start expires, or null for never. */
   public @Nullable Instant nextEnd(Instant now) {
     List<Claim> all = new ArrayList<>(maintenance);
     resourceMaintenance.values().forEach(all::addAll);
@@ -62,6 +76,9 @@ public record DirectivesDocument(
     Instant first = Claim.nextEnd(all, now);
     for (ResourceLocation location : locations) {
       first = location.holds(now) ? Claim.earlier(first, location.until()) : first;
+    }
+    for (CrashedStart crash : crashes) {
+      first = Claim.earlier(first, crash.heldUntil(now));
     }
     return first;
   }
@@ -73,7 +90,8 @@ public record DirectivesDocument(
         holding(resourceMaintenance, now),
         holding(stopped, now),
         locations.stream().filter(location -> location.holds(now)).toList(),
-        changes);
+        changes,
+        crashes);
   }
 
   private static SortedMap<String, List<Claim>> holding(
@@ -91,7 +109,7 @@ public record DirectivesDocument(
   /** Returns the same with other claims on the maintenance of every resource. */
   public DirectivesDocument withMaintenance(List<Claim> claims, ChangeNote note) {
     return new DirectivesDocument(
-        claims, resourceMaintenance, stopped, locations, ChangeNote.with(changes, note));
+        claims, resourceMaintenance, stopped, locations, ChangeNote.with(changes, note), crashes);
   }
 
   /** Returns the same with other claims on the maintenance of a resource. */
@@ -100,7 +118,7 @@ public record DirectivesDocument(
     SortedMap<String, List<Claim>> all = new TreeMap<>(resourceMaintenance);
     all.put(resource, claims);
     return new DirectivesDocument(
-        maintenance, all, stopped, locations, ChangeNote.with(changes, note));
+        maintenance, all, stopped, locations, ChangeNote.with(changes, note), crashes);
   }
 
   /** Returns the same with other claims that a resource be stopped. */
@@ -108,7 +126,7 @@ public record DirectivesDocument(
     SortedMap<String, List<Claim>> all = new TreeMap<>(stopped);
     all.put(resource, claims);
     return new DirectivesDocument(
-        maintenance, resourceMaintenance, all, locations, ChangeNote.with(changes, note));
+        maintenance, resourceMaintenance, all, locations, ChangeNote.with(changes, note), crashes);
   }
 
   /** Returns the same with the note of a command that leaves no other trace, for the history. */
@@ -119,7 +137,7 @@ public record DirectivesDocument(
   /** Returns the same with other constraints. */
   public DirectivesDocument withLocations(List<ResourceLocation> others, ChangeNote note) {
     return new DirectivesDocument(
-        maintenance, resourceMaintenance, stopped, others, ChangeNote.with(changes, note));
+        maintenance, resourceMaintenance, stopped, others, ChangeNote.with(changes, note), crashes);
   }
 
   /** Returns the same without what is wanted for a resource; equal to this if nothing is. */
@@ -135,7 +153,13 @@ public record DirectivesDocument(
             || stops.size() < stopped.size()
             || others.size() < locations.size();
     return any
-        ? new DirectivesDocument(maintenance, kept, stops, others, ChangeNote.with(changes, note))
+        ? new DirectivesDocument(
+            maintenance, kept, stops, others, ChangeNote.with(changes, note), crashes)
         : this;
+  }
+
+  public DirectivesDocument withCrashes(List<CrashedStart> others) {
+    return new DirectivesDocument(
+        maintenance, resourceMaintenance, stopped, locations, changes, others);
   }
 }

@@ -115,7 +115,7 @@ public final class OpenRuns {
     Instant until = ranUntilDeath ? dead : alive;
     Confirmation host = confirmation(Scope.HOST);
     Instant off = host == null ? now : host.at();
-    states()
+    states(documents, node, report)
         .forEach(
             (id, ordered) -> {
               boolean outlives = report.probes().results().containsKey(InstanceName.resource(id));
@@ -131,7 +131,8 @@ public final class OpenRuns {
   }
 
   /** Returns the reported states, with what was ordered since. */
-  private Map<String, ResourceState> states() {
+  static Map<String, ResourceState> states(
+      Documents documents, String node, ReportDocument report) {
     OrdersDocument orders = documents.get(DocumentKey.orders(node), OrdersDocument.class);
     return orders != null
             && orders.incarnation().equals(report.incarnation())

@@ -28,8 +28,8 @@ package io.pacekeeper.core.protocol;
  *
  * <p>9: the leases of former nodes are deleted, and a revoked lease names its last renewal.
  *
- * <p>10: what administrators set for a group is stored under its name, and the DC finishes
- * restarts.
+ * <p>10: what administrators set for a group is stored under its name, the DC finishes restarts,
+ * and starts that end JVMs are delayed.
  */
 public final class FeatureSet {
   /** The oldest feature set that this version supports. */
@@ -73,6 +73,9 @@ public final class FeatureSet {
 
   /** The first feature set in which every DC finishes a restart without its caller. */
   public static final int RESTARTS = 10;
+
+  /** The first feature set that counts the deaths of JVMs during starts. */
+  public static final int CRASHED_STARTS = 10;
 
   private FeatureSet() {}
 }

@@ -5,6 +5,7 @@ import io.pacekeeper.core.document.AccessDocument.Role;
 import io.pacekeeper.core.document.AnswersDocument;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.core.document.CrashedStart;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.HostDocument;
@@ -46,7 +47,8 @@ final class AdministrationFormats {
     out.array("maintenance", directives.maintenance(), AdministrationFormats::claim)
         .objectUnlessEmpty("resourceMaintenance", claims(directives.resourceMaintenance()))
         .objectUnlessEmpty("stopped", claims(directives.stopped()))
-        .array("locations", directives.locations(), AdministrationFormats::location);
+        .array("locations", directives.locations(), AdministrationFormats::location)
+        .array("crashes", directives.crashes(), AdministrationFormats::crash);
     writeChanges(out, directives.changes());
   }
 
@@ -56,7 +58,27 @@ final class AdministrationFormats {
         claims(fields.objectOrNull("resourceMaintenance")),
         claims(fields.objectOrNull("stopped")),
         fields.array("locations", AdministrationFormats::location),
-        readChanges(fields));
+        readChanges(fields),
+        fields.array("crashes", AdministrationFormats::crash));
+  }
+
+  private static void crash(JsonWriter out, CrashedStart crash) {
+    out.text("name", crash.name())
+        .number("token", crash.token())
+        .number("deaths", crash.deaths())
+        .number("together", crash.together())
+        .text("node", crash.node())
+        .text("at", crash.at());
+  }
+
+  private static CrashedStart crash(JsonReader fields) {
+    return new CrashedStart(
+        fields.text("name"),
+        fields.number("token"),
+        fields.integer("deaths"),
+        fields.integer("together"),
+        fields.text("node"),
+        fields.instant("at"));
   }
 
   static void write(JsonWriter out, HostDocument host) {

@@ -4,6 +4,7 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.EffectiveResources;
@@ -132,7 +133,12 @@ final class DelayedActions {
   }
 
   private OrderPlanner planner() {
-    return new OrderPlanner(transition, nodes, number, effective, delayed, asked);
+    OrderPlanner all = new OrderPlanner(transition, nodes, number, effective, delayed, asked);
+    Set<Integer> suspects = SuspectStarts.waiting(transition, all, nodes, effective.crashes());
+    return suspects.isEmpty()
+        ? all
+        : new OrderPlanner(
+            transition, nodes, number, effective, Sets.union(delayed, suspects), asked);
   }
 
   private void read() {

@@ -22,12 +22,11 @@ import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrdersDocument;
-import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.node.CrashCount;
 import io.pacekeeper.core.scheduler.SchedulerRun;
 import io.pacekeeper.core.scheduler.Transition;
 import java.time.Duration;
@@ -229,8 +228,15 @@ public final class DesignatedController {
     announcer.begin();
     repairConfig(now);
     ConfigDocument config = documents.config();
-    if (config != null && !writer.isUnderWay()) {
+    if (config == null || writer.isUnderWay()) {
+      return;
+    }
+    List<Transaction.Step> deaths =
+        CrashCount.ofAll(documents, self.node(), now.wall()).urgentSteps();
+    if (deaths.isEmpty()) {
       decide(config, now);
+    } else {
+      writer.commit(deaths, () -> {});
     }
   }
 
@@ -269,7 +275,7 @@ public final class DesignatedController {
     wedgedNodes.observe(nodes, config.options().clusterDelay(), now);
     Map.Entry<String, String> wedged = wedgedNodes.wedged(now);
     if (wedged != null) {
-      end(wedged.getKey(), wedged.getValue());
+      wedgedNodes.end(wedged.getKey(), wedged.getValue(), writer, announcer);
       return;
     }
     announcer.announce(nodes, now);
@@ -352,6 +358,9 @@ public final class DesignatedController {
     List<Transaction.Step> steps = new ArrayList<>(draft.fenced.withdrawals());
     steps.addAll(ExpiryCleanup.steps(documents, draft, resting, now.wall()));
     if (steps.isEmpty()) {
+      steps.addAll(CrashCount.ofAll(documents, self.node(), now.wall()).steps());
+    }
+    if (steps.isEmpty()) {
       steps.addAll(declarations.steps(draft.nodes, writer.takeConfigRefused(), now));
       dueAtNanos = WakeTimes.earlier(dueAtNanos, declarations.wakeAtNanos());
     }
@@ -417,24 +426,6 @@ public final class DesignatedController {
     String order = draft.orders.isEmpty() ? null : next.toString();
     SchedulerRun run = new SchedulerRun(self.node(), draft.input(), transition, order);
     out.add(new Effect.Scheduled(run, Duration.ofNanos(now.nanos() - draft.beganNanos)));
-  }
-
-  /**
-   * Ends the lease of a node that renews it but does not answer; it is revoked when it has expired.
-   * If the node renews the lease at the same time, the next decision tries again.
-   */
-  private void end(String node, String orders) {
-    Stored stored = documents.get(DocumentKey.lease(node));
-    LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
-    if (stored == null || lease == null) {
-      return;
-    }
-    String why = "it renews its lease, but has not answered order " + orders + " in time";
-    writer.commit(
-        List.of(
-            new Transaction.Set(
-                stored.key(), stored.version(), lease.with(LeaseDocument.State.ENDING))),
-        () -> announcer.ended(node, why));
   }
 
   /**

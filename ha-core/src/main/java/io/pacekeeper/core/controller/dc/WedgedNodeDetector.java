@@ -15,8 +15,10 @@ import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -137,5 +139,23 @@ final class WedgedNodeDetector {
       wake = WakeTimes.earlier(wake, debt.untilNanos());
     }
     return wake;
+  }
+
+  /**
+   * Ends the lease of a node that renews it but does not answer; it is revoked when it has expired.
+   * If the node renews the lease at the same time, the next decision tries again.
+   */
+  void end(String node, String orders, DcWriter writer, MembershipAnnouncer announcer) {
+    Stored stored = documents.get(DocumentKey.lease(node));
+    LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
+    if (stored == null || lease == null) {
+      return;
+    }
+    String why = "it renews its lease, but has not answered order " + orders + " in time";
+    writer.commit(
+        List.of(
+            new Transaction.Set(
+                stored.key(), stored.version(), lease.with(LeaseDocument.State.ENDING))),
+        () -> announcer.ended(node, why));
   }
 }

@@ -32,6 +32,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.HeldLease;
 import io.pacekeeper.core.lease.LeaseObservation;
+import io.pacekeeper.core.node.CrashCount;
 import io.pacekeeper.core.node.SparedResources;
 import io.pacekeeper.core.runs.RunLog;
 import java.time.Duration;
@@ -349,6 +350,7 @@ public final class Joining {
             .with(services.external().probes())
             .withLog(services.runs().log(now.wall()).with(stamp));
     steps.add(Transaction.write(self.reportKey, documents.get(self.reportKey), report));
+    steps.addAll(countedCrashes(now));
     if (ended != null) {
       DocumentKey key = DocumentKey.fencing(self.node());
       Stored fencing = documents.get(key);
@@ -375,6 +377,13 @@ public final class Joining {
             reads.waitForRead();
           }
         });
+  }
+
+  private List<Transaction.Step> countedCrashes(Moment now) {
+    ReportDocument former = documents.get(self.reportKey, ReportDocument.class);
+    return former == null || lifecycle.hasLived(former.incarnation())
+        ? List.of()
+        : CrashCount.ofFormerJvm(documents, self.node(), now.wall()).steps();
   }
 
   private @Nullable Spared sparedByEarlierJvms() {

@@ -1,0 +1,80 @@
+package io.pacekeeper.core.controller.dc;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Multiset;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.document.CrashedStart;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.scheduler.Transition;
+import io.pacekeeper.core.scheduler.Transition.ResourceAction;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+
+/**
+ * Keeps the starts apart during which JVMs have died repeatedly. They come after the other starts
+ * of their node, in batches. Each further death leaves fewer suspects, until one is left.
+ */
+final class SuspectStarts {
+  private static final int BATCHES = 8;
+
+  private SuspectStarts() {}
+
+  /** Returns the ids of the starts among these orders that have to wait. */
+  static Set<Integer> waiting(
+      Transition transition,
+      OrderPlanner orders,
+      Map<String, NodeTracker.Entry> nodes,
+      List<CrashedStart> crashes) {
+    Map<String, CrashedStart> suspects = new HashMap<>();
+    crashes.stream().filter(CrashedStart::isSuspect).forEach(one -> suspects.put(one.name(), one));
+    if (suspects.isEmpty()) {
+      return Set.of();
+    }
+    Set<String> busy = new HashSet<>(Maps.filterValues(nodes, SuspectStarts::isStarting).keySet());
+    // The suspects, and what has to follow them. Actions come after those that they wait for.
+    Set<Integer> waiting = new HashSet<>();
+    List<ResourceAction> starts = new ArrayList<>();
+    for (Transition.Action any : transition.actions()) {
+      if (any instanceof ResourceAction action
+          && orders.includes(action)
+          && !orders.wasOrdered(action)) {
+        boolean start = action.operation() == Operation.START;
+        if (action.after().stream().anyMatch(waiting::contains)) {
+          waiting.add(action.id());
+        } else if (start && suspects.containsKey(action.resource())) {
+          waiting.add(action.id());
+          starts.add(action);
+        } else if (start) {
+          busy.add(action.node());
+        }
+      }
+    }
+    // The smallest batches come last, since they are the most likely to end the JVM.
+    ToIntFunction<ResourceAction> batch =
+        start ->
+            1 + (Objects.requireNonNull(suspects.get(start.resource())).together() - 1) / BATCHES;
+    starts.sort(Comparator.comparingInt(batch).reversed());
+    Multiset<String> begun = HashMultiset.create();
+    for (ResourceAction start : starts) {
+      if (!busy.contains(start.node()) && begun.count(start.node()) < batch.applyAsInt(start)) {
+        begun.add(start.node());
+        waiting.remove(start.id());
+      }
+    }
+    return waiting;
+  }
+
+  private static boolean isStarting(NodeTracker.Entry node) {
+    return !node.reading().unreportedStarts().isEmpty()
+        || node.facts().resources().values().stream()
+            .anyMatch(state -> state.phase() == ResourceState.Phase.STARTING && !state.delayed());
+  }
+}

@@ -1,0 +1,181 @@
+package io.pacekeeper.core.node;
+
+import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.CrashedStart;
+import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.protocol.FeatureSet;
+import io.pacekeeper.core.protocol.InstanceName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the deaths of JVMs during the starts of Java services, from the last reports and orders of
+ * those JVMs. The DC does that, and so does a JVM that is about to replace such a report.
+ */
+public final class CrashCount {
+  /** How long a death counts. This is much longer than the longest delay. */
+  private static final Duration COUNTED = Duration.ofHours(1);
+
+  private final Documents documents;
+  private final Instant now;
+  private final @Nullable Stored stored;
+
+  /** Null if they are unreadable, or if an older DC would never forgive a death. */
+  private final @Nullable DirectivesDocument directives;
+
+  private final Map<String, CrashedStart> crashes = new TreeMap<>();
+
+  /** The starts that the reports of dead JVMs leave unfinished, each with one death. */
+  private final List<CrashedStart> unfinished = new ArrayList<>();
+
+  private final List<ChangeNote> notes = new ArrayList<>();
+  private boolean urgent;
+
+  private CrashCount(Documents documents, Instant now) {
+    this.documents = documents;
+    this.now = now;
+    stored = documents.get(DocumentKey.DIRECTIVES);
+    ConfigDocument config = documents.get(DocumentKey.CONFIG, ConfigDocument.class);
+    DirectivesDocument read =
+        stored == null ? DirectivesDocument.EMPTY : stored.as(DirectivesDocument.class);
+    directives = config == null || config.featureSet() < FeatureSet.CRASHED_STARTS ? null : read;
+    if (directives != null) {
+      directives.crashes().forEach(crash -> crashes.put(crash.name(), crash));
+    }
+  }
+
+  /** Counts the death of the JVM that wrote the report of a node, unless it has left in order. */
+  public static CrashCount ofFormerJvm(Documents documents, String node, Instant now) {
+    CrashCount count = new CrashCount(documents, now);
+    count.read(node, state -> state != LeaseDocument.State.RELEASED);
+    count.count(node);
+    return count;
+  }
+
+  /** Counts the deaths of all nodes. The DC must have read all documents. */
+  public static CrashCount ofAll(Documents documents, String dc, Instant now) {
+    CrashCount count = new CrashCount(documents, now);
+    for (Stored report : documents.all(DocumentKey.Kind.REPORT)) {
+      count.read(
+          report.key().node(), state -> state.isOver() && state != LeaseDocument.State.RELEASED);
+    }
+    count.count(dc);
+    // What is forgiven stays while a report could make it count again.
+    Set<String> reported =
+        count.unfinished.stream().map(CrashedStart::name).collect(Collectors.toSet());
+    count
+        .crashes
+        .values()
+        .removeIf(crash -> crash.deaths() == 0 && !reported.contains(crash.name()));
+    return count;
+  }
+
+  private void read(String node, Predicate<LeaseDocument.State> died) {
+    LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
+    ReportDocument report = documents.get(DocumentKey.report(node), ReportDocument.class);
+    if (lease == null
+        || report == null
+        || !died.test(lease.state())
+        || !lease.incarnation().equals(report.incarnation())) {
+      return;
+    }
+    Map<String, Long> starts = new TreeMap<>();
+    OpenRuns.states(documents, node, report)
+        .forEach(
+            (name, state) -> {
+              if (isUnfinished(state)
+                  && !report.probes().results().containsKey(InstanceName.resource(name))) {
+                starts.put(name, state.token());
+              }
+            });
+    starts.forEach(
+        (name, token) ->
+            unfinished.add(new CrashedStart(name, token, 1, starts.size(), node, now)));
+  }
+
+  /**
+   * This includes a start that hangs or calls {@code System.exit}, and is already to be stopped.
+   */
+  private static boolean isUnfinished(ResourceState state) {
+    return state.phase().isPossiblyActive()
+        && state.phase() != ResourceState.Phase.STARTED
+        && state.since() == null
+        && state.token() > 0
+        && !state.delayed();
+  }
+
+  private void count(String by) {
+    forgive();
+    unfinished.sort(Comparator.comparingLong(CrashedStart::token));
+    for (CrashedStart start : unfinished) {
+      CrashedStart before = crashes.get(start.name());
+      if (before == null ? crashes.size() < CrashedStart.LIMIT : before.token() < start.token()) {
+        int deaths = hasStartedSince(start) ? 0 : before == null ? 1 : before.deaths() + 1;
+        CrashedStart crash =
+            new CrashedStart(
+                start.name(), start.token(), deaths, start.together(), start.node(), now);
+        crashes.put(crash.name(), crash);
+        urgent |= crash.isSuspect();
+        if (crash.heldUntil(now) != null) {
+          notes.add(new ChangeNote(by, crash.reason(), now));
+        }
+      }
+    }
+  }
+
+  private void forgive() {
+    crashes.replaceAll(
+        (name, crash) ->
+            crash.deaths() > 0 && (!crash.isWithin(COUNTED, now) || hasStartedSince(crash))
+                ? crash.forgiven()
+                : crash);
+  }
+
+  private boolean hasStartedSince(CrashedStart crash) {
+    for (Stored report : documents.all(DocumentKey.Kind.REPORT)) {
+      ResourceState state =
+          report.document() instanceof ReportDocument read
+              ? read.resources().get(crash.name())
+              : null;
+      if (state != null && state.since() != null && state.token() > crash.token()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns the write that stores the count; none if nothing has changed. */
+  public List<Transaction.Step> steps() {
+    if (directives == null) {
+      return List.of();
+    }
+    DirectivesDocument next = directives.withCrashes(List.copyOf(crashes.values()));
+    for (ChangeNote note : notes) {
+      next = next.with(note);
+    }
+    return next.equals(directives)
+        ? List.of()
+        : List.of(Transaction.write(DocumentKey.DIRECTIVES, stored, next));
+  }
+
+  /** Returns the same only if the next orders depend on it. A first failover waits for nothing. */
+  public List<Transaction.Step> urgentSteps() {
+    return urgent ? steps() : List.of();
+  }
+}
