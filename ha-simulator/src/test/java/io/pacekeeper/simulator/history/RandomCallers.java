@@ -77,7 +77,10 @@ final class RandomCallers implements AutoCloseable {
     Stored lease = cluster.stored(DocumentKey.lease(node));
     call(
         "ConfirmDead",
-        (view, by) -> view.stored().contains(lease) ? confirmation.plan(view, by) : Plan.saying());
+        (view, by) ->
+            lease != null && view.stored().contains(lease)
+                ? confirmation.plan(view, by)
+                : Plan.saying());
   }
 
   private String resource() {
