@@ -36,10 +36,12 @@ final class VanishedCluster {
 
   /** Called in each step. */
   void look(Moment now) {
+    if (mayHaveLeases() && now.nanos() - untilNanos >= 0) {
+      untilNanos = Long.MAX_VALUE;
+    }
     if (lifecycle.phase() == NodeLifecycle.Phase.WAITING) {
       // An administrator may destroy a cluster whose nodes are stopped, and set it up again.
       configCreated = 0;
-      untilNanos = Long.MAX_VALUE;
       return;
     }
     Stored stored = documents.get(DocumentKey.CONFIG);
@@ -51,8 +53,6 @@ final class VanishedCluster {
         lease != null && lease.isValidAt(now.nanos()) && !documents.has(self.leaseKey);
     if ((configCreated != 0 && created != configCreated) || (leaseIsMissing && !leaseWasMissing)) {
       untilNanos = now.nanos() + LeaseObservation.of(null, null, maxLease, now.nanos()).waitNanos();
-    } else if (mayHaveLeases() && now.nanos() - untilNanos >= 0) {
-      untilNanos = Long.MAX_VALUE;
     }
     configCreated = created;
     leaseWasMissing = leaseIsMissing;

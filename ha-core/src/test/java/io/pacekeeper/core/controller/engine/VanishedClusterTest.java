@@ -3,8 +3,12 @@ package io.pacekeeper.core.controller.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Participation;
 import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,6 +51,22 @@ class VanishedClusterTest {
     active.disconnect();
     delete(key -> true);
     idle.beginSession();
+
+    assertWaitsAndThenRuns();
+  }
+
+  @Test
+  void itWaitsAlthoughTheClusterIsSetUpAndStartedAgain() {
+    active.disconnect();
+    delete(key -> true);
+    cluster.settle();
+    ConfigDocument fresh = ConfigDocument.EMPTY.withNodes(new TreeMap<>(Map.of("n1", 1, "n2", 2)));
+
+    cluster.write(
+        DocumentKey.CONFIG,
+        fresh.withParticipation(new TreeMap<>(Map.of("n2", new Participation(false, null)))));
+    cluster.pass(Duration.ofMillis(500));
+    cluster.write(DocumentKey.CONFIG, fresh);
 
     assertWaitsAndThenRuns();
   }
