@@ -17,11 +17,12 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>{@code job#instance:4:2}</td><td>The row that instance 2 locks.</td></tr>
  * <tr><td>{@code job#newest:4}</td><td>The newest token of this kind. If {@code job} differs, another kind wrote last.</td></tr>
  * <tr><td>{@code job#since:4}</td><td>The newest token of the kinds before this one.</td></tr>
+ * <tr><td>{@code job#promoted}</td><td>Promotions also lock this row, since the role moves between numbers.</td></tr>
  * </table>
  *
  * @param kind names the kind of a numbered instance; null for another activation
  */
-record ResourceRows(Writer writer, @Nullable String kind, int instance) {
+record ResourceRows(Writer writer, @Nullable String kind, int instance, boolean promoted) {
 
   static ResourceRows of(Activation activation) {
     // A proxy that was written before this method existed returns null.
@@ -32,15 +33,20 @@ record ResourceRows(Writer writer, @Nullable String kind, int instance) {
     return new ResourceRows(
         new Writer(activation.resource(), activation.fencingToken()),
         kind,
-        max.isEmpty() ? 0 : activation.instance());
+        max.isEmpty() ? 0 : activation.instance(),
+        activation.role() == Role.PROMOTED);
   }
 
   /**
-   * Locks the row of this activation. After its first commit, that takes one statement.
+   * Locks the row of this activation. After its first commit, that takes one statement, unless it
+   * is the promotion of a numbered instance.
    *
    * @throws StaleTokenException if a newer activation has written
    */
   void lock(TokenTable.Rows rows) throws SQLException {
+    if (kind != null && promoted) {
+      writer.requireNewest(rows, rows.raise(writer.resource() + "#promoted", writer.token()));
+    }
     String own = kind == null ? writer.resource() : instances() + kind + ":" + instance;
     if (rows.holds(own, writer.token())) {
       return;

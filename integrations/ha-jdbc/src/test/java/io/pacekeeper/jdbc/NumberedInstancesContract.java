@@ -97,6 +97,22 @@ abstract class NumberedInstancesContract {
   }
 
   @Test
+  void aPromotionRefusesTheFormerOneOfAnotherNumberButNoReplica() throws SQLException {
+    FencedJdbc replica = promotable(2, Role.UNPROMOTED, 1);
+    FencedJdbc former = promotable(0, Role.PROMOTED, 2);
+    former.claim(connection);
+
+    promotable(1, Role.PROMOTED, 3).claim(connection);
+
+    assertThat(writes(former)).isFalse();
+    assertThat(writes(replica)).isTrue();
+  }
+
+  private static FencedJdbc promotable(int instance, Role role, long token) {
+    return FencedJdbc.of(new GrantedActivation("job", instance, OptionalInt.of(4), role, token));
+  }
+
+  @Test
   void resourcesWithSimilarNamesAreLeftAlone() throws SQLException {
     job(0, 4, 1).claim(connection);
 
