@@ -13,8 +13,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Stops a resource or group and starts it again, in order with what depends on it. The verb stores
@@ -55,21 +57,21 @@ public record RestartResource(String resource) implements Verb {
     }
     MoveConstraints.requireManaged(view, target, "restart");
     requireNoNodeInMaintenance(view, active);
-    Duration length = caller.stepTimeout().plus(Goal.GRACE);
-    Claim claim =
-        new Claim(owner(caller), RestartRequests.REASON, view.now(), view.now().plus(length));
     // The other members of a group stop with the first one.
     String first = active.get(0);
+    Claim endless = new Claim(owner(caller), RestartRequests.REASON, view.now(), null);
+    Cib disabled = claims(view, caller, first, "", all -> Claim.with(all, endless)).view().cib();
+    RunningInstances affected = requireReturn(view, disabled, active);
+    boolean byDc = ClusterLookup.config(view).featureSet() >= FeatureSet.RESTARTS;
+    Duration length =
+        caller.stepTimeout().plus(Goal.GRACE).plus(byDc ? stops(view, affected) : Duration.ZERO);
+    Claim claim =
+        new Claim(owner(caller), RestartRequests.REASON, view.now(), view.now().plus(length));
     Edits request = claims(view, caller, first, "", all -> Claim.with(all, claim));
     RestartProgress progress =
-        new RestartProgress(
-            resource,
-            active,
-            view.cib(),
-            requireReturn(view, request.view().cib(), active),
-            caller.stepTimeout());
+        new RestartProgress(resource, active, view.cib(), affected, caller.stepTimeout());
     Predicate<ClusterView> ended = later -> !holding(later, first).contains(claim);
-    if (ClusterLookup.config(view).featureSet() >= FeatureSet.RESTARTS) {
+    if (byDc) {
       return request
           .plan(List.of())
           .awaiting(
@@ -89,6 +91,18 @@ public record RestartResource(String resource) implements Verb {
             "the restart was cancelled",
             "%s stays stopped for up to %s: start it with pk resource enable %s %s"
                 .formatted(resource, Durations.format(length), first, claim.ownerOption()));
+  }
+
+  /** The request has to outlast these stops, however soon its caller gives up. */
+  private static Duration stops(ClusterView view, RunningInstances affected) {
+    Set<String> ids =
+        affected.counts().keySet().stream()
+            .map(RunningInstances.Slot::resource)
+            .collect(Collectors.toSet());
+    return view.cib().resources().values().stream()
+        .filter(one -> ids.contains(one.id()))
+        .map(one -> one.stop().timeout())
+        .reduce(Duration.ZERO, Duration::plus);
   }
 
   /** Returns what the restart would stop, and refuses it unless all of that would run again. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ChangeRefusedException;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -101,6 +103,23 @@ class RestartTest {
           .hasMessageContaining("job could not start again");
     }
     assertThat(cluster.activeOn("job")).hasSize(1);
+  }
+
+  @Test
+  void itsRequestOutlastsTheSlowStopOfADependent() {
+    CountDownLatch drained = new CountDownLatch(1);
+    start(
+        service("db"),
+        Resource.whileOpen("app", activation -> drained::await)
+            .stop(Duration.ofMinutes(5), OnFail.BLOCK)
+            .after("db"));
+
+    assertThatThrownBy(() -> admin.restart("db").applyAndWait(Duration.ofSeconds(10)))
+        .hasMessageContaining("the cluster goes on");
+    cluster.advance(MINUTE.multipliedBy(2));
+
+    assertThatThrownBy(admin.restart("db")::apply).hasMessageContaining("being restarted already");
+    drained.countDown();
   }
 
   @Test
