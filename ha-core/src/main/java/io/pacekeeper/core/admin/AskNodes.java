@@ -130,7 +130,8 @@ public record AskNodes(
                   timeout,
                   later -> lines(answers(later, caller), true),
                   later -> answers(later, caller).size() == nodes.size(),
-                  later -> silent(answers(later, caller), timeout)),
+                  later -> silent(answers(later, caller), timeout),
+                  id -> asked.kind == NodeRequest.Kind.RUN && resources.contains(id)),
               (later, by) -> withdraw(later, by).then(afterwards(answers(later, by))))
           .undoneBy(
               this::withdraw,

@@ -17,17 +17,28 @@ import org.jspecify.annotations.Nullable;
  * @param progress what there is to report. Each line is reported once, when its key first appears.
  * @param reached may throw a {@link io.pacekeeper.api.HaException} if waiting is of no use any more
  * @param late the message if the time is up; null if the change then goes on
+ * @param needs the resources whose starts, stops and changes of role have to end first
  */
 public record Goal(
     Duration timeout,
     Function<ClusterView, Map<Object, String>> progress,
     Predicate<ClusterView> reached,
-    @Nullable Function<ClusterView, String> late) {
+    @Nullable Function<ClusterView, String> late,
+    Predicate<String> needs) {
   /** How long a step may take if the caller has set no timeout. */
   static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(2);
 
   /** How much longer than its timeout a temporary change lasts if its caller dies. */
   static final Duration GRACE = Duration.ofMinutes(1);
+
+  /** Creates a goal that may wait for any resource. */
+  public Goal(
+      Duration timeout,
+      Function<ClusterView, Map<Object, String>> progress,
+      Predicate<ClusterView> reached,
+      @Nullable Function<ClusterView, String> late) {
+    this(timeout, progress, reached, late, resource -> true);
+  }
 
   /** Returns a goal that reports what happens to resources, and fails if one of them is blocked. */
   public static Goal of(
@@ -42,7 +53,8 @@ public record Goal(
           resources.forEach(resource -> Activities.requireNotBlocked(view, resource));
           return reached.test(view);
         },
-        late);
+        late,
+        resources::contains);
   }
 
   /**
@@ -74,7 +86,8 @@ public record Goal(
           }
           return false;
         },
-        late);
+        late,
+        needs);
   }
 
   /** Returns the usual message for a resource that is late. */

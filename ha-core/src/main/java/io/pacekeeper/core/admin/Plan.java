@@ -1,10 +1,14 @@
 package io.pacekeeper.core.admin;
 
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.scheduler.Scheduler;
+import io.pacekeeper.core.scheduler.Transition;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
 import java.util.List;
@@ -107,5 +111,19 @@ public record Plan(
 
   Plan undoneBy(Verb verb, String done, String leftover) {
     return new Plan(writes, messages, confirming, goal, next, new Undo(verb, done, leftover));
+  }
+
+  /** Returns whether the goal cannot be reached before an operation of a resource has returned. */
+  public boolean waitsFor(String resource, Operation operation, ClusterView view) {
+    if (goal == null) {
+      return false;
+    }
+    return (operation != Operation.MONITOR && goal.needs().test(resource))
+        || Scheduler.schedule(Edits.after(view, writes).cib(), view.now()).actions().stream()
+            .anyMatch(
+                any ->
+                    any instanceof Transition.ResourceAction action
+                        && !action.activates()
+                        && InstanceName.resource(action.resource()).equals(resource));
   }
 }

@@ -37,7 +37,8 @@ record RestartProgress(
         view ->
             over.test(view) && !view.cib().equals(before) ? Map.of() : goal.progress().apply(view),
         goal.reached(),
-        goal.late());
+        goal.late(),
+        goal.needs());
   }
 
   /** Returns the step after the stop. */

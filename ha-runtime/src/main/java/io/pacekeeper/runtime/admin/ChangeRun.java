@@ -144,9 +144,7 @@ public final class ChangeRun {
         }
       }
       Step step = new Step(verb.plan(view, caller), view);
-      if (step.plan().goal() != null) {
-        guard.requireMayWait();
-      }
+      guard.requireMayWait(step.plan(), view);
       if (step.plan().writes().isEmpty()) {
         return written(step);
       }
@@ -187,10 +185,12 @@ public final class ChangeRun {
     Polling polling = new Polling(store.waiting());
     while (true) {
       ClusterView view = read();
-      if (!verb.isEarly(view) || polling.elapsed().compareTo(caller.stepTimeout()) >= 0) {
+      // What is not reported yet may be the caller's own operation.
+      if (!verb.isEarly(view)
+          || guard.operations().current() != null
+          || polling.elapsed().compareTo(caller.stepTimeout()) >= 0) {
         return view;
       }
-      guard.requireMayWait();
       polling.pause(() -> guard.check(view, verb));
     }
   }

@@ -5,6 +5,7 @@ import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.admin.Plan;
 import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.runtime.operation.RunningOperations;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 record DeadlockGuard(RunningOperations operations) {
   static final DeadlockGuard NONE = new DeadlockGuard(RunningOperations.NONE);
+
+  private static final Duration LAST_MOMENT = Duration.ofSeconds(3);
 
   /** Ends the wait of a thread. It is no failure of the change, so nothing is undone. */
   static final class WaitEnded extends RuntimeException {
@@ -31,10 +34,10 @@ record DeadlockGuard(RunningOperations operations) {
     }
   }
 
-  /** Refuses to wait for the cluster on the thread of an operation. */
-  void requireMayWait() {
+  /** Refuses a step that would wait for the operation of the calling thread. */
+  void requireMayWait(Plan plan, ClusterView view) {
     RunningOperations.Call own = operations.current();
-    if (own != null) {
+    if (own != null && plan.waitsFor(own.resource(), own.operation(), view)) {
       throw new ChangeRefusedException(
           ChangeRefusedException.Reason.NOT_POSSIBLE,
           "nothing changed: %s cannot wait for the cluster, which waits for it; use applyAsync"
@@ -50,7 +53,10 @@ record DeadlockGuard(RunningOperations operations) {
     for (RunningOperations.Call call : operations.all()) {
       Duration timeout = timeout(view, call);
       Duration left = timeout == null ? Duration.ZERO : timeout.minus(operations.elapsed(call));
-      if (timeout != null && !left.isNegative() && left.compareTo(timeout.dividedBy(4)) <= 0) {
+      if (timeout != null
+          && !left.isNegative()
+          && left.compareTo(timeout.dividedBy(4)) <= 0
+          && left.compareTo(LAST_MOMENT) <= 0) {
         throw new WaitEnded(
             "stopped waiting, because %s on this node is about to time out and may be waiting for this thread"
                 .formatted(describe(call)),

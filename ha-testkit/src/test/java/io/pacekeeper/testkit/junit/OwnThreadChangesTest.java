@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** A service blocks in a change that waits for its own stop. */
@@ -81,6 +82,33 @@ class OwnThreadChangesTest {
       assertThat(refusal.get(1, TimeUnit.MINUTES)).contains("the start of relay", "use applyAsync");
       assertThat(standby.applyAsync().toCompletableFuture().get(1, TimeUnit.MINUTES).changed())
           .isTrue();
+    }
+  }
+
+  @Test
+  void aCallbackMayWaitForAChangeOfAnotherService() throws Exception {
+    CompletableFuture<Change.Outcome> restart = new CompletableFuture<>();
+    try (InMemoryStore store = InMemoryStore.create(Duration.ofMinutes(1));
+        HaNode node =
+            new RealNode(store)
+                .cluster("shop")
+                .node("n1")
+                .startupDelay(Duration.ZERO)
+                .resource(Resource.whileOpen("other", activation -> () -> {}).build())
+                .join()) {
+      Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> node.isActive("other"));
+      node.admin().enable("other").applyAndWait(Duration.ofMinutes(1));
+
+      node.add(
+          Resource.whileOpen(
+                  "relay",
+                  activation -> {
+                    restart.complete(node.admin().restart("other").apply());
+                    return () -> {};
+                  })
+              .build());
+
+      assertThat(restart.get(1, TimeUnit.MINUTES).messages()).contains("other was restarted");
     }
   }
 
