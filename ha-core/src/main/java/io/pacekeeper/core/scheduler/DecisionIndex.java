@@ -170,14 +170,12 @@ final class DecisionIndex {
     return without;
   }
 
-  /** Returns the living nodes that lack the code of a member before this one in a plain group. */
-  BitSet withoutEarlierMembers(int resource) {
-    BitSet without = new BitSet();
+  /** Returns the members before this one in a plain group. */
+  List<Integer> earlierMembers(int resource) {
     List<Integer> group = groupOf(resource);
-    if (group != null && resources.get(resource).cloning() == null) {
-      group.subList(0, group.indexOf(resource)).forEach(member -> without.or(withoutCode(member)));
-    }
-    return without;
+    return group == null || resources.get(resource).cloning() != null
+        ? List.of()
+        : group.subList(0, group.indexOf(resource));
   }
 
   /** Returns whether a node is alive. */

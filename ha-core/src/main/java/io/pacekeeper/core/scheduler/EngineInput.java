@@ -292,18 +292,11 @@ final class EngineInput {
       }
       ResourceDefinition definition = decisionIndex.resources.get(r);
       for (LocationConstraint location : definition.locations()) {
-        int before = constraints.size();
-        addLocation(
-            "location", r, decisionIndex.matching(location), location.score(), location.role());
-        for (int i = before; origins != null && i < constraints.size(); i++) {
-          origins.put(constraints.get(i).id(), location);
-        }
+        addLocation(r, location);
       }
       addLocation("location", r, decisionIndex.withoutCode(r), -Score.INFINITY, Role.STARTED);
       if (!definition.constraints().colocations().isEmpty()) {
-        // What it is colocated with looks only at its own scores, not at those of earlier members.
-        addLocation(
-            NO_MEMBER, r, decisionIndex.withoutEarlierMembers(r), -Score.INFINITY, Role.STARTED);
+        addBansOfEarlierMembers(r);
       }
       if (decisionIndex.lackOfMembers != null) {
         banWhereInactive(r);
@@ -332,6 +325,24 @@ final class EngineInput {
 
   private String nextId(String kind) {
     return kind + "-" + constraints.size();
+  }
+
+  /** What a member is colocated with looks only at its scores, not at those of earlier members. */
+  private void addBansOfEarlierMembers(int r) {
+    for (int member : decisionIndex.earlierMembers(r)) {
+      addLocation(NO_MEMBER, r, decisionIndex.withoutCode(member), -Score.INFINITY, Role.STARTED);
+      decisionIndex.resources.get(member).locations().stream()
+          .filter(location -> location.score() <= -Score.INFINITY)
+          .forEach(ban -> addLocation(r, ban));
+    }
+  }
+
+  private void addLocation(int r, LocationConstraint location) {
+    int before = constraints.size();
+    addLocation("location", r, decisionIndex.matching(location), location.score(), location.role());
+    for (int i = before; origins != null && i < constraints.size(); i++) {
+      origins.put(constraints.get(i).id(), location);
+    }
   }
 
   private void addLocation(String kind, int r, BitSet nodes, int score, Role role) {

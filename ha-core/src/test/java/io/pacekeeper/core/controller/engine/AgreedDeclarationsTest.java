@@ -343,6 +343,19 @@ class AgreedDeclarationsTest {
   }
 
   @Test
+  void aServiceLeavesTheNodeFromWhichTheGroupIsBannedThatNeedsIt() {
+    shop.start(
+        release(
+            LEDGER,
+            service("search", it -> it.group("g", 1).prefers("n1", -Score.INFINITY)),
+            service("legacy", it -> it.group("g", 2).colocate("ledger", Score.INFINITY))),
+        "n1",
+        "n2");
+
+    assertThat(shop.cluster.node("n2").active).containsOnlyKeys("ledger", "legacy", "search");
+  }
+
+  @Test
   void aRenamedApplicationKeepsItsServicesRunning() {
     shop.start(new Release("default", 1, LEDGER), "n1", "n2");
     shop.roll(new Release("shop", 2, NEW_LEDGER), "n1", "n2");
