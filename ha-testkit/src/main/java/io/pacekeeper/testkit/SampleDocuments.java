@@ -185,7 +185,7 @@ public final class SampleDocuments {
         stopped,
         List.of(constraint("cli-ban-mail-node1")),
         List.of(NOTE),
-        List.of(new CrashedStart("mail", 7, 3, 1, "node1", WHEN)));
+        List.of(new CrashedStart("mail", 7, 3, 1, List.of("node1"), true, WHEN)));
   }
 
   private static ResourceLocation constraint(String id) {

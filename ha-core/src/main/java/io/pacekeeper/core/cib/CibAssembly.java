@@ -117,6 +117,7 @@ public final class CibAssembly {
     for (CrashedStart crash : crashes) {
       Instant until = crash.heldUntil(now);
       if (until != null
+          && crash.concerns(node.name())
           && node.agents().contains(InstanceName.resource(crash.name()))
           && !node.resource(crash.name()).phase().isPossiblyActive()) {
         Failure failure =

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Computes when the failures of a resource on a node expire: {@code failure-timeout} after the last
- * one. As in Pacemaker, a failure that blocks the resource never expires.
+ * one. As in Pacemaker, a failure that blocks the resource never expires. Nor does one before the
+ * delay of its next attempt is over.
  */
 public final class FailureTimeout {
   private FailureTimeout() {}
@@ -29,6 +30,7 @@ public final class FailureTimeout {
     Failure failure = state.failure();
     if (failure == null
         || definition.failureTimeout().isZero()
+        || (failure.retry() != null && !failure.retry().due())
         || failure.onFail() == OnFail.BLOCK) {
       return null;
     }

@@ -2,6 +2,8 @@ package io.pacekeeper.core.document;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,13 +11,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the resource or instance
  * @param token the token of the last such start. No start is counted twice
- * @param deaths how many starts in a row have ended like this; 0 once that is forgiven
+ * @param deaths how many starts have ended like this; 0 once that is forgiven
  * @param together how many starts were under way at the last death, including this one
- * @param node the node that died last
+ * @param nodes the nodes that died, the last one last
+ * @param proven whether it has run on another node since
  * @param at when that was counted
  */
 public record CrashedStart(
-    String name, long token, int deaths, int together, String node, Instant at) {
+    String name,
+    long token,
+    int deaths,
+    int together,
+    List<String> nodes,
+    boolean proven,
+    Instant at) {
   /** How many are stored. */
   public static final int LIMIT = 1000;
 
@@ -23,6 +32,48 @@ public record CrashedStart(
   private static final int HELD_FROM = 3;
   private static final Duration FIRST_DELAY = Duration.ofSeconds(30);
   private static final int MAX_DOUBLINGS = 4;
+  private static final int MAX_NODES = 16;
+
+  public CrashedStart {
+    nodes = List.copyOf(nodes);
+  }
+
+  /**
+   * Adds this death to earlier ones. A service that has run meanwhile begins anew on a new node.
+   */
+  public CrashedStart after(CrashedStart before) {
+    List<String> all = new ArrayList<>(before.nodes);
+    boolean known = all.removeAll(nodes);
+    all.addAll(nodes);
+    // Many may have started together, and the document has to stay small.
+    int kept = Math.min(all.size(), together > 1 ? 2 : MAX_NODES);
+    int count = before.proven && !known ? 1 : before.deaths + 1;
+    return new CrashedStart(
+        name,
+        token,
+        count,
+        together,
+        all.subList(all.size() - kept, all.size()),
+        before.proven && known,
+        at);
+  }
+
+  /** Takes in that the start with this token has succeeded. */
+  public CrashedStart startedOn(String node, long started) {
+    if (deaths > 0 && !nodes.contains(node)) {
+      return new CrashedStart(name, token, deaths, together, nodes, true, at);
+    }
+    return started > token ? forgiven() : this;
+  }
+
+  /** Returns whether a delay holds on a node. The cause may be with the nodes that died. */
+  public boolean concerns(String node) {
+    return isEverywhere() || nodes.contains(node);
+  }
+
+  private boolean isEverywhere() {
+    return nodes.size() > 1 && !proven;
+  }
 
   /**
    * Returns whether it starts apart from others, so that the next death shows whose fault it is.
@@ -46,12 +97,12 @@ public record CrashedStart(
   }
 
   public CrashedStart forgiven() {
-    return new CrashedStart(name, token, 0, together, node, at);
+    return new CrashedStart(name, token, 0, together, List.of(), false, at);
   }
 
   /** Says why it is held back. */
   public String reason() {
-    return "%s is held back on all nodes: %s JVMs in a row have died during its start, the last on %s"
-        .formatted(name, deaths, node);
+    return "%s is held back%s: its start has ended with the loss of the JVM %s times, on %s"
+        .formatted(name, isEverywhere() ? " on all nodes" : "", deaths, String.join(", ", nodes));
   }
 }

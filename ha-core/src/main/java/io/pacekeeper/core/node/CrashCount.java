@@ -106,7 +106,8 @@ public final class CrashCount {
             });
     starts.forEach(
         (name, token) ->
-            unfinished.add(new CrashedStart(name, token, 1, starts.size(), node, now)));
+            unfinished.add(
+                new CrashedStart(name, token, 1, starts.size(), List.of(node), false, now)));
   }
 
   /**
@@ -121,15 +122,13 @@ public final class CrashCount {
   }
 
   private void count(String by) {
-    forgive();
+    crashes.replaceAll(
+        (name, crash) -> crash.isWithin(COUNTED, now) ? withSuccesses(crash) : crash.forgiven());
     unfinished.sort(Comparator.comparingLong(CrashedStart::token));
     for (CrashedStart start : unfinished) {
       CrashedStart before = crashes.get(start.name());
       if (before == null ? crashes.size() < CrashedStart.LIMIT : before.token() < start.token()) {
-        int deaths = hasStartedSince(start) ? 0 : before == null ? 1 : before.deaths() + 1;
-        CrashedStart crash =
-            new CrashedStart(
-                start.name(), start.token(), deaths, start.together(), start.node(), now);
+        CrashedStart crash = withSuccesses(before == null ? start : start.after(before));
         crashes.put(crash.name(), crash);
         urgent |= crash.isSuspect();
         if (crash.heldUntil(now) != null) {
@@ -139,25 +138,27 @@ public final class CrashCount {
     }
   }
 
-  private void forgive() {
-    crashes.replaceAll(
-        (name, crash) ->
-            crash.deaths() > 0 && (!crash.isWithin(COUNTED, now) || hasStartedSince(crash))
-                ? crash.forgiven()
-                : crash);
-  }
-
-  private boolean hasStartedSince(CrashedStart crash) {
+  private CrashedStart withSuccesses(CrashedStart counted) {
+    CrashedStart crash = counted;
     for (Stored report : documents.all(DocumentKey.Kind.REPORT)) {
+      String node = report.key().node();
       ResourceState state =
           report.document() instanceof ReportDocument read
               ? read.resources().get(crash.name())
               : null;
-      if (state != null && state.since() != null && state.token() > crash.token()) {
-        return true;
+      // An earlier start counts only while it runs, as another instance of a clone does.
+      if (state != null
+          && state.since() != null
+          && (state.token() > crash.token() || isAlive(node))) {
+        crash = crash.startedOn(node, state.token());
       }
     }
-    return false;
+    return crash;
+  }
+
+  private boolean isAlive(String node) {
+    LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
+    return lease != null && !lease.state().isOver();
   }
 
   /** Returns the write that stores the count; none if nothing has changed. */

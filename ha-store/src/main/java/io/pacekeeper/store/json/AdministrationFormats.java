@@ -67,7 +67,8 @@ final class AdministrationFormats {
         .number("token", crash.token())
         .number("deaths", crash.deaths())
         .number("together", crash.together())
-        .text("node", crash.node())
+        .textArray("nodes", crash.nodes())
+        .flag("proven", crash.proven(), false)
         .text("at", crash.at());
   }
 
@@ -77,7 +78,8 @@ final class AdministrationFormats {
         fields.number("token"),
         fields.integer("deaths"),
         fields.integer("together"),
-        fields.text("node"),
+        fields.textArray("nodes"),
+        fields.flag("proven", false),
         fields.instant("at"));
   }
 

@@ -1,9 +1,11 @@
 package io.pacekeeper.core.controller.dc;
 
+import com.google.common.collect.HashMultimap;
 import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
+import com.google.common.collect.SetMultimap;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.CrashedStart;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.scheduler.Transition;
@@ -38,7 +40,11 @@ final class SuspectStarts {
     if (suspects.isEmpty()) {
       return Set.of();
     }
-    Set<String> busy = new HashSet<>(Maps.filterValues(nodes, SuspectStarts::isStarting).keySet());
+    SetMultimap<String, String> starting = HashMultimap.create();
+    nodes.forEach((name, node) -> starting.putAll(name, starting(node)));
+    Set<String> busy = new HashSet<>(starting.keySet());
+    // The instances of an anonymous clone share a name, and are tried on one node at a time.
+    Set<String> tried = new HashSet<>(starting.values());
     // The suspects, and what has to follow them. Actions come after those that they wait for.
     Set<Integer> waiting = new HashSet<>();
     List<ResourceAction> starts = new ArrayList<>();
@@ -64,7 +70,9 @@ final class SuspectStarts {
     starts.sort(Comparator.comparingInt(batch).reversed());
     Multiset<String> begun = HashMultiset.create();
     for (ResourceAction start : starts) {
-      if (!busy.contains(start.node()) && begun.count(start.node()) < batch.applyAsInt(start)) {
+      if (!busy.contains(start.node())
+          && begun.count(start.node()) < batch.applyAsInt(start)
+          && tried.add(start.resource())) {
         begun.add(start.node());
         waiting.remove(start.id());
       }
@@ -72,9 +80,16 @@ final class SuspectStarts {
     return waiting;
   }
 
-  private static boolean isStarting(NodeTracker.Entry node) {
-    return !node.reading().unreportedStarts().isEmpty()
-        || node.facts().resources().values().stream()
-            .anyMatch(state -> state.phase() == ResourceState.Phase.STARTING && !state.delayed());
+  private static Set<String> starting(NodeTracker.Entry node) {
+    Set<String> names = new HashSet<>(node.reading().unreportedStarts());
+    node.facts()
+        .resources()
+        .forEach(
+            (name, state) -> {
+              if (state.phase() == ResourceState.Phase.STARTING && !state.delayed()) {
+                names.add(name);
+              }
+            });
+    return node.facts().membership() == NodeState.Membership.ONLINE ? names : Set.of();
   }
 }

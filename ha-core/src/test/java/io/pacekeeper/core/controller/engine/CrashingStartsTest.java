@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ class CrashingStartsTest {
 
   private List<ResourceDefinition> code = List.of(IMPORTER, LEDGER);
   private String culprit = "importer";
+  private Predicate<String> tooSmall = node -> true;
   private boolean newNames;
   private boolean companions = true;
   private int ticksOfAStart = 1;
@@ -71,7 +73,10 @@ class CrashingStartsTest {
   }
 
   private void begin(TinyCluster.Node node, Effect.RunOperation run) {
-    boolean fatal = run.operation() == Operation.START && run.resource().equals(culprit);
+    boolean fatal =
+        run.operation() == Operation.START
+            && run.resource().equals(culprit)
+            && tooSmall.test(node.name);
     due.put(
         tick + (fatal ? 5 : ticksOfAStart),
         () -> {
@@ -114,7 +119,7 @@ class CrashingStartsTest {
     assertThat(shop.active()).containsExactly("ledger");
     assertThat(shop.status().health()).isNotEqualTo(ClusterStatus.Health.HEALTHY);
     assertThat(shop.status().toString())
-        .contains("importer is held back on all nodes: " + deaths.size() + " JVMs in a row");
+        .contains("importer is held back", "loss of the JVM " + deaths.size() + " times");
   }
 
   @Test
@@ -183,6 +188,54 @@ class CrashingStartsTest {
 
     assertThat(deaths).hasSize(3);
     assertThat(cluster.node("n1").active).containsEntry("cache", token);
+  }
+
+  @Test
+  void aCloneStillStartsOnTheNodesThatCanBearIt() {
+    code = List.of(service("importer", it -> it.cloned(clone -> {})));
+    tooSmall = node -> !node.equals("n1");
+    start(3);
+    pass(150);
+
+    die(cluster.node("n1"));
+    pass(5);
+
+    assertThat(cluster.node("n1").active).containsKey("importer");
+  }
+
+  @Test
+  void aCloneIsTriedOnOneNodeAtATime() {
+    code = List.of(service("importer", it -> it.cloned(clone -> {})));
+    start(3);
+    pass(20);
+    deaths.clear();
+
+    pass(50);
+
+    assertThat(deaths).hasSize(1);
+  }
+
+  @Test
+  void itRunsElsewhereIfItEndsOnlyTheNodeThatItPrefers() {
+    code = List.of(service("importer", it -> it.prefers("n1", 100)));
+    tooSmall = "n1"::equals;
+    start(2);
+
+    pass(120);
+
+    assertThat(deaths).hasSize(5);
+    assertThat(cluster.node("n2").active).containsKey("importer");
+    assertThat(shop.status().failures()).singleElement().asString().contains("held back", "on n1");
+  }
+
+  @Test
+  void aFailureTimeoutDoesNotShortenTheDelay() {
+    code = List.of(service("importer", it -> it.failureTimeout(Duration.ofSeconds(5))));
+    start(2);
+
+    pass(60);
+
+    assertThat(deaths).hasSize(4);
   }
 
   @Test
