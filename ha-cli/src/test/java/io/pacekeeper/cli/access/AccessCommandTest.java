@@ -343,15 +343,29 @@ class AccessCommandTest {
           "node1: it has the credentials of shop: restart it with the credentials of shop2");
       assertRefused(pk(fresh, "access", "revoke", "shop"), "would be locked out: node1 (");
     }
-    try (HaNode node = builder("change", "node1").credentialsFile(Path.of(next)).join()) {
+    try (HaNode node =
+        builder("change", "node1")
+            .sessionTimeout(Duration.ofSeconds(6))
+            .credentialsFile(Path.of(next))
+            .join()) {
       assertThat(pk(fresh, "host", "auth", node.name()).out()).isEqualTo("node1: Authorized\n");
       assertThat(pk(fresh, "access", "revoke", "shop").out()).contains("no longer has a role");
 
       pk(fresh, "access", "grant", "node", "shop", "--password-file", shop);
       assertThat(pk(old, "access", "revoke", "shop2", "--force").out())
           .contains("no longer has a role");
-      // So that the node can leave.
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(() -> assertThat(pk(old, "status").out()).containsIgnoringCase("unclean"));
+
       pk(old, "access", "grant", "node", "shop2", "--password-file", next);
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(
+              () ->
+                  assertThat(pk(old, "status").out())
+                      .contains("online")
+                      .doesNotContainIgnoringCase("unclean"));
     }
   }
 

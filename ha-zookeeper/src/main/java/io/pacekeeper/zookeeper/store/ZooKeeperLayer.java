@@ -59,6 +59,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
 
   private volatile @Nullable Started sinceStart;
   private volatile @Nullable Session session;
+  private volatile boolean lockedOut;
   private volatile Consumer<? super HaException> onBroken = cause -> {};
 
   /** Why the servers have refused this node since it was last connected, or null. */
@@ -272,6 +273,8 @@ public final class ZooKeeperLayer implements ClusterLayer {
                 Input.FromLayer answer = answer(request, multiRequest, Code.get(rc), results);
                 if (rc == Code.OK.intValue()) {
                   committed(current.zooKeeper(), commit.transaction());
+                } else if (rc == Code.NOAUTH.intValue()) {
+                  denied(commit.transaction());
                 }
                 if (rc == Code.NONODE.intValue() && options.creating()) {
                   // Perhaps a container was deleted; without it nothing could ever be created.
@@ -310,6 +313,20 @@ public final class ZooKeeperLayer implements ClusterLayer {
         // The node is removed for good. Most nodes have no code list.
         zooKeeper.delete(paths.codeList(step.key().node()), -1, (rc, path, context) -> {}, null);
       }
+    }
+  }
+
+  /**
+   * A node that may not renew its lease gives up its session, and so its member document. Otherwise
+   * it would look online for as long as no other node can revoke the lease.
+   */
+  private void denied(Transaction transaction) {
+    if (transaction.steps().stream()
+        .allMatch(
+            step ->
+                step.key().kind() == DocumentKey.Kind.LEASE && step.key().node().equals(node))) {
+      lockedOut = true;
+      connection.refused();
     }
   }
 
@@ -392,6 +409,10 @@ public final class ZooKeeperLayer implements ClusterLayer {
         connection.refused();
         notAdmitted(errors.describe(code));
         return;
+      }
+      lockedOut &= code == Code.NOAUTH;
+      if (lockedOut) {
+        connection.refused(); // This session could not see that its role is back.
       }
       if (code != Code.OK) {
         log.warn("{}", errors.describe(code));
