@@ -33,6 +33,7 @@ public record CrashedStart(
   private static final Duration FIRST_DELAY = Duration.ofSeconds(30);
   private static final int MAX_DOUBLINGS = 4;
   private static final int MAX_NODES = 16;
+  private static final String HELD_BACK = " is held back";
 
   public CrashedStart {
     nodes = List.copyOf(nodes);
@@ -102,7 +103,16 @@ public record CrashedStart(
 
   /** Says why it is held back. */
   public String reason() {
-    return "%s is held back%s: its start has ended with the loss of the JVM %s times, on %s"
-        .formatted(name, isEverywhere() ? " on all nodes" : "", deaths, String.join(", ", nodes));
+    return "%s%s: its start has ended with the loss of the JVM %s times, on %s"
+        .formatted(
+            name + HELD_BACK,
+            isEverywhere() ? " on all nodes" : "",
+            deaths,
+            String.join(", ", nodes));
+  }
+
+  /** Returns whether the text of a failure comes from {@link #reason}. */
+  public static boolean isReason(String name, String text) {
+    return text.startsWith(name + HELD_BACK);
   }
 }

@@ -3,12 +3,15 @@ package io.pacekeeper.core.scheduler;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.document.CrashedStart;
+import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.policy.explain.Cause;
 import io.pacekeeper.core.policy.explain.Phrases;
 import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingResource;
+import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.NodeStatus.Obstacle;
 import io.pacekeeper.core.scheduler.ResourceStatus.Hold;
 import io.pacekeeper.core.scheduler.ResourceStatus.NodeFailures;
@@ -113,6 +116,14 @@ final class LivePhrases implements Phrases {
             .filter(failures -> failures.node() == n && failures.failcount() >= Score.INFINITY)
             .map(NodeFailures::name)
             .toList();
+    for (String name : banned) {
+      Failure failure = decisionIndex.nodes.get(n).resource(name).failure();
+      if (failure != null && CrashedStart.isReason(name, failure.reason())) {
+        return new Cause(
+            failure.reason(),
+            "remove the cause and clean up " + InstanceName.resource(name) + ", or disable it");
+      }
+    }
     if (banned.isEmpty()
         || banned.stream()
             .anyMatch(name -> decisionIndex.nodes.get(n).resource(name).failcount() > 0)) {

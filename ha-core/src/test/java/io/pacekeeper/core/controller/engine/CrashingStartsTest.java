@@ -226,6 +226,7 @@ class CrashingStartsTest {
     assertThat(deaths).hasSize(5);
     assertThat(cluster.node("n2").active).containsKey("importer");
     assertThat(shop.status().failures()).singleElement().asString().contains("held back", "on n1");
+    assertThat(shop.view().explain("importer").toString()).contains("loss of the JVM");
   }
 
   @Test
