@@ -124,6 +124,18 @@ public interface Activation {
   }
 
   /**
+   * Returns the values that this resource keeps from one activation to the next. They were read
+   * before the start, so this never blocks. Each numbered instance has its own. Those of another
+   * promotable resource belong to the activation of its promotion.
+   *
+   * @throws IllegalStateException if the resource does not {@linkplain Resource.Builder#checkpoints
+   *     declare} checkpoints, or if this activation has no fencing token
+   */
+  default Checkpoints checkpoints() {
+    throw new UnsupportedOperationException("this activation has no checkpoints");
+  }
+
+  /**
    * Gives the resource up, so that another node gets a turn. Returns immediately; the permission
    * lasts until the cluster orders the stop.
    *

@@ -27,10 +27,18 @@ import org.jspecify.annotations.Nullable;
 public final class Resource {
   private final ResourceDefinition definition;
   private final Supplier<? extends ResourceAgent> agents;
+  private final boolean checkpoints;
 
-  private Resource(ResourceDefinition definition, Supplier<? extends ResourceAgent> agents) {
+  private Resource(
+      ResourceDefinition definition,
+      Supplier<? extends ResourceAgent> agents,
+      boolean checkpoints) {
     this.definition = Objects.requireNonNull(definition, "definition");
     this.agents = Objects.requireNonNull(agents, "agents");
+    this.checkpoints = checkpoints;
+    if (checkpoints) {
+      CheckpointOwner.require(definition);
+    }
   }
 
   /** Opens a resource that is active until it is closed. */
@@ -90,7 +98,7 @@ public final class Resource {
   /** Returns a resource with this definition that an agent starts and stops. */
   public static Resource of(
       ResourceDefinition definition, Supplier<? extends ResourceAgent> agents) {
-    return new Resource(definition, agents);
+    return new Resource(definition, agents, false);
   }
 
   /** Returns a builder of a resource that is started by opening it and stopped by closing it. */
@@ -122,6 +130,16 @@ public final class Resource {
   /** Returns the definition, which the cluster stores. */
   public ResourceDefinition definition() {
     return definition;
+  }
+
+  /** Returns whether it keeps {@link Checkpoints}. That is no part of its definition. */
+  public boolean hasCheckpoints() {
+    return checkpoints;
+  }
+
+  /** Returns this resource with or without {@linkplain Builder#checkpoints checkpoints}. */
+  public Resource withCheckpoints(boolean value) {
+    return new Resource(definition, agents, value);
   }
 
   /** Returns a new agent for one activation. */
@@ -157,6 +175,7 @@ public final class Resource {
     private final List<TicketConstraint> tickets = new ArrayList<>();
     private ResourceHandling handling = ResourceHandling.DEFAULTS;
     private boolean allowUnhealthyNodes;
+    private boolean checkpoints;
     private @Nullable GroupMembership group;
     private @Nullable ClonePolicy clone;
 
@@ -418,6 +437,12 @@ public final class Resource {
       return this;
     }
 
+    /** Lets the resource keep {@link Checkpoints}. The node reads them before each start. */
+    public Builder checkpoints() {
+      checkpoints = true;
+      return this;
+    }
+
     /**
      * Returns the resource.
      *
@@ -444,7 +469,8 @@ public final class Resource {
               new ResourceConstraints(colocations, orders, tickets),
               new ResourceNeeds(utilization, allowUnhealthyNodes),
               handling),
-          agents);
+          agents,
+          checkpoints);
     }
 
     /** In the definition of a Java service zero means the default, so never is the longest time. */

@@ -1,5 +1,7 @@
 package io.pacekeeper.api.admin;
 
+import java.util.List;
+
 /**
  * Administers a cluster, as {@code pk} does. Each method describes a {@link Change}; nothing
  * happens until you apply it:
@@ -108,4 +110,33 @@ public interface ClusterAdmin {
    * @param maxMoves how many moves to make at most
    */
   Change rebalance(int maxMoves);
+
+  /**
+   * Reads the checkpoints of all resources, also of those that no node declares any more, sorted by
+   * resource and instance. It blocks, and costs the store one read for each.
+   *
+   * @throws io.pacekeeper.api.HaException if the store cannot be read
+   */
+  default List<SavedCheckpoints> checkpoints() {
+    throw new UnsupportedOperationException("only the administrators of Pacekeeper can do this");
+  }
+
+  /**
+   * Reads the checkpoints of a resource with all its instances, of one instance such as {@code
+   * shard:2}, or of the members of a group. The list is empty if none of them has been started with
+   * checkpoints. See {@link #checkpoints()}.
+   *
+   * @throws io.pacekeeper.api.ChangeRefusedException if the name is unknown
+   */
+  default List<SavedCheckpoints> checkpoints(String resource) {
+    throw new UnsupportedOperationException("only the administrators of Pacekeeper can do this");
+  }
+
+  /**
+   * Deletes what {@link #checkpoints(String)} returns, so that the next start finds none. It is
+   * refused while the resource may be active: {@linkplain #disable disable} it first.
+   */
+  default Change resetCheckpoints(String resource) {
+    throw new UnsupportedOperationException("only the administrators of Pacekeeper can do this");
+  }
 }

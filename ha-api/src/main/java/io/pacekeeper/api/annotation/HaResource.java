@@ -70,4 +70,7 @@ public @interface HaResource {
    * What happens if the resource is found active on several nodes. Default: it is restarted on one.
    */
   MultipleActive multipleActive() default MultipleActive.STOP_START;
+
+  /** Whether the resource keeps {@link io.pacekeeper.api.Checkpoints}. Default false. */
+  boolean checkpoints() default false;
 }

@@ -141,7 +141,8 @@ public final class AnnotatedResource {
    * @param calls creates the calls of one activation
    */
   public Resource calledThrough(Supplier<? extends MethodCalls> calls) {
-    return Resource.of(definition, () -> new AnnotatedAgent(calls.get(), methods));
+    return Resource.of(definition, () -> new AnnotatedAgent(calls.get(), methods))
+        .withCheckpoints(annotation.checkpoints());
   }
 
   private ResourceDefinition define() {

@@ -1,0 +1,13 @@
+package io.pacekeeper.api;
+
+/**
+ * A save of {@link Checkpoints} was sent, but not confirmed. A successor gets all of it or nothing.
+ * It is safe to save the same values again.
+ */
+public final class CheckpointUncertainException extends HaException {
+  private static final long serialVersionUID = 1;
+
+  public CheckpointUncertainException(String message) {
+    super(message);
+  }
+}

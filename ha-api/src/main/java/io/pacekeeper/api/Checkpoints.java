@@ -1,0 +1,70 @@
+package io.pacekeeper.api;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * A few small values that outlive an activation, such as an offset or the time of the last run. The
+ * next activation gets them at its start, on whichever node. Thread-safe.
+ *
+ * <pre>{@code
+ * Checkpoints checkpoints = activation.checkpoints();
+ * long offset = Long.parseLong(checkpoints.get("offset").orElse("0"));
+ * checkpoints.save("offset", Long.toString(offset + 1));
+ * }</pre>
+ *
+ * <p>A save ends in one of three ways, within 10 seconds:
+ *
+ * <ul>
+ *   <li>It is confirmed. The values are durable, and every later activation begins with them or
+ *       with later ones.
+ *   <li>{@link CheckpointRefusedException}: nothing of it is stored, now or later.
+ *   <li>{@link CheckpointUncertainException}: a successor gets all of it or nothing. This
+ *       activation goes on without it, so its next confirmed save undoes it.
+ * </ul>
+ *
+ * <p>Saves take effect in the order of the calls. You can save from the beginning of the start
+ * until the stop returns, although {@link Activation#isValid} is false during the stop. No save
+ * takes effect after a newer activation has begun.
+ *
+ * <p>An instance has at most 20 keys, and 4,096 bytes of keys and values in UTF-8. An activation
+ * may save 100 times at once, and 10 times a second in the long run.
+ */
+public interface Checkpoints {
+  /** Returns the confirmed values, sorted by key. The map is immutable. Never blocks. */
+  Map<String, String> all();
+
+  /** Returns the confirmed value of a key, if it has one. Never blocks. */
+  default Optional<String> get(String key) {
+    return Optional.ofNullable(all().get(key));
+  }
+
+  /** Saves one value. See {@link #save(Map)}. */
+  default void save(String key, String value) {
+    save(Map.of(key, value));
+  }
+
+  /**
+   * Saves all of these values or none, and waits for the confirmation. Other keys keep their
+   * values. An interrupt does not end the wait, so that a service can save when it is told to stop;
+   * the thread stays interrupted.
+   *
+   * @param values a key has 1 to 128 letters, digits, dots, dashes and underscores, and begins with
+   *     a letter or a digit. An empty value removes its key
+   * @throws IllegalArgumentException if a key is not valid, or a value is not valid Unicode
+   * @throws CheckpointRefusedException if nothing was saved
+   * @throws CheckpointUncertainException if it is not known whether they were saved
+   */
+  void save(Map<String, String> values);
+
+  /**
+   * Does what {@link #save(Map)} does, and returns at once. The stage fails with a {@link
+   * CheckpointRefusedException} or a {@link CheckpointUncertainException}. It completes on a thread
+   * that the node shares between its services, so pass long work on to a thread of your own.
+   * Cancelling it does not end the save.
+   *
+   * @throws IllegalArgumentException if a key is not valid, or a value is not valid Unicode
+   */
+  CompletionStage<Void> saveAsync(Map<String, String> values);
+}
