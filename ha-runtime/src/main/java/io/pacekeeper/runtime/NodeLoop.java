@@ -132,6 +132,8 @@ public final class NodeLoop {
         || input instanceof Input.Committed
         || input instanceof Input.Changed
         || input instanceof Input.Removed
+        || input instanceof Input.Save
+        || input instanceof Input.CheckpointsWanted
         || input instanceof Input.ResourceAdded;
   }
 
@@ -169,6 +171,8 @@ public final class NodeLoop {
       handlers.operations().askBegun(ask.id(), this::post);
     } else if (effect instanceof Effect.RevokeActivation revocation) {
       handlers.operations().revoke(revocation);
+    } else if (effect instanceof Effect.OfCheckpoints news) {
+      handlers.operations().tell(news);
     } else if (effect instanceof Effect.AskThreads ask) {
       handlers.operations().ask(ask.question(), this::post);
     } else if (effect instanceof Effect.Measure) {

@@ -23,6 +23,7 @@ import io.pacekeeper.runtime.health.JvmHealthGauges;
 import io.pacekeeper.runtime.lease.LeaseGuard;
 import io.pacekeeper.runtime.log.SafeLog;
 import io.pacekeeper.runtime.operation.ActiveResources;
+import io.pacekeeper.runtime.operation.NodeCheckpoints;
 import io.pacekeeper.runtime.operation.Observers;
 import io.pacekeeper.runtime.operation.OperationThreads;
 import io.pacekeeper.runtime.operation.ThreadedOperationRunner;
@@ -166,6 +167,7 @@ final class NodeRun {
             settings.clock(),
             thread::wake);
     this.reader = new ClusterReader(settings.node(), loop::read);
+    resources.forEach(resource -> NodeCheckpoints.announce(resource, loop::post));
   }
 
   void begin() {
@@ -200,6 +202,7 @@ final class NodeRun {
 
   void add(Resource resource) {
     runner.add(resource);
+    NodeCheckpoints.announce(resource, loop::post);
     loop.post(new Input.ResourceAdded(resource.definition()));
   }
 
@@ -409,6 +412,7 @@ final class NodeRun {
     LOG.attempt("close the connection to the store", layer::close);
     LOG.attempt("end the thread of the decisions", decisions::close);
     LOG.attempt("end the calls of fencing devices", deviceCalls::close);
+    LOG.attempt("end the saves of checkpoints", runner::close);
     LOG.attempt("end the operation threads", threads::close);
     if (agents != null) {
       LOG.attempt("end the calls of agents", agents::close);

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,9 @@ class EveryEffectTest {
           new Effect.RunOperation(1, Operation.START, "ledger", 1, "it must run"),
           new Effect.InterruptOperation(1),
           new Effect.AskBegun(1),
+          new Effect.CheckpointsTaken("ledger", Map.of(), null),
+          new Effect.Saved(1, Map.of()),
+          new Effect.NotSaved(1, null, "no answer"),
           new Effect.RevokeActivation("ledger", 1),
           new Effect.AskThreads(1),
           new Effect.Measure(),

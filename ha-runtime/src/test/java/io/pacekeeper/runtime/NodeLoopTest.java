@@ -121,6 +121,9 @@ class NodeLoopTest {
 
   private final class RecordingRunner implements OperationRunner {
     @Override
+    public void tell(Effect.OfCheckpoints news) {}
+
+    @Override
     public void run(Effect.RunOperation operation, Consumer<? super Input> mailbox) {
       assertThat(operation.operation()).isEqualTo(Operation.START);
       done.add(operation.operation().name());

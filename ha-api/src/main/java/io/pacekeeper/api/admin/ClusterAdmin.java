@@ -124,7 +124,7 @@ public interface ClusterAdmin {
   /**
    * Reads the checkpoints of a resource with all its instances, of one instance such as {@code
    * shard:2}, or of the members of a group. The list is empty if none of them has been started with
-   * checkpoints. See {@link #checkpoints()}.
+   * checkpoints. It costs as much as {@link #checkpoints()}.
    *
    * @throws io.pacekeeper.api.ChangeRefusedException if the name is unknown
    */

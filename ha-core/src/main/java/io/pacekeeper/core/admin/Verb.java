@@ -28,6 +28,11 @@ public interface Verb {
     return false;
   }
 
+  /** Returns whether its view has to include all checkpoints. They are read before the rest. */
+  default boolean needsCheckpoints() {
+    return false;
+  }
+
   /** Returns what the cluster would do, as {@code pk simulate} says it. */
   default List<String> preview(ClusterView view, Requester caller) {
     return transition(Edits.after(view, plan(view, caller).writes()).cib(), view.now());

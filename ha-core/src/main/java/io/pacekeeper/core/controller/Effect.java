@@ -1,6 +1,8 @@
 package io.pacekeeper.core.controller;
 
+import com.google.common.collect.ImmutableSet;
 import io.pacekeeper.api.ActiveInstance;
+import io.pacekeeper.api.CheckpointRefusedException;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
@@ -38,10 +40,24 @@ public sealed interface Effect {
    *     documents, and all documents of its own
    * @param reports whether it also wants the reports and fencing records of all nodes, to locate
    *     services
+   * @param checkpoints if not null, it wants nothing but the checkpoints of these instances, or of
+   *     all if the set is empty. No other interest includes checkpoints, and nobody watches them
    */
-  record Interest(String node, boolean everything, boolean reports) {
+  record Interest(
+      String node, boolean everything, boolean reports, @Nullable Set<String> checkpoints) {
     public Interest {
       reports |= everything;
+      checkpoints = checkpoints == null ? null : ImmutableSet.copyOf(checkpoints);
+    }
+
+    /** Creates an interest in the state of the cluster. */
+    public Interest(String node, boolean everything, boolean reports) {
+      this(node, everything, reports, null);
+    }
+
+    /** Returns an interest in the checkpoints of these instances, or of all if there is none. */
+    public static Interest inCheckpoints(Set<String> instances) {
+      return new Interest("", false, false, instances);
     }
 
     /** Creates the interest of a node that locates no services. */
@@ -51,11 +67,17 @@ public sealed interface Effect {
 
     /** Returns whether a document is of interest. */
     public boolean includes(DocumentKey key) {
-      return includes(key.kind()) || key.node().equals(node);
+      if (key.kind() == Kind.CHECKPOINTS) {
+        return checkpoints != null && (checkpoints.isEmpty() || checkpoints.contains(key.node()));
+      }
+      return checkpoints == null && (includes(key.kind()) || key.node().equals(node));
     }
 
     /** Returns whether all documents of a kind are of interest. */
     public boolean includes(Kind kind) {
+      if (checkpoints != null || kind == Kind.CHECKPOINTS) {
+        return kind == Kind.CHECKPOINTS && checkpoints != null && checkpoints.isEmpty();
+      }
       return everything
           || switch (kind) {
             case CONFIG, TERM, MEMBER, ACCESS, DIRECTIVES -> true;
@@ -163,6 +185,33 @@ public sealed interface Effect {
       return exclusive ? token : 0;
     }
   }
+
+  /** News of checkpoints, for whoever runs the operations. */
+  sealed interface OfCheckpoints extends Effect {}
+
+  /**
+   * Give these checkpoints to the start or promotion that is the next effect.
+   *
+   * @param problem why they are unknown, or null. The operation has to fail then, without a call of
+   *     the service
+   */
+  record CheckpointsTaken(String resource, Map<String, String> values, @Nullable String problem)
+      implements OfCheckpoints {}
+
+  /**
+   * A save is confirmed.
+   *
+   * @param values all confirmed values of its activation
+   */
+  record Saved(long id, Map<String, String> values) implements OfCheckpoints {}
+
+  /**
+   * A save is not confirmed.
+   *
+   * @param refusal why it was refused, or null if it may have been stored
+   */
+  record NotSaved(long id, CheckpointRefusedException.@Nullable Reason refusal, String problem)
+      implements OfCheckpoints {}
 
   /** Interrupt an operation. It is still answered when it returns. */
   record InterruptOperation(long id) implements Effect {}

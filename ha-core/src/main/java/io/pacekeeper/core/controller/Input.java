@@ -7,6 +7,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.fencing.FencingCall;
 import io.pacekeeper.core.scheduler.Transition;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +36,15 @@ public sealed interface Input {
   /**
    * The answer to {@link Effect.Read}: all existing documents of the interest, read in one session
    * after a sync.
+   *
+   * @param allCheckpoints if the interest names instances, how many have checkpoints in the whole
+   *     cluster. A layer that always says 0 does not limit that number
    */
-  record ReadDone(long request, List<Stored> documents) implements FromLayer {}
+  record ReadDone(long request, List<Stored> documents, int allCheckpoints) implements FromLayer {
+    public ReadDone(long request, List<Stored> documents) {
+      this(request, documents, 0);
+    }
+  }
 
   /** The read failed, or its session ended. */
   record ReadFailed(long request, String reason) implements FromLayer {}
@@ -134,6 +142,12 @@ public sealed interface Input {
    */
   record ServicePublished(String resource, long token, SortedMap<String, String> values)
       implements Input {}
+
+  /** The code of this resource keeps checkpoints, until it is removed. Comes before its start. */
+  record CheckpointsWanted(String resource) implements Input {}
+
+  /** A running service saves checkpoints. Answered once, by {@code Saved} or {@code NotSaved}. */
+  record Save(long id, String resource, long token, Map<String, String> values) implements Input {}
 
   /** A running service has set its promotion score. */
   record PromotionScoreSet(String resource, long token, int score) implements Input {}

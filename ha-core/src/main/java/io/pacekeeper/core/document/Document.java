@@ -18,4 +18,5 @@ public sealed interface Document
         RequestsDocument,
         AnswersDocument,
         PlanDocument,
-        DeclaredDocument {}
+        DeclaredDocument,
+        CheckpointsDocument {}

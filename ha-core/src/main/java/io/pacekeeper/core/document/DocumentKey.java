@@ -45,7 +45,9 @@ public record DocumentKey(Kind kind, String node) implements Comparable<Document
     /** What the DC orders if a node is lost. */
     PLAN,
     /** What a node has declared last. */
-    DECLARED;
+    DECLARED,
+    /** What a resource or numbered instance has saved. Its name takes the place of the node. */
+    CHECKPOINTS;
 
     /** What is deleted when a node is removed or forgotten. Its lease and terms go later. */
     public static final List<Kind> TRACES =
@@ -129,6 +131,10 @@ public record DocumentKey(Kind kind, String node) implements Comparable<Document
     return new DocumentKey(Kind.DECLARED, node);
   }
 
+  public static DocumentKey checkpoints(String instance) {
+    return new DocumentKey(Kind.CHECKPOINTS, instance);
+  }
+
   @Override
   public int compareTo(DocumentKey other) {
     return kind == other.kind ? node.compareTo(other.node) : kind.compareTo(other.kind);
@@ -154,6 +160,7 @@ public record DocumentKey(Kind kind, String node) implements Comparable<Document
       case ANSWERS -> "answers/" + node;
       case PLAN -> "plans/" + node;
       case DECLARED -> "declared/" + node;
+      case CHECKPOINTS -> "checkpoints/" + node;
     };
   }
 

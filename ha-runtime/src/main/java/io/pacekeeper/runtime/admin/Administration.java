@@ -5,6 +5,7 @@ import io.pacekeeper.api.ChangeRefusedException.Reason;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.admin.Change;
 import io.pacekeeper.api.admin.ClusterAdmin;
+import io.pacekeeper.api.admin.SavedCheckpoints;
 import io.pacekeeper.core.admin.AddClaim;
 import io.pacekeeper.core.admin.AskNodes;
 import io.pacekeeper.core.admin.BanResource;
@@ -16,6 +17,7 @@ import io.pacekeeper.core.admin.Plan;
 import io.pacekeeper.core.admin.Rebalance;
 import io.pacekeeper.core.admin.Refusals;
 import io.pacekeeper.core.admin.Requester;
+import io.pacekeeper.core.admin.ResetCheckpoints;
 import io.pacekeeper.core.admin.RestartResource;
 import io.pacekeeper.core.admin.SetProperties;
 import io.pacekeeper.core.admin.SetTicket;
@@ -131,6 +133,11 @@ public final class Administration implements ClusterAdmin {
     @Override
     public boolean isEarly(ClusterView view) {
       return verb.isEarly(view);
+    }
+
+    @Override
+    public boolean needsCheckpoints() {
+      return verb.needsCheckpoints();
     }
 
     @Override
@@ -299,5 +306,21 @@ public final class Administration implements ClusterAdmin {
   @Override
   public Change rebalance(int maxMoves) {
     return new Changes.Plain(this, new Rebalance(maxMoves));
+  }
+
+  @Override
+  public List<SavedCheckpoints> checkpoints() {
+    return connections.use(store -> store.checkpoints(null));
+  }
+
+  @Override
+  public List<SavedCheckpoints> checkpoints(String resource) {
+    Objects.requireNonNull(resource, "resource");
+    return connections.use(store -> store.checkpoints(resource));
+  }
+
+  @Override
+  public Change resetCheckpoints(String resource) {
+    return new Changes.Plain(this, new ResetCheckpoints(resource));
   }
 }

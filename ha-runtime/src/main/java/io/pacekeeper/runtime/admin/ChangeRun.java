@@ -164,7 +164,7 @@ public final class ChangeRun {
         throw new ChangeRefusedException(Reason.NOT_ALLOWED, refused.reason());
       }
       if (answer instanceof Input.Uncertain) {
-        if (step.plan().isWrittenIn(unsure(store::view))) {
+        if (step.plan().isWrittenIn(unsure(reading(verb)))) {
           return written(step);
         } else if (step.plan().undo() != null) {
           // It may be there under another write, and the next plan would take it for somebody
@@ -184,7 +184,7 @@ public final class ChangeRun {
   private ClusterView readFor(Verb verb) throws InterruptedException {
     Polling polling = new Polling(store.waiting());
     while (true) {
-      ClusterView view = read();
+      ClusterView view = read(reading(verb));
       // What is not reported yet may be the caller's own operation.
       if (!verb.isEarly(view)
           || guard.operations().current() != null
@@ -195,9 +195,13 @@ public final class ChangeRun {
     }
   }
 
-  private ClusterView read() {
+  private Supplier<ClusterView> reading(Verb verb) {
+    return verb.needsCheckpoints() ? store::viewWithCheckpoints : store::view;
+  }
+
+  private ClusterView read(Supplier<ClusterView> reading) {
     try {
-      return store.view();
+      return reading.get();
     } catch (HaException e) {
       throw changed && undo == null ? new HaException(e.getMessage() + "; " + STAYS, e) : e;
     }
@@ -222,7 +226,7 @@ public final class ChangeRun {
     known.addAll(goal.progress().apply(before).keySet());
     for (Polling polling = new Polling(store.waiting()); ; polling.pause(check)) {
       boolean isLast = polling.elapsed().compareTo(goal.timeout()) >= 0;
-      ClusterView view = read();
+      ClusterView view = read(store::view);
       goal.progress()
           .apply(view)
           .forEach(

@@ -2,14 +2,18 @@ package io.pacekeeper.runtime.admin;
 
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.admin.SavedCheckpoints;
+import io.pacekeeper.core.admin.CheckpointLookup;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -25,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoreConnection implements Consumer<Input.FromLayer> {
   private static final Effect.Interest EVERYTHING = new Effect.Interest("", true);
+  private static final Effect.Interest CHECKPOINTS = Effect.Interest.inCheckpoints(Set.of());
 
   private final Consumer<Effect.ToLayer> layer;
   private final String stack;
@@ -71,15 +76,28 @@ public final class StoreConnection implements Consumer<Input.FromLayer> {
 
   /** Reads all documents, again if the connection broke meanwhile. */
   public List<Stored> read() {
-    List<Stored> documents = readOnce();
-    return TornReads.isSuspect(documents) ? readOnce() : documents;
+    List<Stored> documents = readOnce(EVERYTHING);
+    return TornReads.isSuspect(documents) ? readOnce(EVERYTHING) : documents;
   }
 
-  private List<Stored> readOnce() {
-    Input.FromLayer answer = ask(request -> new Effect.Read(request, EVERYTHING));
+  /** Reads the checkpoints of a resource, a group or an instance; of all for null. */
+  public List<SavedCheckpoints> checkpoints(@Nullable String name) {
+    return CheckpointLookup.shown(
+        name == null ? readOnce(CHECKPOINTS) : CheckpointLookup.named(viewWithCheckpoints(), name));
+  }
+
+  /** Reads all checkpoints, and then the cluster. */
+  ClusterView viewWithCheckpoints() {
+    List<Stored> documents = new ArrayList<>(readOnce(CHECKPOINTS));
+    documents.addAll(read());
+    return ClusterView.of(stack, documents, waiting.now().wall());
+  }
+
+  private List<Stored> readOnce(Effect.Interest interest) {
+    Input.FromLayer answer = ask(request -> new Effect.Read(request, interest));
     if (!(answer instanceof Input.ReadDone)) {
       awaitConnected();
-      answer = ask(request -> new Effect.Read(request, EVERYTHING));
+      answer = ask(request -> new Effect.Read(request, interest));
     }
     if (answer instanceof Input.ReadDone done) {
       return done.documents();

@@ -2,6 +2,7 @@ package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ActivationEndedException;
+import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.controller.Effect;
@@ -19,6 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** An activation that is valid only while the node has its lease. */
 final class LeasedActivation implements Activation {
@@ -33,6 +35,7 @@ final class LeasedActivation implements Activation {
   private final AtomicBoolean failed = new AtomicBoolean();
   private final Queue<Runnable> actions = new ConcurrentLinkedQueue<>();
   private final PublishedTexts published;
+  private final NodeCheckpoints.@Nullable Handle checkpoints;
 
   /**
    * Creates an activation.
@@ -47,8 +50,10 @@ final class LeasedActivation implements Activation {
       OperationGuard guard,
       Executor threads,
       AtomicInteger publishedOnNode,
+      NodeCheckpoints.@Nullable Handle checkpoints,
       Consumer<? super Input> mailbox) {
     this.log = log;
+    this.checkpoints = checkpoints;
     this.granting = granting;
     this.guard = guard;
     this.threads = threads;
@@ -142,6 +147,29 @@ final class LeasedActivation implements Activation {
         key,
         value,
         values -> mailbox.accept(new Input.ServicePublished(granting.resource(), token(), values)));
+  }
+
+  @Override
+  public Checkpoints checkpoints() {
+    if (checkpoints == null) {
+      throw new IllegalStateException(
+          resource()
+              + (fencingToken() == 0
+                  ? " has no checkpoints without a fencing token: use the activation of its promotion, or make the clone globally unique"
+                  : " declares no checkpoints: call checkpoints() on its builder, or set checkpoints = true in @HaResource"));
+    }
+    return checkpoints;
+  }
+
+  NodeCheckpoints.@Nullable Handle checkpointsOrNull() {
+    return checkpoints;
+  }
+
+  /** Throws if it has checkpoints whose values are unknown: the service must not begin then. */
+  void requireKnownCheckpoints() {
+    if (checkpoints != null) {
+      checkpoints.requireKnown();
+    }
   }
 
   @Override

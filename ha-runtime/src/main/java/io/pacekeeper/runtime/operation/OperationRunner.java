@@ -29,4 +29,7 @@ public interface OperationRunner {
 
   /** Ends the permission of a resource to be active. */
   void revoke(Effect.RevokeActivation revocation);
+
+  /** Passes on news of checkpoints. Returns immediately. */
+  void tell(Effect.OfCheckpoints news);
 }

@@ -38,6 +38,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
   private final ActiveResources shown;
   private final Observers observers;
   private final FailureTraces traces;
+  private final NodeCheckpoints checkpoints;
 
   /** The resources that this node has code for, by id. */
   private final Map<String, Resource> resources = new ConcurrentHashMap<>();
@@ -89,6 +90,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
     this.shown = shown;
     this.observers = observers;
     this.traces = new FailureTraces(LOG, log.cluster());
+    this.checkpoints = new NodeCheckpoints(threads);
     OperationAnswers.load();
   }
 
@@ -133,7 +135,19 @@ public final class ThreadedOperationRunner implements OperationRunner {
 
   private LeasedActivation activation(
       Effect.RunOperation granting, Consumer<? super Input> mailbox) {
-    return new LeasedActivation(log, granting, guard, threads, published, mailbox);
+    ActiveResource started = active.get(granting.resource());
+    var own = checkpoints.of(granting, started == null ? null : started.activation, mailbox);
+    return new LeasedActivation(log, granting, guard, threads, published, own, mailbox);
+  }
+
+  @Override
+  public void tell(Effect.OfCheckpoints news) {
+    checkpoints.tell(news);
+  }
+
+  /** Ends the waits for saves of checkpoints. Call it when the loop has ended. */
+  public void close() {
+    checkpoints.close();
   }
 
   @Override
@@ -318,6 +332,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
     if (code != null && !starting.activation.isRevoked() && isGuarded(operation)) {
       permission = permission(operation);
       if (permission == Permission.GIVEN) {
+        starting.activation.requireKnownCheckpoints();
         ResourceAgent agent = code.get();
         permission = permission(operation);
         if (permission == Permission.GIVEN) {
@@ -386,6 +401,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
     if (!promotion.isRevoked() && isGuarded(operation)) {
       permission = permission(operation);
       if (permission == Permission.GIVEN) {
+        promotion.requireKnownCheckpoints();
         call.enter();
         agent.promote(promotion);
         shown.promoted(operation.resource(), promoted.activation, promotion);

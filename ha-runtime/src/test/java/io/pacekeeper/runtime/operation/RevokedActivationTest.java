@@ -54,6 +54,7 @@ class RevokedActivationTest extends OperationRunnerFixture {
             guard,
             threads,
             new AtomicInteger(),
+            null,
             failingOnce);
     assertThatThrownBy(() -> activation.failed("gone")).isInstanceOf(OutOfMemoryError.class);
 

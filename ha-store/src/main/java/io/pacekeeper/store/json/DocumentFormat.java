@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.core.document.AccessDocument;
 import io.pacekeeper.core.document.AnswersDocument;
+import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
@@ -57,7 +58,8 @@ public final class DocumentFormat {
           Map.entry(RequestsDocument.class, Kind.REQUESTS),
           Map.entry(AnswersDocument.class, Kind.ANSWERS),
           Map.entry(PlanDocument.class, Kind.PLAN),
-          Map.entry(DeclaredDocument.class, Kind.DECLARED));
+          Map.entry(DeclaredDocument.class, Kind.DECLARED),
+          Map.entry(CheckpointsDocument.class, Kind.CHECKPOINTS));
 
   private DocumentFormat() {}
 
@@ -86,6 +88,10 @@ public final class DocumentFormat {
       PlanFormat.write(out, plan);
     } else if (document instanceof DeclaredDocument declared) {
       ConfigFormat.write(out, declared);
+    } else if (document instanceof CheckpointsDocument checkpoints) {
+      out.number("token", checkpoints.token())
+          .texts("values", checkpoints.values())
+          .text("savedAt", checkpoints.savedAt());
     } else {
       writeAdministration(out, document);
     }
@@ -138,6 +144,9 @@ public final class DocumentFormat {
       case ANSWERS -> AdministrationFormats.answers(fields);
       case PLAN -> PlanFormat.read(fields);
       case DECLARED -> ConfigFormat.declared(fields);
+      case CHECKPOINTS ->
+          new CheckpointsDocument(
+              fields.number("token"), fields.texts("values"), fields.instantOrNull("savedAt"));
     };
   }
 

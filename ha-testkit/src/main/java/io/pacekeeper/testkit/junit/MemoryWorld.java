@@ -29,6 +29,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A store in memory and a time that passes only while the test waits for something. The nodes think
@@ -59,6 +60,9 @@ final class MemoryWorld implements World {
 
   /** The time. Threads of services read it, too. */
   private volatile long nanos;
+
+  /** The thread that has last let time pass. */
+  private volatile @Nullable Thread driver;
 
   private final class ReadableTimeline implements Timeline {
     @Override
@@ -151,6 +155,7 @@ final class MemoryWorld implements World {
   }
 
   private boolean runAll(Duration atMost, BooleanSupplier until) {
+    driver = Thread.currentThread();
     long end = nanos + atMost.toNanos();
     boolean more = true;
     while (more || !fromOthers.isEmpty()) {
@@ -211,7 +216,13 @@ final class MemoryWorld implements World {
 
   @Override
   public ServiceThreads newThreads(String node) {
-    return new TurnThreads(node, waitTimeout);
+    return new TurnThreads(node, waitTimeout, this::passUntil);
+  }
+
+  private void passUntil(Future<?> answer) {
+    if (Thread.currentThread().equals(driver) && !run(maxWait(), answer::isDone)) {
+      throw new IllegalStateException("the node does not answer this save: resume it first");
+    }
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.pacekeeper.runtime.NodeLoop;
 import io.pacekeeper.runtime.NodeSetup;
 import io.pacekeeper.runtime.log.LogContext;
 import io.pacekeeper.runtime.operation.ActiveResources;
+import io.pacekeeper.runtime.operation.NodeCheckpoints;
 import io.pacekeeper.runtime.operation.Observers;
 import io.pacekeeper.runtime.operation.OperationRunner;
 import io.pacekeeper.runtime.operation.ThreadedOperationRunner;
@@ -140,6 +141,7 @@ final class NodeLife {
                 this::finished),
             world.clock(),
             () -> world.soon(this::wake));
+    resources.forEach(resource -> NodeCheckpoints.announce(resource, loop::post));
   }
 
   private static final class Incarnations {
@@ -182,6 +184,11 @@ final class NodeLife {
     public void revoke(Effect.RevokeActivation revocation) {
       operations.revoke(revocation);
     }
+
+    @Override
+    public void tell(Effect.OfCheckpoints news) {
+      operations.tell(news);
+    }
   }
 
   void start() {
@@ -217,6 +224,7 @@ final class NodeLife {
 
   void add(Resource resource) {
     watch(resource);
+    NodeCheckpoints.announce(resource, loop::post);
     post(new Input.ResourceAdded(resource.definition()));
   }
 
@@ -266,6 +274,7 @@ final class NodeLife {
       // First, or a thread could be found working while its service is not active any more.
       threads.kill();
       running().forEach(WatchedAgent::die);
+      operations.close();
     }
   }
 
@@ -338,6 +347,7 @@ final class NodeLife {
 
   private void finished(String reason) {
     link.layer().close();
+    operations.close();
     if (!leaving) {
       surroundings.record().fail(node + " ended by itself: " + reason);
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.ResourceAgent;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.function.ThrowingSupplier;
  */
 public abstract class ResourceAgentContract {
   private final Deque<ResourceAgent> created = new ArrayDeque<>();
+  private final Checkpoints checkpoints = new MemoryCheckpoints();
   private long tokens;
 
   /** Creates the contract's tests. */
@@ -159,7 +161,7 @@ public abstract class ResourceAgentContract {
   }
 
   private Activation newActivation() {
-    return new UnlimitedActivation(++tokens);
+    return new UnlimitedActivation(++tokens, checkpoints);
   }
 
   private void start(ResourceAgent agent) throws Exception {

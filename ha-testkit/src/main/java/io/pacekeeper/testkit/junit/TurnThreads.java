@@ -1,23 +1,32 @@
 package io.pacekeeper.testkit.junit;
 
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Threads that take turns with the test: it waits until a task has returned, so that a service
  * takes no time, and everything happens in the same order in each run. A task that does not return
- * hangs: time goes on without it.
+ * hangs: time goes on without it. Time also goes on while tasks wait and a save of checkpoints is
+ * open, because they may be waiting for that.
  */
 final class TurnThreads implements ServiceThreads {
   /** The node of a thread, which every thread that it starts inherits, virtual ones included. */
   private static final InheritableThreadLocal<@Nullable NodeThreads> NODE =
       new InheritableThreadLocal<>();
 
+  private static final long LOOK_EVERY_NANOS = 500_000;
+
   private final Duration timeout;
+  private final Consumer<Future<?>> waiting;
   private final NodeThreads group;
   private final ExecutorService threads;
   private final ReentrantLock lock = new ReentrantLock();
@@ -28,6 +37,11 @@ final class TurnThreads implements ServiceThreads {
 
   /** How many of them hang, so that nobody waits for them. */
   private int hanging;
+
+  /** The threads of the tasks that have begun. */
+  private final Set<Thread> working = ConcurrentHashMap.newKeySet();
+
+  private final AtomicInteger openSaves = new AtomicInteger();
 
   /** The threads of a node, and all that its services start on them. */
   static final class NodeThreads extends ThreadGroup {
@@ -57,8 +71,10 @@ final class TurnThreads implements ServiceThreads {
    * Creates the threads.
    *
    * @param timeout how long a task may take, in real time, before it hangs
+   * @param waiting lets time pass until a future is done, if the test calls it
    */
-  TurnThreads(String node, Duration timeout) {
+  TurnThreads(String node, Duration timeout, Consumer<Future<?>> waiting) {
+    this.waiting = waiting;
     this.timeout = timeout;
     this.group = new NodeThreads(node);
     this.threads =
@@ -116,6 +132,25 @@ final class TurnThreads implements ServiceThreads {
   }
 
   @Override
+  public void saveBegins() {
+    openSaves.incrementAndGet();
+  }
+
+  @Override
+  public void saveEnds(Runnable answer) {
+    openSaves.decrementAndGet();
+    answer.run();
+    if (current() == null) {
+      await();
+    }
+  }
+
+  @Override
+  public void beforeWaiting(Future<?> answer) {
+    waiting.accept(answer);
+  }
+
+  @Override
   public void awaitInterrupted() {
     lock.lock();
     try {
@@ -138,9 +173,11 @@ final class TurnThreads implements ServiceThreads {
   }
 
   private void run(Runnable task) {
+    working.add(Thread.currentThread());
     try {
       task.run();
     } finally {
+      working.remove(Thread.currentThread());
       lock.lock();
       try {
         running--;
@@ -159,7 +196,10 @@ final class TurnThreads implements ServiceThreads {
     try {
       while (running > hanging && left > 0) {
         try {
-          left = returned.awaitNanos(left);
+          left -= LOOK_EVERY_NANOS - returned.awaitNanos(LOOK_EVERY_NANOS);
+          if (mayWaitForSave()) {
+            return; // The end of the save waits for them again.
+          }
         } catch (InterruptedException e) {
           // The test was told to end: what runs is left alone.
           interrupted = true;
@@ -173,5 +213,13 @@ final class TurnThreads implements ServiceThreads {
     if (interrupted) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private boolean mayWaitForSave() {
+    return openSaves.get() > 0
+        && working.size() == running
+        && !lock.hasQueuedThreads()
+        && working.stream().filter(one -> one.getState() == Thread.State.RUNNABLE).count()
+            <= hanging;
   }
 }

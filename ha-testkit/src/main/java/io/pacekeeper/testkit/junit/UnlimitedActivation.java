@@ -1,11 +1,12 @@
 package io.pacekeeper.testkit.junit;
 
 import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.Role;
 import java.time.Duration;
 
 /** A permission that never ends, for an agent without a cluster. */
-record UnlimitedActivation(long fencingToken) implements Activation {
+record UnlimitedActivation(long fencingToken, Checkpoints checkpoints) implements Activation {
   @Override
   public String resource() {
     return "tested";

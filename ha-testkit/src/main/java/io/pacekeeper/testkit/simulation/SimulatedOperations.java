@@ -121,6 +121,11 @@ public final class SimulatedOperations implements OperationRunner {
     // A simulated service has nothing to wind down before its stop.
   }
 
+  @Override
+  public void tell(Effect.OfCheckpoints news) {
+    throw new IllegalStateException("no simulated service has checkpoints");
+  }
+
   /** Returns the resources that are active and the tokens they were started with. */
   public Map<String, Long> active() {
     return active;

@@ -206,7 +206,7 @@ final class ClientConnection {
   private void beginRead(Effect.Read read) {
     long torn = conditions.tornReadNanos();
     if (torn == 0) {
-      reply(read, new Input.ReadDone(read.request(), snapshot(read.interest(), List.of())));
+      reply(read, done(read, List.of()));
       return;
     }
     reading = true;
@@ -220,10 +220,21 @@ final class ClientConnection {
         () -> {
           reading = false;
           if (open) {
-            reply(read, new Input.ReadDone(read.request(), snapshot(read.interest(), first)));
+            reply(read, done(read, first));
             answer();
           }
         });
+  }
+
+  private Input.ReadDone done(Effect.Read read, List<Stored> readBefore) {
+    long checkpoints =
+        read.interest().checkpoints() == null
+            ? 0
+            : replica.keys().stream()
+                .filter(key -> key.kind() == DocumentKey.Kind.CHECKPOINTS)
+                .count();
+    return new Input.ReadDone(
+        read.request(), snapshot(read.interest(), readBefore), (int) checkpoints);
   }
 
   private List<Stored> snapshot(Effect.Interest interest, List<Stored> readBefore) {

@@ -98,7 +98,7 @@ public final class AccessLists {
   public static Role writers(Kind kind) {
     return switch (kind) {
       case NODE, DIRECTIVES, REQUESTS -> Role.OPERATOR;
-      case CONFIG, FENCING, ACCESS, LEASE, TERM -> Role.ADMIN;
+      case CONFIG, FENCING, ACCESS, LEASE, TERM, CHECKPOINTS -> Role.ADMIN;
       case ELECTED, MEMBER, ORDERS, REPORT, HISTORY, HOST, ANSWERS, PLAN, DECLARED -> Role.NODE;
     };
   }
@@ -158,6 +158,9 @@ public final class AccessLists {
     }
     if (path.equals(paths.container(Kind.TERM))) {
       return ofContainer(Kind.TERM);
+    }
+    if (path.equals(paths.container(Kind.CHECKPOINTS))) {
+      return ofContainer(Kind.CHECKPOINTS);
     }
     for (Kind kind : ZnodePaths.KINDS_BY_NODE) {
       if (path.equals(paths.container(kind))) {

@@ -21,7 +21,9 @@ public final class ZnodePaths {
 
   /** The kinds of document that exist once for each node. */
   public static final List<Kind> KINDS_BY_NODE =
-      Arrays.stream(Kind.values()).filter(kind -> !kind.isSingle()).toList();
+      Arrays.stream(Kind.values())
+          .filter(kind -> !kind.isSingle() && kind != Kind.CHECKPOINTS)
+          .toList();
 
   /** The name prefix of the child znode that distinguishes a lease from earlier ones. */
   public static final String MARK = "mark-";
@@ -66,6 +68,7 @@ public final class ZnodePaths {
     containers.add(parent(DocumentKey.TERM));
     KINDS_BY_NODE.forEach(kind -> containers.add(container(kind)));
     containers.add(codeLists());
+    containers.add(container(Kind.CHECKPOINTS));
     return containers;
   }
 
@@ -121,6 +124,10 @@ public final class ZnodePaths {
     if (names.size() == 2) {
       if (names.get(0).equals(CODE) && isNode(names.get(1))) {
         return DocumentKey.member(names.get(1));
+      }
+      DocumentKey checkpoints = DocumentKey.checkpoints(names.get(1));
+      if (checkpoints.path().equals(path)) {
+        return checkpoints;
       }
       for (Kind kind : KINDS_BY_NODE) {
         DocumentKey key = new DocumentKey(kind, names.get(1));

@@ -8,6 +8,7 @@ import io.pacekeeper.zookeeper.connection.ZnodePaths;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
@@ -24,10 +25,11 @@ final class InterestReader {
   private final Answer answer;
   private final Queue<Stored> found = new ConcurrentLinkedQueue<>();
   private final PendingReplies tally = new PendingReplies(1, this::finish);
+  private volatile int allCheckpoints;
 
   /** Receives the result. One of its methods is called, once. */
   interface Answer {
-    void done(List<Stored> documents);
+    void done(List<Stored> documents, int allCheckpoints);
 
     void failed(Code code);
   }
@@ -48,6 +50,31 @@ final class InterestReader {
   void begin() {
     tally.expect();
     zooKeeper.sync(paths.root(), (rc, path, ctx) -> tally.arrived(Code.get(rc)), null);
+    Set<String> instances = interest.checkpoints();
+    if (instances == null) {
+      readCluster();
+    } else if (instances.isEmpty()) {
+      readAll(Kind.CHECKPOINTS);
+    } else {
+      instances.forEach(name -> read(DocumentKey.checkpoints(name)));
+      countCheckpoints();
+    }
+    tally.arrived(Code.OK);
+  }
+
+  private void countCheckpoints() {
+    tally.expect();
+    zooKeeper.exists(
+        paths.container(Kind.CHECKPOINTS),
+        false,
+        (rc, path, ctx, stat) -> {
+          allCheckpoints = stat == null ? 0 : stat.getNumChildren();
+          tally.arrived(Code.get(rc));
+        },
+        null);
+  }
+
+  private void readCluster() {
     for (DocumentKey key : ZnodePaths.SINGLE) {
       if (interest.includes(key)) {
         read(key);
@@ -60,7 +87,6 @@ final class InterestReader {
         read(new DocumentKey(kind, interest.node()));
       }
     }
-    tally.arrived(Code.OK);
   }
 
   private void readAll(Kind kind) {
@@ -71,7 +97,7 @@ final class InterestReader {
         (rc, path, ctx, children) -> {
           if (children != null) {
             children.stream()
-                .filter(ZnodePaths::isNode)
+                .filter(name -> kind == Kind.CHECKPOINTS || ZnodePaths.isNode(name))
                 .forEach(name -> read(new DocumentKey(kind, name)));
           }
           tally.arrived(Code.get(rc));
@@ -98,6 +124,11 @@ final class InterestReader {
 
           @Override
           public void failed(Code code) {
+            if (code == Code.NOAUTH && key.kind() == Kind.CHECKPOINTS) {
+              // One wrong access list must not keep the other services from starting.
+              found(new Stored(key, 0, 0, 0, 0, null, "its access list denies that"));
+              return;
+            }
             // Some roles may read everything except the access document.
             boolean hidden = code == Code.NOAUTH && key.equals(DocumentKey.ACCESS);
             tally.arrived(hidden ? Code.OK : code);
@@ -107,7 +138,8 @@ final class InterestReader {
 
   private void finish(Code errors) {
     if (errors == Code.OK) {
-      answer.done(found.stream().sorted(Comparator.comparing(Stored::key)).toList());
+      answer.done(
+          found.stream().sorted(Comparator.comparing(Stored::key)).toList(), allCheckpoints);
     } else {
       answer.failed(errors);
     }

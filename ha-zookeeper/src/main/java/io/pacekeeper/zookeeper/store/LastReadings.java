@@ -63,6 +63,10 @@ public final class LastReadings {
 
   /** Records a reading, unless a newer one is known. */
   void note(DocumentKey key, Reading reading) {
+    if (key.kind() == DocumentKey.Kind.CHECKPOINTS && reading.extras().equals(UnknownFields.NONE)) {
+      readings.remove(key); // Nobody watches them, so nothing would ever forget the reading.
+      return;
+    }
     StoredForm form = reading.form();
     if (form != null && form.document() instanceof ConfigDocument config) {
       featureSet = config.featureSet();

@@ -2,6 +2,7 @@ package io.pacekeeper.zookeeper.store;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.core.document.AccessDocument;
+import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
@@ -282,7 +283,8 @@ public final class MultiRequest {
     if (key.kind().isEphemeral()) {
       return new StoredForm(whole, Map.of(), codeList, document); // It cannot have children.
     }
-    if (withPlan && (document instanceof PlanDocument || document instanceof OrdersDocument)) {
+    if (document instanceof CheckpointsDocument
+        || (withPlan && (document instanceof PlanDocument || document instanceof OrdersDocument))) {
       return new StoredForm(whole, Map.of(), null, document);
     }
     if (!compresses) {

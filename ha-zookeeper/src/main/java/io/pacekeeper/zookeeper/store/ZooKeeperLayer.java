@@ -361,10 +361,10 @@ public final class ZooKeeperLayer implements ClusterLayer {
     InterestReader.Answer answer =
         new InterestReader.Answer() {
           @Override
-          public void done(List<Stored> documents) {
+          public void done(List<Stored> documents, int allCheckpoints) {
             pending.answer(
                 epoch.get() == current.epoch()
-                    ? new Input.ReadDone(request, documents)
+                    ? new Input.ReadDone(request, documents, allCheckpoints)
                     : new Input.ReadFailed(request, "the connection broke during the read"));
           }
 

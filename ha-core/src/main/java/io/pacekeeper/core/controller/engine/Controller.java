@@ -18,6 +18,7 @@ import io.pacekeeper.core.controller.membership.Leaving;
 import io.pacekeeper.core.controller.membership.Reporter;
 import io.pacekeeper.core.controller.membership.ServiceDirectory;
 import io.pacekeeper.core.controller.resources.AdministratorRequests;
+import io.pacekeeper.core.controller.resources.CheckpointKeeper;
 import io.pacekeeper.core.controller.resources.FailureRules;
 import io.pacekeeper.core.controller.resources.ForbiddenOperations;
 import io.pacekeeper.core.controller.resources.LocalResources;
@@ -72,6 +73,7 @@ public final class Controller {
   private final LocalResources services;
   private final ForbiddenOperations forbidden;
   private final RemovedResources removed;
+  private final CheckpointKeeper checkpoints;
   private final LeaseKeeper keeper;
   private final Joining joining;
   private final Reporter reporter;
@@ -107,6 +109,7 @@ public final class Controller {
             out);
     forbidden = new ForbiddenOperations(self, documents, out, reads, profile, services);
     removed = new RemovedResources(documents, profile, services);
+    checkpoints = new CheckpointKeeper(self, out, reads, lifecycle, services);
     keeper = new LeaseKeeper(self, documents, out, reads, lifecycle, profile, services);
     joining =
         new Joining(self, documents, out, reads, lifecycle, profile, notices, services, keeper);
@@ -151,6 +154,9 @@ public final class Controller {
   }
 
   private void take(Input input, Moment now) {
+    if (checkpoints.take(input, now)) {
+      return;
+    }
     if (input instanceof Input.Connected connected) {
       connected(connected, now);
     } else if (input instanceof Input.Disconnected) {
@@ -339,6 +345,7 @@ public final class Controller {
     NodeLifecycle.Phase before = lifecycle.phase();
     services.follow(self, documents, profile);
     agentDevices.advance();
+    checkpoints.send(now, conditions(now));
     keeper.advance(now);
     staleReports.advance(now);
     if (keeper.takeExpired()) {
@@ -373,6 +380,7 @@ public final class Controller {
       settleDuties();
       services.advance(now, conditions(now));
     }
+    checkpoints.advance(now, conditions(now));
     requests.answer(now);
     directory.advance();
     knowledge.advance();
@@ -466,6 +474,7 @@ public final class Controller {
     long wake = WakeTimes.earlier(keeper.wakeAtNanos(now), joining.wakeAtNanos());
     wake = WakeTimes.earlier(wake, services.wakeAtNanos(conditions(now)));
     wake = WakeTimes.earlier(wake, reporter.wakeAtNanos());
+    wake = WakeTimes.earlier(wake, checkpoints.wakeAtNanos());
     wake = WakeTimes.earlier(wake, requests.wakeAtNanos());
     if (lifecycle.takesPart()) {
       wake = WakeTimes.earlier(wake, healthMonitor.wakeAtNanos());

@@ -50,6 +50,9 @@ public final class MemoryCluster {
       Set.of(
           Effect.InterruptOperation.class,
           Effect.AskBegun.class,
+          Effect.CheckpointsTaken.class,
+          Effect.Saved.class,
+          Effect.NotSaved.class,
           Effect.RevokeActivation.class,
           Effect.Measure.class,
           Effect.Fence.class,

@@ -48,6 +48,7 @@ final class LocalResourceTable {
   Map<String, ResourceKind> kinds = Map.of();
 
   final MonitorQueue monitors = new MonitorQueue();
+  final CheckpointTable checkpoints = new CheckpointTable();
   final RunRecorder runs;
   private final int parallel;
   private final Map<Long, LocalResource> running = new HashMap<>();
@@ -111,7 +112,7 @@ final class LocalResourceTable {
     int stops = parallel - runningEnds;
     for (LocalResource service : busy.values()) {
       boolean queued =
-          (service.onlyWaitsToStart() && starts-- <= 0)
+          (service.onlyWaitsToStart() && (checkpoints.isWaiting(service) || starts-- <= 0))
               || (service.onlyWaitsToStop() && stops-- <= 0);
       if (!queued) {
         found.add(service);

@@ -222,9 +222,11 @@ final class OperationStarter {
         || !given.mayBegin()
         || !table.hasRoomFor(Operation.START)
         || !dependencies.areMet(service, ordered)
-        || failures.delays(service, now)) {
+        || failures.delays(service, now)
+        || table.checkpoints.delays(service, false, given)) {
       return;
     }
+    table.checkpoints.handOver(service, false, table.out);
     boolean wasActive = service.isPossiblyActive();
     service.prepareStart();
     runStart(service, ordered, now, given);
@@ -274,9 +276,11 @@ final class OperationStarter {
     if (!given.mayBegin()
         || !table.hasRoomFor(Operation.PROMOTE)
         || !dependencies.areMet(service, ordered)
-        || failures.delays(service, now)) {
+        || failures.delays(service, now)
+        || table.checkpoints.delays(service, true, given)) {
       return;
     }
+    table.checkpoints.handOver(service, true, table.out);
     service.promotion.begin(service.orders.usePromotion());
     Duration timeout = PromotionPolicies.of(given.definition(service)).promote().timeout();
     table.run(

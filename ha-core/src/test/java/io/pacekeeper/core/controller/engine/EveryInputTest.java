@@ -16,6 +16,7 @@ import io.pacekeeper.core.fencing.FencingCall;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +53,8 @@ class EveryInputTest {
           new Input.ServiceFailed("ledger", 1, "no disk"),
           new Input.ServiceReleased("ledger", 1),
           new Input.ServicePublished("ledger", 1, ImmutableSortedMap.of()),
+          new Input.CheckpointsWanted("ledger"),
+          new Input.Save(1, "ledger", 1, Map.of()),
           new Input.PromotionScoreSet("ledger", 1, 5),
           new Input.ResourceAdded(ResourceDefinition.ofDefaults("mail")),
           new Input.ResourceRemoved("mail"),

@@ -1,0 +1,286 @@
+package io.pacekeeper.core.controller.resources;
+
+import com.google.common.collect.Maps;
+import io.pacekeeper.api.CheckpointRefusedException.Reason;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
+import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.Outbox.Answer.Result;
+import io.pacekeeper.core.controller.state.PromotionPolicies;
+import io.pacekeeper.core.controller.state.ReadState;
+import io.pacekeeper.core.controller.state.WakeTimes;
+import io.pacekeeper.core.document.CheckpointsDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.lease.HeldLease;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes over checkpoints before a start, and writes what services save. One request is under way at
+ * a time, for all that have waited meanwhile, so a renewal of the lease never queues behind more.
+ *
+ * <p>Each write compares the versions of its documents and of the node's lease. The first protects
+ * a successor that has taken them over. The second also holds after a reset, when the versions of a
+ * document begin again.
+ */
+public final class CheckpointKeeper {
+  private static final long RETRY_NANOS = Duration.ofMillis(100).toNanos();
+  private static final int MAX_BATCH = 500;
+
+  /** JSON can take six bytes for one, and ZooKeeper accepts a megabyte. */
+  private static final int MAX_BATCH_BYTES = 100_000;
+
+  private static final String STOPPED = "the activation has ended";
+
+  private final NodeIdentity self;
+  private final Outbox out;
+  private final ReadState reads;
+  private final NodeLifecycle lifecycle;
+  private final LocalResources services;
+  private final CheckpointTable table;
+
+  /** Those that may have something to read or write, in the order of their turns. */
+  private final Set<OwnedCheckpoints> queue = new LinkedHashSet<>();
+
+  /** Those that a running service has lost, with the reason. */
+  private final Map<OwnedCheckpoints, String> lost = new LinkedHashMap<>();
+
+  private List<OwnedCheckpoints> underWay = List.of();
+  private long readRequest;
+  private long readSession;
+  private boolean hasJustRead;
+
+  /** Halved after each refusal, to find the document or the size that the store refuses. */
+  private int batchLimit = MAX_BATCH;
+
+  private boolean pauses;
+  private @Nullable Long pausedUntilNanos;
+
+  public CheckpointKeeper(
+      NodeIdentity self,
+      Outbox out,
+      ReadState reads,
+      NodeLifecycle lifecycle,
+      LocalResources services) {
+    this.self = self;
+    this.out = out;
+    this.reads = reads;
+    this.lifecycle = lifecycle;
+    this.services = services;
+    this.table = services.table.checkpoints;
+  }
+
+  /** Takes in an input, and returns whether it was only about checkpoints. */
+  public boolean take(Input input, Moment now) {
+    if (input instanceof Input.Save save) {
+      save(save, now);
+    } else if (input instanceof Input.CheckpointsWanted wanted) {
+      table.wanted.add(wanted.resource());
+    } else if (input instanceof Input.ReadDone done && done.request() == readRequest) {
+      read(done);
+    } else if (input instanceof Input.ReadFailed failed && failed.request() == readRequest) {
+      answered().forEach(own -> own.failed(failed.reason()));
+      pauses = true;
+    } else if (input instanceof Input.Committed committed && isOwn(committed)) {
+      out.answered(
+          committed.request(), new Outbox.Answer(Result.COMMITTED, committed, "committed"));
+    } else {
+      if (input instanceof Input.ResourceRemoved removed) {
+        table.wanted.remove(removed.resource());
+      }
+      return false;
+    }
+    return true;
+  }
+
+  private static boolean isOwn(Input.Committed committed) {
+    return !committed.written().isEmpty()
+        && committed.written().get(0).key().kind() == DocumentKey.Kind.CHECKPOINTS;
+  }
+
+  private void save(Input.Save save, Moment now) {
+    OwnedCheckpoints own = table.owned.get(save.resource());
+    if (own == null || own.token != save.token() || !own.isCurrent()) {
+      out.add(new Effect.NotSaved(save.id(), Reason.ENDED, STOPPED));
+    } else {
+      own.save(save, now);
+      queue.add(own);
+    }
+  }
+
+  /** Follows the starts and stops of this step. */
+  public void advance(Moment now, LocalResources.Conditions given) {
+    for (Iterator<OwnedCheckpoints> all = table.owned.values().iterator(); all.hasNext(); ) {
+      OwnedCheckpoints own = all.next();
+      if (!own.isCurrent() || !lifecycle.takesPart()) {
+        own.end(STOPPED);
+        all.remove();
+      }
+    }
+    if (!table.wanted.isEmpty() && lifecycle.takesPart()) {
+      services.table.busy.values().forEach(service -> prepare(service, now, given));
+    }
+    send(now, given);
+  }
+
+  /** Begins as soon as a start is ordered, so that all starts of an order share their requests. */
+  private void prepare(LocalResource service, Moment now, LocalResources.Conditions given) {
+    if (!table.wanted.contains(service.resource) || table.owned.containsKey(service.id)) {
+      return;
+    }
+    ResourceDefinition definition = given.definition(service);
+    boolean promotion = definition.isAnonymousClone();
+    long token = OwnedCheckpoints.owner(service, promotion);
+    if (token == 0 || (promotion ? service.isPromoted() : service.isPossiblyActive())) {
+      return;
+    }
+    OwnedCheckpoints own = new OwnedCheckpoints(service, token, promotion, out, now);
+    if (promotion && PromotionPolicies.of(definition).max() > 1) {
+      own.end(
+          service.id
+              + " has checkpoints, so only one instance can be promoted: set promoted-max to 1");
+      pauses = true; // The promotion fails in another step.
+    }
+    table.owned.put(service.id, own);
+    queue.add(own);
+  }
+
+  /**
+   * Answers what is late, and sends the next request. Also call it before the lease is renewed,
+   * because a write has to wait for a renewal that is under way.
+   */
+  public void send(Moment now, LocalResources.Conditions given) {
+    lost.forEach((own, why) -> services.serviceFailed(own.service.id, own.token, why, now, given));
+    lost.clear();
+    if (pauses) {
+      pauses = false;
+      pausedUntilNanos = now.nanos() + RETRY_NANOS;
+    } else if (pausedUntilNanos != null && now.nanos() - pausedUntilNanos >= 0) {
+      pausedUntilNanos = null;
+    }
+    if (queue.isEmpty()) {
+      return;
+    }
+    HeldLease lease = lifecycle.lease();
+    boolean ending =
+        lease == null || lease.lost() || now.nanos() - lifecycle.beginUntilNanos() >= 0;
+    for (OwnedCheckpoints own : queue) {
+      own.expire(now);
+      if (ending) {
+        // The services have to stop now, and must not wait for the store.
+        own.giveUp(Reason.UNAVAILABLE, "the node's lease is about to end");
+      }
+    }
+    queue.removeIf(own -> !own.hasWork());
+    // After a commit of this connection, a read shows all that this node has ever written.
+    boolean ready = reads.isConnected() && reads.hasCommitted() && !lifecycle.isReleasing();
+    if (lease != null && !ending && ready && underWay.isEmpty() && pausedUntilNanos == null) {
+      request(lease, now);
+    }
+  }
+
+  /** Reads and writes take turns, so that neither starts nor saves starve. */
+  private void request(HeldLease lease, Moment now) {
+    List<OwnedCheckpoints> unread =
+        queue.stream().filter(OwnedCheckpoints::wantsRead).limit(MAX_BATCH).toList();
+    boolean writes = queue.stream().anyMatch(OwnedCheckpoints::wantsWrite);
+    if (!unread.isEmpty() && !(writes && hasJustRead)) {
+      Set<String> names = new LinkedHashSet<>();
+      unread.forEach(own -> names.add(own.service.id));
+      underWay = unread;
+      hasJustRead = true;
+      readSession = reads.session();
+      readRequest = out.read(Effect.Interest.inCheckpoints(names));
+    } else if (writes && lease.canRenew()) {
+      write(lease, now);
+    }
+  }
+
+  private void write(HeldLease lease, Moment now) {
+    List<OwnedCheckpoints> batch = new ArrayList<>();
+    List<Transaction.Step> steps = new ArrayList<>();
+    steps.add(new Transaction.Check(self.leaseKey, lease.version()));
+    long bytes = 0;
+    for (OwnedCheckpoints own : queue) {
+      if (own.wantsWrite() && batch.size() < batchLimit && bytes < MAX_BATCH_BYTES) {
+        batch.add(own);
+        steps.add(own.write(now));
+        bytes += CheckpointsDocument.bytes(own.newest());
+      }
+    }
+    underWay = batch;
+    hasJustRead = false;
+    out.commit(steps, this::written);
+  }
+
+  private List<OwnedCheckpoints> answered() {
+    List<OwnedCheckpoints> batch = underWay;
+    underWay = List.of();
+    return batch;
+  }
+
+  private void read(Input.ReadDone done) {
+    List<OwnedCheckpoints> batch = answered();
+    if (reads.session() != readSession) {
+      return;
+    }
+    Map<DocumentKey, Stored> found = Maps.uniqueIndex(done.documents(), Stored::key);
+    int room = CheckpointsDocument.MAX_DOCUMENTS - done.allCheckpoints();
+    for (OwnedCheckpoints own : batch) {
+      Stored stored = found.get(own.key);
+      String loss = own.read(stored);
+      if (loss != null) {
+        lost.put(own, loss);
+      } else if (stored == null && room-- <= 0) {
+        own.end(
+            "%s instances have checkpoints, which is the limit: run pk checkpoint reset for those that are gone"
+                .formatted(CheckpointsDocument.MAX_DOCUMENTS));
+      }
+    }
+  }
+
+  private void written(Outbox.Answer answer) {
+    List<OwnedCheckpoints> batch = answered();
+    Input.Committed committed = answer.committed();
+    if (committed != null) {
+      for (int i = 0; i < batch.size(); i++) {
+        OwnedCheckpoints own = batch.get(i);
+        own.committed(committed.written().get(i));
+        queue.remove(own);
+        queue.add(own);
+      }
+      batchLimit = Math.min(MAX_BATCH, 2 * batchLimit);
+      return;
+    }
+    batch.forEach(own -> own.notCommitted(answer.result() == Result.UNCERTAIN));
+    if (answer.result() != Result.REFUSED) {
+      batch.forEach(own -> own.failed(answer.detail()));
+      pauses = true;
+    } else if (batch.size() == 1) {
+      batch.get(0).refused(answer.detail());
+    } else {
+      batchLimit = batch.size() / 2;
+    }
+  }
+
+  public long wakeAtNanos() {
+    long wake = pausedUntilNanos == null ? Long.MAX_VALUE : pausedUntilNanos;
+    for (OwnedCheckpoints own : queue) {
+      wake = WakeTimes.earlier(wake, own.deadlineNanos());
+    }
+    return wake;
+  }
+}

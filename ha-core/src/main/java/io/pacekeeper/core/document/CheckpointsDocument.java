@@ -1,0 +1,57 @@
+package io.pacekeeper.core.document;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.collect.ImmutableSortedMap;
+import io.pacekeeper.api.ToolApi;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The checkpoints of a resource or a numbered instance. An activation writes its token here before
+ * it begins, so every write of an earlier one fails.
+ *
+ * @param token the fencing token of the activation that owns them
+ * @param savedAt when the values were last saved; null for never
+ */
+@ToolApi
+public record CheckpointsDocument(long token, Map<String, String> values, @Nullable Instant savedAt)
+    implements Document {
+  public static final int MAX_KEYS = 20;
+  public static final int MAX_BYTES = 4_096;
+
+  /** How many a cluster may have. ZooKeeper can list so many of the longest names in one reply. */
+  public static final int MAX_DOCUMENTS = 5_000;
+
+  public CheckpointsDocument {
+    values = ImmutableSortedMap.copyOf(values);
+  }
+
+  /** Returns the values after a save. An empty value removes its key. */
+  public static Map<String, String> changed(Map<String, String> values, Map<String, String> save) {
+    Map<String, String> result = new HashMap<>(values);
+    result.putAll(save);
+    result.values().removeIf(String::isEmpty);
+    return ImmutableSortedMap.copyOf(result);
+  }
+
+  /** Returns the size that counts for {@link #MAX_BYTES}. */
+  public static long bytes(Map<String, String> values) {
+    long bytes = 0;
+    for (Map.Entry<String, String> one : values.entrySet()) {
+      bytes += (long) one.getKey().length() + one.getValue().getBytes(UTF_8).length;
+    }
+    return bytes;
+  }
+
+  /** Returns why these values do not fit, or null if they do. */
+  public static @Nullable String excess(Map<String, String> values) {
+    long bytes = bytes(values);
+    return values.size() <= MAX_KEYS && bytes <= MAX_BYTES
+        ? null
+        : "they would have %s keys and %s bytes, and the limits are %s and %s: keep more in a database"
+            .formatted(values.size(), bytes, MAX_KEYS, MAX_BYTES);
+  }
+}
