@@ -59,7 +59,7 @@ public final class CheckpointKeeper {
   private final Map<OwnedCheckpoints, String> lost = new LinkedHashMap<>();
 
   private List<OwnedCheckpoints> underWay = List.of();
-  private long readRequest;
+  private long request;
   private long readSession;
   private boolean hasJustRead;
 
@@ -89,14 +89,17 @@ public final class CheckpointKeeper {
       save(save, now);
     } else if (input instanceof Input.CheckpointsWanted wanted) {
       table.wanted.add(wanted.resource());
-    } else if (input instanceof Input.ReadDone done && done.request() == readRequest) {
+    } else if (input instanceof Input.ReadDone done && done.request() == request) {
       read(done);
-    } else if (input instanceof Input.ReadFailed failed && failed.request() == readRequest) {
+    } else if (input instanceof Input.ReadFailed failed && failed.request() == request) {
       answered().forEach(own -> own.failed(failed.reason()));
       pauses = true;
-    } else if (input instanceof Input.Committed committed && isOwn(committed)) {
+    } else if (input instanceof Input.Committed committed && committed.request() == request) {
       out.answered(
           committed.request(), new Outbox.Answer(Result.COMMITTED, committed, "committed"));
+    } else if (input instanceof Input.Refused refused && refused.request() == request) {
+      // The controller would put off its own reads, and so for ever if a service keeps saving.
+      out.answered(request, new Outbox.Answer(Result.REFUSED, null, refused.reason()));
     } else {
       if (input instanceof Input.ResourceRemoved removed) {
         table.wanted.remove(removed.resource());
@@ -104,11 +107,6 @@ public final class CheckpointKeeper {
       return false;
     }
     return true;
-  }
-
-  private static boolean isOwn(Input.Committed committed) {
-    return !committed.written().isEmpty()
-        && committed.written().get(0).key().kind() == DocumentKey.Kind.CHECKPOINTS;
   }
 
   private void save(Input.Save save, Moment now) {
@@ -188,12 +186,12 @@ public final class CheckpointKeeper {
     // After a commit of this connection, a read shows all that this node has ever written.
     boolean ready = reads.isConnected() && reads.hasCommitted() && !lifecycle.isReleasing();
     if (lease != null && !ending && ready && underWay.isEmpty() && pausedUntilNanos == null) {
-      request(lease, now);
+      readOrWrite(lease, now);
     }
   }
 
   /** Reads and writes take turns, so that neither starts nor saves starve. */
-  private void request(HeldLease lease, Moment now) {
+  private void readOrWrite(HeldLease lease, Moment now) {
     List<OwnedCheckpoints> unread =
         queue.stream().filter(OwnedCheckpoints::wantsRead).limit(MAX_BATCH).toList();
     boolean writes = queue.stream().anyMatch(OwnedCheckpoints::wantsWrite);
@@ -203,7 +201,7 @@ public final class CheckpointKeeper {
       underWay = unread;
       hasJustRead = true;
       readSession = reads.session();
-      readRequest = out.read(Effect.Interest.inCheckpoints(names));
+      request = out.read(Effect.Interest.inCheckpoints(names));
     } else if (writes && lease.canRenew()) {
       write(lease, now);
     }
@@ -224,6 +222,7 @@ public final class CheckpointKeeper {
     underWay = batch;
     hasJustRead = false;
     out.commit(steps, this::written);
+    request = out.lastRequest();
   }
 
   private List<OwnedCheckpoints> answered() {

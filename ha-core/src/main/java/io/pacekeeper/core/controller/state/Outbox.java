@@ -84,6 +84,11 @@ public final class Outbox {
     return request;
   }
 
+  /** Returns the number of the newest commit or read. */
+  public long lastRequest() {
+    return lastRequest;
+  }
+
   public void refresh(DocumentKey... keys) {
     effects.add(new Effect.Refresh(Set.of(keys)));
   }
