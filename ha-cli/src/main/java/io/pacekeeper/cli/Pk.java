@@ -13,6 +13,7 @@ import io.pacekeeper.cli.fence.FenceCommand;
 import io.pacekeeper.cli.fence.TokenCommand;
 import io.pacekeeper.cli.node.MaintenanceCommand;
 import io.pacekeeper.cli.node.NodeCommand;
+import io.pacekeeper.cli.resource.CheckpointCommand;
 import io.pacekeeper.cli.resource.RebalanceCommand;
 import io.pacekeeper.cli.resource.ResourceCommand;
 import io.pacekeeper.cli.shared.ExitStatus;
@@ -67,6 +68,7 @@ public final class Pk extends RootCommand {
           ClusterCommand.class,
           NodeCommand.class,
           ResourceCommand.class,
+          CheckpointCommand.class,
           PropertyCommand.class,
           ConstraintCommand.class,
           TicketCommand.class,

@@ -56,6 +56,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A read returns exactly the existing documents of its {@link Effect.Interest interest}, or
  *       it fails. A document whose content cannot be decoded is returned with a {@link
  *       Stored#problem problem}, never left out, and can be overwritten by its version.
+ *   <li>Checkpoints belong only to an interest that {@linkplain Effect.Interest#inCheckpoints asks
+ *       for them}.
  *   <li>A read sees the earlier commits of its session, and all commits that precede those. It also
  *       sees what other sessions have committed since, unless the store is changing its leader:
  *       ZooKeeper can be stale then. A node that must be sure commits before it reads.

@@ -2,6 +2,7 @@ package io.pacekeeper.cli.cluster;
 
 import static io.pacekeeper.store.ClusterClient.MAX_ATTEMPTS;
 
+import com.google.common.collect.Lists;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.ExitStatus;
@@ -126,7 +127,7 @@ final class ClusterDestroy implements Callable<Integer> {
         return;
       }
       requireOver(snapshot);
-      boolean done = true;
+      boolean done = deleteCheckpoints(client);
       for (String node : withTraces(snapshot)) {
         List<Transaction.Step> steps = RemoveNode.deletions(node, snapshot::stored);
         boolean removed =
@@ -145,6 +146,15 @@ final class ClusterDestroy implements Callable<Integer> {
     throw new HaException(
         "the cluster was stopped, but could not be deleted in %s attempts because others keep changing it; try again"
             .formatted(MAX_ATTEMPTS));
+  }
+
+  private static boolean deleteCheckpoints(ClusterClient client) {
+    List<Transaction.Step> steps =
+        client.store().readCheckpoints().stream()
+            .<Transaction.Step>map(one -> new Transaction.Delete(one.key(), one.version()))
+            .toList();
+    return Lists.partition(steps, 1_000).stream()
+        .allMatch(some -> client.write(new Transaction(some)) == WriteResult.WRITTEN);
   }
 
   private static Transaction last(ClusterSnapshot snapshot, Stored config) {

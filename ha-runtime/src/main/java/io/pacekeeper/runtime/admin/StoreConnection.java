@@ -83,12 +83,17 @@ public final class StoreConnection implements Consumer<Input.FromLayer> {
   /** Reads the checkpoints of a resource, a group or an instance; of all for null. */
   public List<SavedCheckpoints> checkpoints(@Nullable String name) {
     return CheckpointLookup.shown(
-        name == null ? readOnce(CHECKPOINTS) : CheckpointLookup.named(viewWithCheckpoints(), name));
+        name == null ? readCheckpoints() : CheckpointLookup.named(viewWithCheckpoints(), name));
+  }
+
+  /** Reads the documents of all checkpoints, which {@link #read} leaves out. */
+  public List<Stored> readCheckpoints() {
+    return readOnce(CHECKPOINTS);
   }
 
   /** Reads all checkpoints, and then the cluster. */
   ClusterView viewWithCheckpoints() {
-    List<Stored> documents = new ArrayList<>(readOnce(CHECKPOINTS));
+    List<Stored> documents = new ArrayList<>(readCheckpoints());
     documents.addAll(read());
     return ClusterView.of(stack, documents, waiting.now().wall());
   }
