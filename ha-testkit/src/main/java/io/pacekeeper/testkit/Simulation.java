@@ -1,6 +1,7 @@
 package io.pacekeeper.testkit;
 
 import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.core.admin.ResetCheckpoints;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.testkit.chaos.Chaos;
 import io.pacekeeper.testkit.invariant.Invariant;
@@ -37,6 +38,7 @@ public final class Simulation {
   private boolean allFeatures;
   private boolean external;
   private boolean race;
+  private boolean checkpoints;
   private final List<Consumer<? super String>> listeners = new ArrayList<>();
   private final List<Invariant> invariants = new ArrayList<>();
 
@@ -78,6 +80,12 @@ public final class Simulation {
     return this;
   }
 
+  /** Has the services save checkpoints while there are faults, and administrators reset them. */
+  public Simulation useCheckpoints() {
+    checkpoints = true;
+    return this;
+  }
+
   /** Adds a listener that gets each line of the history. */
   public Simulation listen(Consumer<? super String> listener) {
     listeners.add(listener);
@@ -106,6 +114,9 @@ public final class Simulation {
     listeners.forEach(cluster.history()::listen);
     cluster.history().keep(new NobodyIsFencedWithoutCause());
     invariants.forEach(cluster.history()::keep);
+    if (checkpoints) {
+      cluster.useCheckpoints(Duration.ofMillis(race ? 100 : 500));
+    }
     try {
       if (race) {
         race(cluster, random);
@@ -136,13 +147,30 @@ public final class Simulation {
     cluster.scheduler().stall(random.pick(List.of(0.0, 0.02, 0.2)));
     chaos.begin();
     cluster.hosts().misbehave();
+    if (checkpoints) {
+      resetAtRandom(cluster, random);
+    }
     cluster.runFor(Duration.ofMillis(random.between(20_000, 60_000)));
+    if (checkpoints) {
+      cluster.useCheckpoints(Duration.ZERO);
+    }
     chaos.end();
     cluster.hosts().behave();
     cluster.scheduler().fail(0);
     cluster.scheduler().stall(0);
     await(cluster, SERVES_WITHIN, Duration.ZERO);
     await(cluster, RESTS_WITHIN, REST);
+  }
+
+  private static void resetAtRandom(SimulatedCluster cluster, SeededRandom random) {
+    for (int i = 0; i < 20; i++) {
+      String resource = random.pick(cluster.options().resources().definitions()).id();
+      cluster
+          .queue()
+          .after(
+              random.between(0, 20_000_000_000L),
+              () -> cluster.administrator().attempt(new ResetCheckpoints(resource)));
+    }
   }
 
   private static void race(SimulatedCluster cluster, SeededRandom random) {
@@ -185,6 +213,9 @@ public final class Simulation {
   }
 
   private String test() {
+    if (checkpoints) {
+      return "CheckpointHistoriesTest";
+    }
     if (race) {
       return "PlanRacesTest";
     }

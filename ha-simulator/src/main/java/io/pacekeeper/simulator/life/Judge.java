@@ -222,6 +222,7 @@ record Judge(Model model, Witness witness) {
     List<String> left = new ArrayList<>();
     documents.stream()
         .filter(key -> !key.kind().isSingle() && !KEPT.contains(key.kind()))
+        .filter(key -> key.kind() != DocumentKey.Kind.CHECKPOINTS) // They wait for a rollback.
         .filter(key -> !model.knows(key.node()))
         .forEach(key -> left.add(key.path()));
     status.resources().stream()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.simulator.life.RandomLife.Kind;
 import io.pacekeeper.simulator.seed.Seeds;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -24,8 +25,21 @@ class LivesTest {
 
   @Test
   void whatCanRunRunsAndTheStatusTellsTheTruth() {
+    live(SEEDS, false);
+  }
+
+  @Test
+  void soItIsWithCheckpointsAndNoneIsLost() {
+    live(SEEDS.oneIn(5), true);
+  }
+
+  private static void live(Seeds seeds, boolean checkpoints) {
     List<String> failures =
-        SEEDS.stream().parallel().mapToObj(LivesTest::failure).filter(Objects::nonNull).toList();
+        seeds.stream()
+            .parallel()
+            .mapToObj(seed -> failure(seed, checkpoints))
+            .filter(Objects::nonNull)
+            .toList();
 
     assertThat(failures.size())
         .withFailMessage(
@@ -34,8 +48,11 @@ class LivesTest {
         .isZero();
   }
 
-  private static @Nullable String failure(long seed) {
+  private static @Nullable String failure(long seed, boolean checkpoints) {
     Life life = new Life(seed);
+    if (checkpoints) {
+      life.cluster.useCheckpoints(Duration.ofSeconds(30));
+    }
     if (SEEDS.isReplay()) {
       life.cluster.history().listen(System.out::println);
     }

@@ -302,6 +302,7 @@ public final class Chaos {
 
   private void strikeDocuments(Fault fault) {
     List<DocumentKey> keys = new ArrayList<>(store.log().documents().keySet());
+    keys.removeIf(key -> key.kind() == Kind.CHECKPOINTS); // They have no second copy.
     SimulatedNode node = random.pick(cluster.nodes());
     if (fault == Fault.STANDBY) {
       administrator.standby(node.name(), random.chance(0.5));

@@ -2,6 +2,7 @@ package io.pacekeeper.testkit.invariant;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Effect.RunOperation;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
@@ -10,6 +11,7 @@ import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.scheduler.SchedulerRun;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -136,6 +138,33 @@ public sealed interface Happening {
           + resource
           + ", token "
           + token;
+    }
+  }
+
+  /** An activation begins with these checkpoints. */
+  record CheckpointsReceived(
+      String process, String resource, long token, Map<String, String> values)
+      implements Happening {
+    @Override
+    public String describe() {
+      return process + " gets the checkpoints " + values + " of " + resource + ", token " + token;
+    }
+  }
+
+  /**
+   * A service has learnt what became of a save.
+   *
+   * @param mark the value that it has saved, under {@link #LAST} and another key. Later saves of a
+   *     resource have larger marks
+   */
+  record SaveAnswered(
+      String process, String resource, long token, String mark, Effect.OfCheckpoints answer)
+      implements Happening {
+    public static final String LAST = "last";
+
+    @Override
+    public String describe() {
+      return process + " has saved " + mark + " of " + resource + ": " + answer;
     }
   }
 

@@ -8,6 +8,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.testkit.invariant.AtMostOneActive;
+import io.pacekeeper.testkit.invariant.ConfirmedSavesSurvive;
 import io.pacekeeper.testkit.invariant.DecisionsCanBeRepeated;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.invariant.HealedClusterRestsAndServes;
@@ -18,9 +19,11 @@ import io.pacekeeper.testkit.invariant.OlderTokensAreRefused;
 import io.pacekeeper.testkit.invariant.OneWriterPerTerm;
 import io.pacekeeper.testkit.invariant.OnlyTheDeadAreConfirmed;
 import io.pacekeeper.testkit.invariant.OnlyTheNextStartGetsAState;
+import io.pacekeeper.testkit.invariant.OnlyTheOwnerSaves;
 import io.pacekeeper.testkit.invariant.OrdersRunOnce;
 import io.pacekeeper.testkit.invariant.OutageRevokesNobody;
 import io.pacekeeper.testkit.invariant.OutdatedPlansAreNotUsed;
+import io.pacekeeper.testkit.invariant.RefusedSavesAreNeverStored;
 import io.pacekeeper.testkit.invariant.RequestsAreAnsweredOnce;
 import io.pacekeeper.testkit.invariant.TokensGrow;
 import io.pacekeeper.testkit.invariant.World;
@@ -74,6 +77,7 @@ public final class SimulatedCluster implements World {
   private final Map<String, SimulatedProcess> processes = new HashMap<>();
   private final Map<String, Deployed> deployed = new HashMap<>();
   private final List<SimulatedCompanion> companions = new ArrayList<>();
+  private @Nullable Duration savesEvery;
 
   public SimulatedCluster(SimulationOptions options, SeededRandom random) {
     this.options = options;
@@ -153,6 +157,24 @@ public final class SimulatedCluster implements World {
   /** Returns what the services write to. */
   FencedDatabase ledger() {
     return ledger;
+  }
+
+  /**
+   * Has the services of new processes keep checkpoints.
+   *
+   * @param every about how often they save; zero for only in their starts and stops
+   */
+  public void useCheckpoints(Duration every) {
+    if (savesEvery == null) {
+      history.keep(new ConfirmedSavesSurvive());
+      history.keep(new RefusedSavesAreNeverStored());
+      history.keep(new OnlyTheOwnerSaves());
+    }
+    savesEvery = every;
+  }
+
+  @Nullable Duration savesEvery() {
+    return savesEvery;
   }
 
   /** Returns what decides on every DC. */

@@ -32,6 +32,7 @@ public final class SimulatedOperations implements OperationRunner {
     final Effect.RunOperation effect;
     final Consumer<? super Input> mailbox;
     ServiceBehaviour.@Nullable Course course;
+    Effect.@Nullable CheckpointsTaken taken;
     boolean interrupted;
     boolean asked;
 
@@ -48,6 +49,7 @@ public final class SimulatedOperations implements OperationRunner {
   private final ServiceBehaviour behaviour;
   private final FencedDatabase ledger;
   private final SimulatedHosts hosts;
+  private final SimulatedCheckpoints checkpoints;
   private final Consumer<? super Happening> history;
   private final Map<Long, Call> calls = new HashMap<>();
   private final Map<String, Long> active = new TreeMap<>();
@@ -63,6 +65,7 @@ public final class SimulatedOperations implements OperationRunner {
       ServiceBehaviour behaviour,
       FencedDatabase ledger,
       SimulatedHosts hosts,
+      SimulatedCheckpoints checkpoints,
       Consumer<? super Happening> history) {
     this.process = process;
     this.timeline = timeline;
@@ -71,12 +74,14 @@ public final class SimulatedOperations implements OperationRunner {
     this.behaviour = behaviour;
     this.ledger = ledger;
     this.hosts = hosts;
+    this.checkpoints = checkpoints;
     this.history = history;
   }
 
   @Override
   public void run(Effect.RunOperation operation, Consumer<? super Input> mailbox) {
     Call call = new Call(operation, mailbox);
+    call.taken = checkpoints.takenFor(operation);
     if (calls.put(operation.id(), call) != null) {
       throw new IllegalStateException("the id of " + operation + " was used before");
     }
@@ -123,7 +128,7 @@ public final class SimulatedOperations implements OperationRunner {
 
   @Override
   public void tell(Effect.OfCheckpoints news) {
-    throw new IllegalStateException("no simulated service has checkpoints");
+    checkpoints.tell(news);
   }
 
   /** Returns the resources that are active and the tokens they were started with. */
@@ -172,6 +177,10 @@ public final class SimulatedOperations implements OperationRunner {
       answer(call, new Input.OperationRefused(effect.id()));
       return;
     }
+    if (call.taken != null && call.taken.problem() != null) {
+      answer(call, new Input.OperationReturned(effect.id(), call.taken.problem()));
+      return;
+    }
     history.accept(new Happening.Called(process, effect));
     if (effect.external() != null) {
       requireNoOther(call);
@@ -199,6 +208,7 @@ public final class SimulatedOperations implements OperationRunner {
             effect.resource(),
             effect.token(),
             effect.right().exclusive()));
+    checkpoints.began(effect, call.taken);
     boolean starts = effect.operation() == Operation.START;
     if (starts) {
       active.put(effect.resource(), effect.token());
@@ -235,6 +245,7 @@ public final class SimulatedOperations implements OperationRunner {
     } else if (effect.operation() == Operation.DEMOTE && failure == null) {
       exclusive.remove(effect.resource());
     }
+    checkpoints.ended(effect);
     boolean begins =
         effect.operation() == Operation.START || effect.operation() == Operation.PROMOTE;
     if (begins && effect.token() % 3 == 0) {

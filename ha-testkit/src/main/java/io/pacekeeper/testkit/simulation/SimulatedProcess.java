@@ -32,6 +32,7 @@ public final class SimulatedProcess {
   private final SimulatedGuard guard;
   private final CompanionSupervisor companionSupervisor;
   private final SimulatedOperations operations;
+  private final SimulatedCheckpoints checkpoints;
   private final NodeLoop loop;
   private String incarnation;
   private int incarnations;
@@ -55,6 +56,8 @@ public final class SimulatedProcess {
     long killBudget = options.lease().killBudget().toNanos();
     this.guard =
         new SimulatedGuard(timeline, clock, random, killBudget, companionSupervisor, this::end);
+    this.checkpoints =
+        new SimulatedCheckpoints(cluster, name, timeline, input -> loop().post(input));
     this.operations =
         new SimulatedOperations(
             name,
@@ -64,6 +67,7 @@ public final class SimulatedProcess {
             cluster.behaviour(),
             cluster.ledger(),
             cluster.hosts(),
+            checkpoints,
             cluster::happen);
     this.loop =
         new NodeLoop(
@@ -83,6 +87,7 @@ public final class SimulatedProcess {
                 this::finished),
             clock,
             this::wake);
+    options.resources().forEach(checkpoints::declare);
   }
 
   private void scheduled(SchedulerRun run) {
@@ -139,7 +144,14 @@ public final class SimulatedProcess {
   }
 
   public void post(Input input) {
-    timeline.after(0, () -> loop.post(input));
+    timeline.after(
+        0,
+        () -> {
+          if (input instanceof Input.ResourceAdded added) {
+            checkpoints.declare(added.definition());
+          }
+          loop.post(input);
+        });
   }
 
   boolean isAlive() {
@@ -174,6 +186,7 @@ public final class SimulatedProcess {
     if (isAlive() && !isPaused()) {
       timeline.pause();
       layer.pause();
+      checkpoints.paused();
       cluster.happen(new Happening.ProcessPaused(name));
     }
   }
