@@ -10,11 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.runtime.ClusterLayer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,6 +54,22 @@ public abstract class ClusterLayerContract extends TransactionContract {
       read.put(stored.key(), stored.document());
     }
     assertEquals(samples, read);
+  }
+
+  @Test
+  void checkpointsAreReadOnlyByThoseWhoAskForThem() throws Exception {
+    LayerProbe a = connected();
+    Document document = new CheckpointsDocument(7, Map.of("offset", "é\n1"), Instant.EPOCH);
+    List<Stored> written =
+        a.committed(
+            new Transaction.Create(DocumentKey.checkpoints("node1"), document),
+            new Transaction.Create(DocumentKey.checkpoints("shard:1"), document));
+    LayerProbe b = connected();
+
+    assertEquals(List.of(), b.readAll());
+    assertEquals(Set.copyOf(written), Set.copyOf(b.read(Effect.Interest.inCheckpoints(Set.of()))));
+    assertEquals(
+        written.subList(1, 2), b.read(Effect.Interest.inCheckpoints(Set.of("shard:1", "absent"))));
   }
 
   @Test

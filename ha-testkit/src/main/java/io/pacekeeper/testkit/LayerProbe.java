@@ -73,8 +73,11 @@ final class LayerProbe {
   }
 
   List<Stored> readAll() {
-    long read = sendRead(new Effect.Interest("node1", true));
-    return as(Input.ReadDone.class, answer(read)).documents();
+    return read(new Effect.Interest("node1", true));
+  }
+
+  List<Stored> read(Effect.Interest interest) {
+    return as(Input.ReadDone.class, answer(sendRead(interest))).documents();
   }
 
   /** Watches, and returns when the watch is there for sure. */

@@ -89,7 +89,7 @@ public final class SampleDocuments {
 
   private SampleDocuments() {}
 
-  /** Returns a sample for each kind of key. */
+  /** Returns a sample for each kind of key, except checkpoints. */
   public static Map<DocumentKey, Document> oneOfEachKind() {
     SortedMap<DocumentKey, Document> samples = new TreeMap<>();
     samples.put(DocumentKey.CONFIG, config());

@@ -14,6 +14,7 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.admin.Change;
 import io.pacekeeper.core.document.AccessDocument.Role;
 import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
@@ -64,6 +65,8 @@ class RolesTest {
   private static final ChangeNote NOTE =
       new ChangeNote("ann", "a test", Instant.parse("2026-11-30T00:00:00Z"));
 
+  private static final DocumentKey CHECKPOINTS = DocumentKey.checkpoints("shard:1");
+
   /** What each role may write; and no other may. */
   private static final Map<Role, Set<Kind>> WRITES =
       Map.of(
@@ -76,6 +79,7 @@ class RolesTest {
               Kind.FENCING,
               Kind.ACCESS,
               Kind.LEASE,
+              Kind.CHECKPOINTS,
               Kind.TERM),
           Role.OPERATOR,
           EnumSet.of(Kind.NODE, Kind.DIRECTIVES, Kind.REQUESTS),
@@ -135,6 +139,7 @@ class RolesTest {
   }
 
   private static void writeOneOfEachKind(LayerUser user) {
+    user.committed(new Create(CHECKPOINTS, new CheckpointsDocument(1, Map.of(), null)));
     SampleDocuments.oneOfEachKind()
         .forEach(
             (key, document) -> {
@@ -197,6 +202,7 @@ class RolesTest {
 
   private static SortedSet<DocumentKey> keys() {
     SortedSet<DocumentKey> keys = new TreeSet<>(SampleDocuments.oneOfEachKind().keySet());
+    keys.add(CHECKPOINTS);
     assertThat(keys).extracting(DocumentKey::kind).containsAll(EnumSet.allOf(Kind.class));
     return keys;
   }
@@ -256,7 +262,7 @@ class RolesTest {
       grant(Role.OBSERVER);
       try (ZooKeeperClusterClient observer = client("observer");
           ZooKeeperClusterClient operator = client("operator")) {
-        assertThat(observer.documents()).hasSize(keys().size() - 1);
+        assertThat(observer.documents()).hasSize(keys().size() - 2);
         assertThatThrownBy(() -> observer.setStandby("node1", false, NOTE))
             .isInstanceOf(HaException.class)
             .hasMessage(
@@ -285,7 +291,7 @@ class RolesTest {
       writeOneOfEachKind(node);
       grant(Role.ADMIN);
       try (ZooKeeperClusterClient admin = client("admin")) {
-        assertThat(admin.documents()).hasSize(keys().size());
+        assertThat(admin.documents()).hasSize(keys().size() - 1);
         assertThat(client.access().revoke("admin", NOTE).changed()).isTrue();
         assertThatThrownBy(admin::documents).hasMessageStartingWith("permission denied for");
         node.committed(new Create(DocumentKey.node("node7"), NodeDocument.EMPTY));

@@ -10,6 +10,7 @@ import io.pacekeeper.api.ChangeRefusedException;
 import io.pacekeeper.api.CheckpointRefusedException;
 import io.pacekeeper.api.CheckpointRefusedException.Reason;
 import io.pacekeeper.api.Checkpoints;
+import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -147,6 +149,27 @@ class CheckpointsTest {
     admin.disable("body").applyAndWait(Duration.ofSeconds(1));
 
     assertThat(admin.checkpoints("body").get(0).values()).containsEntry("interrupted", "true");
+  }
+
+  @Test
+  void savesCauseNoDecisions() {
+    start(service("ledger"), service("mailer"));
+    AtomicInteger decisions = new AtomicInteger();
+    NodeObserver counting =
+        new NodeObserver() {
+          @Override
+          public void decided(Duration took) {
+            decisions.incrementAndGet();
+          }
+        };
+    cluster.nodes().forEach(node -> cluster.node(node).addObserver(counting));
+
+    newest.values().forEach(own -> own.save("offset", "1"));
+    cluster.advance(Duration.ofSeconds(5));
+
+    assertThat(decisions).hasValue(0);
+    admin.restart("ledger").apply();
+    assertThat(decisions).hasPositiveValue();
   }
 
   @Test

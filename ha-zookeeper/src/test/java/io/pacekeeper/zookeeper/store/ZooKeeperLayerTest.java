@@ -366,7 +366,7 @@ class ZooKeeperLayerTest {
         }
         assertThat(user.readAll())
             .extracting(Stored::problem)
-            .hasSize(DocumentKey.Kind.values().length)
+            .hasSize(samples.size())
             .doesNotContainNull();
       }
     }

@@ -128,6 +128,8 @@ class EveryKindTest {
             "enable",
             "restart",
             "cleanup",
+            "checkpoints",
+            "resetCheckpoints",
             "resourceMaintenance",
             "endResourceMaintenance",
             "remove",
@@ -163,6 +165,28 @@ class EveryKindTest {
 
     admin.enable(kind.id).applyAndWait(MINUTE);
     assertThat(active).hasSize(kind.instances);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void checkpointsAndTheirReset(Kind kind) {
+    if (kind == Kind.CLONE) {
+      assertThatThrownBy(() -> job(kind).withCheckpoints(true))
+          .hasMessageContainingAll("job", "token");
+      return;
+    }
+    cluster.start(node -> resources(kind).forEach(one -> node.resource(one.withCheckpoints(true))));
+    awaitAll(kind);
+    HaNode home = cluster.node(cluster.node("node1").locate("job").orElseThrow().node());
+    home.activation("job").orElseThrow().checkpoints().save("offset", "1");
+
+    assertThat(admin.checkpoints(kind.id))
+        .filteredOn(one -> one.values().containsKey("offset"))
+        .hasSize(1);
+    assertThatThrownBy(admin.resetCheckpoints(kind.id)::apply).hasMessageContaining("disable");
+    admin.disable(kind.id).applyAndWait(MINUTE);
+    admin.resetCheckpoints(kind.id).apply();
+    assertThat(admin.checkpoints()).isEmpty();
   }
 
   @ParameterizedTest
