@@ -130,6 +130,14 @@ class ManualTest {
   }
 
   @Test
+  void theExampleOnThePageAboutCheckpointsIsOneThatRuns() throws IOException {
+    assertThat(matches(JAVA_BLOCK, Files.readString(DOCS.resolve("checkpoints.md"))))
+        .hasSize(1)
+        .map(ManualTest::withoutSpace)
+        .allMatch(tests()::contains);
+  }
+
+  @Test
   void thePageAboutAdministeringFromJavaNamesEveryChangeAndItsExampleRuns() throws IOException {
     String page = Files.readString(DOCS.resolve("administering-from-java.md"));
 
