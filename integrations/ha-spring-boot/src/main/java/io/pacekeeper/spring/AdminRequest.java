@@ -63,6 +63,7 @@ final class AdminRequest {
       case "enable" -> admin.enable(required("resource"));
       case "restart" -> admin.restart(required("resource"));
       case "cleanup" -> admin.cleanup(required("resource"));
+      case "resetCheckpoints" -> admin.resetCheckpoints(required("resource"));
       case "cleanupAll" -> admin.cleanupAll();
       case "standby" -> admin.standby(required("node"));
       case "endStandby" -> admin.endStandby(required("node"));
