@@ -2,10 +2,17 @@ package io.pacekeeper.simulator.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.testkit.Simulation;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.invariant.Invariant;
+import io.pacekeeper.testkit.simulation.SeededRandom;
+import io.pacekeeper.testkit.simulation.SimulatedCluster;
+import io.pacekeeper.testkit.simulation.SimulatedResources;
+import io.pacekeeper.testkit.simulation.SimulationOptions;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +36,32 @@ class CheckpointHistoriesTest {
     seeds.stream().parallel().forEach(seed -> history(seed).keep(counting).run());
 
     assertThat(inherited).hasPositiveValue();
+  }
+
+  @Test
+  void aSaveThatArrivesAfterTheDeathOfItsNodeIsNotStored() {
+    SeededRandom random = new SeededRandom(1);
+    SimulatedCluster cluster =
+        new SimulatedCluster(
+            SimulationOptions.small(random).with(1, SimulatedResources.plain(3)), random);
+    cluster.useCheckpoints(Duration.ofMillis(100));
+    cluster.supervise(false);
+    cluster.configure();
+    DocumentKey key = DocumentKey.checkpoints(cluster.options().resourceNames().get(0));
+
+    // Several times, because no save is sent while a renewal is under way.
+    for (int life = 0; life < 5; life++) {
+      cluster.startAll();
+      cluster.runFor(Duration.ofSeconds(5));
+      cluster.processes().get(0).layer().hold(Duration.ofSeconds(1).toNanos());
+      cluster.runFor(Duration.ofMillis(300));
+      Stored before = cluster.stored(key);
+
+      cluster.node("node1").kill();
+      cluster.runFor(Duration.ofSeconds(2));
+
+      assertThat(cluster.stored(key)).isNotNull().isEqualTo(before);
+    }
   }
 
   private static Simulation history(long seed) {

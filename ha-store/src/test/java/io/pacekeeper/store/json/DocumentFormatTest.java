@@ -11,6 +11,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
@@ -24,6 +25,7 @@ import io.pacekeeper.core.document.ReportDocument.Confirmed;
 import io.pacekeeper.core.document.ReportDocument.Probes;
 import io.pacekeeper.testkit.SampleDocuments;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
@@ -280,6 +282,9 @@ class DocumentFormatTest {
   }
 
   private static Document sample(Kind kind) {
+    if (kind == Kind.CHECKPOINTS) {
+      return new CheckpointsDocument(7, Map.of("offset", "17"), Instant.EPOCH);
+    }
     return SampleDocuments.oneOfEachKind().entrySet().stream()
         .filter(entry -> entry.getKey().kind() == kind)
         .map(Map.Entry<DocumentKey, Document>::getValue)
