@@ -259,6 +259,12 @@ public final class Resource {
       return this;
     }
 
+    /** Says that the stop may wait long for work, and heeds {@link Activation#untilForcedStop}. */
+    public Builder longStop() {
+      handling = handling.withLongStop(true);
+      return this;
+    }
+
     /**
      * Adds a recurring monitor. If it fails, the resource is restarted. By default a resource has
      * no monitor.

@@ -12,12 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param notifyTimeout the timeout of {@link ResourceAgent#notified}, or null if it gets no
  *     notifications
  * @param agent the external agent that runs it, or null if Java code does
+ * @param longStop whether its stop {@linkplain Resource.Builder#longStop waits for work}
  */
 public record ResourceHandling(
     MultipleActive multipleActive,
     @Nullable MigrationPolicy migration,
     @Nullable Duration notifyTimeout,
-    @Nullable AgentDefinition agent) {
+    @Nullable AgentDefinition agent,
+    boolean longStop) {
   /** Restarted if it is active twice; no live migration, and no notifications. */
   public static final ResourceHandling DEFAULTS =
       new ResourceHandling(MultipleActive.STOP_START, null, null);
@@ -36,27 +38,45 @@ public record ResourceHandling(
     this(multipleActive, migration, notifyTimeout, null);
   }
 
+  /** Creates the handling of a resource with an ordinary stop. */
+  public ResourceHandling(
+      MultipleActive multipleActive,
+      @Nullable MigrationPolicy migration,
+      @Nullable Duration notifyTimeout,
+      @Nullable AgentDefinition agent) {
+    this(multipleActive, migration, notifyTimeout, agent, false);
+  }
+
+  /** Returns a copy with or without a long stop. */
+  public ResourceHandling withLongStop(boolean other) {
+    return new ResourceHandling(multipleActive, migration, notifyTimeout, agent, other);
+  }
+
   /** Returns a copy with another external agent. */
   public ResourceHandling withAgent(AgentDefinition other) {
-    return new ResourceHandling(multipleActive, migration, notifyTimeout, other);
+    return new ResourceHandling(multipleActive, migration, notifyTimeout, other, longStop);
   }
 
   /** Returns a copy with another response to being active on several nodes. */
   public ResourceHandling withMultipleActive(MultipleActive other) {
-    return new ResourceHandling(other, migration, notifyTimeout, agent);
+    return new ResourceHandling(other, migration, notifyTimeout, agent, longStop);
   }
 
   /** Returns a copy with another live migration, or with none. */
   public ResourceHandling withMigration(@Nullable MigrationPolicy other) {
-    return new ResourceHandling(multipleActive, other, notifyTimeout, agent);
+    return new ResourceHandling(multipleActive, other, notifyTimeout, agent, longStop);
   }
 
   /** Returns a copy with another timeout of notifications, or without notifications. */
   public ResourceHandling withNotifyTimeout(@Nullable Duration other) {
-    return new ResourceHandling(multipleActive, migration, other, agent);
+    return new ResourceHandling(multipleActive, migration, other, agent, longStop);
   }
 
   void requirePossible(String id, @Nullable ClonePolicy cloning) {
+    if (agent != null && longStop) {
+      throw new IllegalArgumentException(
+          "resource " + id + ": an external agent cannot watch the lease: remove longStop");
+    }
     if (agent != null && migration != null) {
       throw new IllegalArgumentException(
           "resource " + id + ": external agents cannot migrate: remove the live migration");

@@ -178,6 +178,11 @@ final class ClusterChecks {
             .formatted(format(lease), format(budget));
     if (timeout.compareTo(budget) <= 0) {
       return ok("stop-timeouts", "the timeout fits: " + limit);
+    } else if (resource.handling().longStop() && promotion == null) {
+      return unchecked(
+          "stop-timeouts",
+          "the stop waits for work only while the lease lasts; " + limit,
+          "make sure that the work ends within %s of an interrupt".formatted(format(budget)));
     } else if (declared(resource.stop().timeout()).plus(declared(demote)).compareTo(budget) <= 0) {
       return unchecked(
           "stop-timeouts",

@@ -58,4 +58,12 @@ public sealed interface Callback {
       return "reload";
     }
   }
+
+  /** A stop that may wait long, and so needs a thread beside those of the other operations. */
+  record LongStop() implements Callback {
+    @Override
+    public String name() {
+      return "stop";
+    }
+  }
 }

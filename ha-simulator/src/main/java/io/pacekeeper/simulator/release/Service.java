@@ -189,7 +189,9 @@ record Service(String id, Map<Option, String> settings) {
     return new ResourceHandling(
         word(Option.MULTIPLE_ACTIVE, MultipleActive.STOP_START),
         has(Option.MIGRATE_TIMEOUT) ? new MigrationPolicy(migrate, migrate) : null,
-        has(Option.NOTIFY_TIMEOUT) ? seconds(Option.NOTIFY_TIMEOUT, 0) : null);
+        has(Option.NOTIFY_TIMEOUT) ? seconds(Option.NOTIFY_TIMEOUT, 0) : null,
+        null,
+        has(Option.STOP_TIMEOUT));
   }
 
   private OperationDefinition operation(Option timeout, Option onFail, OnFail usual) {

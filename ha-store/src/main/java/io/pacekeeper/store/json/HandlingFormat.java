@@ -16,7 +16,8 @@ final class HandlingFormat {
 
   static void write(JsonWriter out, ResourceHandling handling) {
     out.word("multipleActive", handling.multipleActive(), MultipleActive.STOP_START)
-        .text("notifyTimeout", handling.notifyTimeout());
+        .text("notifyTimeout", handling.notifyTimeout())
+        .flag("longStop", handling.longStop(), false);
     writeAgent(out, handling.agent());
     MigrationPolicy migration = handling.migration();
     if (migration != null) {
@@ -34,6 +35,7 @@ final class HandlingFormat {
    */
   static ResourceHandling read(JsonReader resource, @Nullable ClonePolicy cloning) {
     JsonReader migration = resource.objectOrNull("migration");
+    AgentDefinition agent = readAgent(resource);
     boolean canMigrate = cloning == null || (cloning.globallyUnique() && !cloning.isPromotable());
     return new ResourceHandling(
         resource.word("multipleActive", MultipleActive.class, MultipleActive.STOP_START),
@@ -44,7 +46,8 @@ final class HandlingFormat {
         resource.textOrNull("notifyTimeout") == null || cloning == null
             ? null
             : resource.duration("notifyTimeout"),
-        readAgent(resource));
+        agent,
+        agent == null && resource.flag("longStop", false));
   }
 
   static void writeAgent(JsonWriter out, @Nullable AgentDefinition agent) {

@@ -431,6 +431,7 @@ public final class Joining {
               .formatted(definition.id()));
     }
     if (definition.agent() == null
+        && !definition.handling().longStop()
         && stop.compareTo(lease.stopBudget()) > 0
         && !stop.equals(OperationDefinition.DEFAULT_TIMEOUT)) {
       warn(

@@ -57,6 +57,9 @@ final class LocalResourceTable {
   /** How many running operations are stops and demotions, which have a limit of their own. */
   private int runningEnds;
 
+  /** How many of these are long stops, which leave their room to others. */
+  private int longStops;
+
   private int possiblyActive;
   private boolean changed;
 
@@ -109,7 +112,7 @@ final class LocalResourceTable {
   List<LocalResource> needingAttention() {
     List<LocalResource> found = new ArrayList<>();
     int starts = parallel - (running.size() - runningEnds);
-    int stops = parallel - runningEnds;
+    int stops = parallel - runningEnds + longStops;
     for (LocalResource service : busy.values()) {
       boolean queued =
           (service.onlyWaitsToStart() && (checkpoints.isWaiting(service) || starts-- <= 0))
@@ -128,7 +131,13 @@ final class LocalResourceTable {
 
   /** Returns whether the limit of parallel operations allows one more. */
   boolean hasRoomFor(Operation operation) {
-    return isEnd(operation) ? runningEnds < parallel : running.size() - runningEnds < parallel;
+    return isEnd(operation)
+        ? runningEnds - longStops < parallel
+        : running.size() - runningEnds < parallel;
+  }
+
+  int longStops() {
+    return longStops;
   }
 
   private static boolean isEnd(Operation operation) {
@@ -159,7 +168,7 @@ final class LocalResourceTable {
         now);
   }
 
-  /** Calls a method in place of a start or a monitor. */
+  /** Calls a method in place of a start, a stop or a monitor. */
   void run(
       LocalResource service,
       Callback callback,
@@ -168,7 +177,9 @@ final class LocalResourceTable {
       String reason,
       Moment now) {
     Operation operation =
-        callback instanceof Callback.MigrateFrom ? Operation.START : Operation.MONITOR;
+        callback instanceof Callback.MigrateFrom
+            ? Operation.START
+            : callback instanceof Callback.LongStop ? Operation.STOP : Operation.MONITOR;
     busy.put(service.id, service);
     run(
         service,
@@ -202,6 +213,7 @@ final class LocalResourceTable {
     }
     running.put(id, service);
     runningEnds += isEnd(operation) ? 1 : 0;
+    longStops += effect.callback() instanceof Callback.LongStop ? 1 : 0;
     out.add(effect);
   }
 
@@ -241,6 +253,7 @@ final class LocalResourceTable {
       return null;
     }
     runningEnds -= isEnd(run.operation()) ? 1 : 0;
+    longStops -= run.callback() instanceof Callback.LongStop ? 1 : 0;
     return service;
   }
 

@@ -46,6 +46,15 @@ final class OperationStarter {
   }
 
   void advance(Moment now, Conditions given) {
+    // A long stop frees its room as it begins, and no answer would bring the next one.
+    int longStops;
+    do {
+      longStops = table.longStops();
+      advanceOnce(now, given);
+    } while (table.longStops() > longStops);
+  }
+
+  private void advanceOnce(Moment now, Conditions given) {
     List<LocalResource> attention = table.needingAttention();
     attention.forEach(service -> expire(service, now, given));
     dependencies.dropImpossible(attention);
@@ -196,14 +205,14 @@ final class OperationStarter {
       table.out.add(new Effect.RevokeActivation(service.id, service.promotion.token()));
     }
     table.out.add(new Effect.RevokeActivation(service.id, service.token()));
-    table.run(
-        service,
-        Operation.STOP,
-        null,
-        given.definition(service).stop().timeout(),
-        right(service, given, false),
-        reason,
-        now);
+    ResourceDefinition definition = given.definition(service);
+    Duration timeout = definition.stop().timeout();
+    Effect.Right right = right(service, given, false);
+    if (definition.handling().longStop()) {
+      table.run(service, new Callback.LongStop(), timeout, right, reason, now);
+    } else {
+      table.run(service, Operation.STOP, null, timeout, right, reason, now);
+    }
   }
 
   private void beginStart(LocalResource service, Moment now, Conditions given) {
