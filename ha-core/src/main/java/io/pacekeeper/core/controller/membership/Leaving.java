@@ -65,6 +65,7 @@ public final class Leaving {
   private long releaseUntilNanos;
   private boolean underWay;
   private boolean deciding;
+  private boolean stopping;
   private boolean halting;
   private boolean told;
 
@@ -155,6 +156,11 @@ public final class Leaving {
   private void leave(String reason, Moment now, LocalResources.Conditions given) {
     HeldLease lease = lifecycle.lease();
     boolean drained = !services.isArmed() && services.isQuiet();
+    if (stopping && now.nanos() - drainUntilNanos > 0) {
+      // A stop may outlast the drain timeout, and must not use up the time for the release.
+      releaseUntilNanos = now.nanos() + self.options.lease().length().toNanos();
+    }
+    stopping = !drained && !lifecycle.isReleasing();
     if (lookAtNanos == Long.MAX_VALUE || now.nanos() - lookAtNanos >= 0) {
       lookAtNanos = Long.MAX_VALUE;
       if (!drained) {
