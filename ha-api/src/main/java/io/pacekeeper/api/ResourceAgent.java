@@ -90,4 +90,16 @@ public interface ResourceAgent {
    * @throws Exception for any reason; it is logged, and the cluster goes on
    */
   default void notified(Notification notification) throws Exception {}
+
+  /**
+   * Begins the work of the active resource now, because an administrator has {@linkplain
+   * io.pacekeeper.api.admin.ClusterAdmin#trigger asked for it}. Returns when it has begun, within
+   * 20 seconds.
+   *
+   * @throws Exception if it cannot begin; the administrator is told, and it is no failure of the
+   *     resource
+   */
+  default void trigger() throws Exception {
+    throw new HaException("it has nothing to trigger: name a job");
+  }
 }

@@ -57,6 +57,14 @@ public interface ClusterAdmin {
    */
   Change restart(String resource);
 
+  /**
+   * Runs a job now, beside its schedule: calls {@link io.pacekeeper.api.ResourceAgent#trigger} on
+   * each active instance, and waits up to 20 seconds for the answers. It is refused for a group.
+   */
+  default Change trigger(String resource) {
+    throw new UnsupportedOperationException("only the administrators of Pacekeeper can do this");
+  }
+
   /** Forgets the failures of a resource, so that the cluster tries again. */
   Change.Cleanup cleanup(String resource);
 

@@ -49,6 +49,36 @@ public record AskNodes(
     return new AskNodes(NodeRequest.Kind.CLEANUP, resource, node, "");
   }
 
+  /** Asks each active instance of a resource to begin its work now. */
+  public record Trigger(String resource) implements Verb {
+    @Override
+    public boolean isEarly(ClusterView view) {
+      return Activities.isUnreported(view, resource);
+    }
+
+    @Override
+    public Plan plan(ClusterView view, Requester caller) {
+      ConfigChecks.requireDirectives(view);
+      ResourceTarget target = ResourceTarget.of(view, resource);
+      String id = target.single("which has no work of its own");
+      if (target.first().agent() != null) {
+        throw Refusals.notPossible(
+            id + " has an external agent, which has nothing to trigger: name a job");
+      }
+      List<String> homes =
+          Activities.of(view, id).stream()
+              .filter(Activities::isStarted)
+              .map(activity -> activity.node())
+              .distinct()
+              .toList();
+      if (homes.isEmpty()) {
+        throw Refusals.notPossible(id + " is not active: pk resource explain " + id + " says why");
+      }
+      AskNodes asked = new AskNodes(NodeRequest.Kind.RUN, id, null, "trigger");
+      return new Round(asked, homes, List.of(id), 0, List.of()).plan(view, caller);
+    }
+  }
+
   @Override
   public Plan plan(ClusterView view, Requester caller) {
     ConfigChecks.requireDirectives(view);

@@ -66,4 +66,12 @@ public sealed interface Callback {
       return "stop";
     }
   }
+
+  /** Asks the resource to begin its work now, in place of a monitor. */
+  record Trigger() implements Callback {
+    @Override
+    public String name() {
+      return "trigger";
+    }
+  }
 }

@@ -205,6 +205,11 @@ public final class Administration implements ClusterAdmin {
   }
 
   @Override
+  public Change trigger(String resource) {
+    return new Changes.Plain(this, new AskNodes.Trigger(resource));
+  }
+
+  @Override
   public Change restart(String resource) {
     return new Changes.Plain(this, new RestartResource(resource));
   }

@@ -1,6 +1,8 @@
 package io.pacekeeper.runtime.operation;
 
+import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.MigrationPolicy;
+import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.core.controller.AgentResult;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.Effect;
@@ -36,5 +38,15 @@ final class OperationAnswers {
   static String shortened(String reason) {
     String text = reason.replaceAll("\\s+", " ");
     return text.length() <= MAX_REASON ? text : text.substring(0, MAX_REASON) + "...";
+  }
+
+  /** Triggers an agent. A refusal is for the administrator, and needs no stack trace in the log. */
+  static Input triggered(long id, ResourceAgent agent) throws Exception {
+    try {
+      agent.trigger();
+      return new Input.OperationReturned(id, null);
+    } catch (HaException refusal) {
+      return new Input.OperationReturned(id, shortened(String.valueOf(refusal.getMessage())));
+    }
   }
 }

@@ -454,6 +454,9 @@ public final class ThreadedOperationRunner implements OperationRunner {
       agent.notified(notify.notification());
       return new Input.OperationReturned(operation.id(), null);
     }
+    if (operation.callback() instanceof Callback.Trigger) {
+      return OperationAnswers.triggered(operation.id(), agent);
+    }
     if (operation.callback() instanceof Callback.MigrateTo) {
       return OperationAnswers.handedOver(operation.id(), agent.migrateTo());
     }

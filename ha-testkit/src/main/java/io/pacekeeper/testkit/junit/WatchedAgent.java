@@ -71,6 +71,11 @@ final class WatchedAgent implements ResourceAgent {
   }
 
   @Override
+  public void trigger() throws Exception {
+    agent.trigger();
+  }
+
+  @Override
   public void notified(Notification notification) throws Exception {
     agent.notified(notification);
   }

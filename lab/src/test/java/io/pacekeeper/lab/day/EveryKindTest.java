@@ -65,6 +65,8 @@ class EveryKindTest {
   private final ClusterAdmin admin = cluster.admin();
   private final List<Activation> active = new CopyOnWriteArrayList<>();
 
+  private final List<Activation> triggered = new CopyOnWriteArrayList<>();
+
   private final class Job implements ResourceAgent {
     private Activation own;
 
@@ -72,6 +74,11 @@ class EveryKindTest {
     public void start(Activation activation) {
       own = activation;
       active.add(activation);
+    }
+
+    @Override
+    public void trigger() {
+      triggered.add(own);
     }
 
     @Override
@@ -127,6 +134,7 @@ class EveryKindTest {
             "disable",
             "enable",
             "restart",
+            "trigger",
             "cleanup",
             "checkpoints",
             "resetCheckpoints",
@@ -187,6 +195,20 @@ class EveryKindTest {
     admin.disable(kind.id).applyAndWait(MINUTE);
     admin.resetCheckpoints(kind.id).apply();
     assertThat(admin.checkpoints()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void trigger(Kind kind) {
+    start(kind);
+    if (kind == Kind.GROUP) {
+      assertThatThrownBy(admin.trigger("jobs")::apply).hasMessageContaining("jobs is a group");
+      assertThatThrownBy(admin.trigger("pool")::apply).hasMessageContaining("nothing to trigger");
+    }
+
+    admin.trigger("job").apply();
+
+    assertThat(triggered).containsExactlyInAnyOrderElementsOf(active);
   }
 
   @ParameterizedTest

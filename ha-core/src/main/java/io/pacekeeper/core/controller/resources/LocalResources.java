@@ -382,8 +382,9 @@ public final class LocalResources {
   }
 
   /** Monitors a resource once for an administrator. */
-  void monitorByHand(LocalResource service, Duration timeout, Moment now, Conditions given) {
-    starter.monitorByHand(service, timeout, now, given);
+  void monitorByHand(
+      LocalResource service, boolean trigger, Duration timeout, Moment now, Conditions given) {
+    starter.monitorByHand(service, trigger, timeout, now, given);
   }
 
   /** An operation has returned, or was refused. */

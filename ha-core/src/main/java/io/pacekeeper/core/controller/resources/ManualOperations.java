@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.resources;
 import io.pacekeeper.api.MonitorDefinition;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import java.time.Duration;
@@ -21,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What administrators can do with the resources of a node, besides the orders of the DC: clean up
- * failures, monitor, and stop. None of it starts a resource, so it can never make one active twice.
- * A resource counts as possibly active until a stop has succeeded.
+ * failures, monitor, trigger and stop. None of it starts a resource, so it can never make one
+ * active twice. A resource counts as possibly active until a stop has succeeded.
  */
 final class ManualOperations {
   /** The timeout of a monitor for resources that define none. */
@@ -188,7 +189,8 @@ final class ManualOperations {
           "a stop of " + resource + " has failed, and nothing more is done before a cleanup");
     }
     return switch (operation) {
-      case "monitor" -> monitor(request, service, now, given);
+      case "monitor" -> monitor(request, service, false, now, given);
+      case "trigger" -> monitor(request, service, true, now, given);
       case "stop" -> {
         service.orders.ask(request, Operation.STOP);
         services.stopByHand(service, "asked for by " + by);
@@ -200,7 +202,11 @@ final class ManualOperations {
   }
 
   private @Nullable Result monitor(
-      String request, LocalResource service, Moment now, LocalResources.Conditions given) {
+      String request,
+      LocalResource service,
+      boolean trigger,
+      Moment now,
+      LocalResources.Conditions given) {
     if (service.run() != null || service.isToEnd()) {
       return new Result(
           false, "an operation of " + service.id + " is running; try again when it is done");
@@ -213,17 +219,30 @@ final class ManualOperations {
     List<MonitorDefinition> defined = given.definition(service).monitors();
     service.orders.ask(request, Operation.MONITOR);
     services.monitorByHand(
-        service, defined.isEmpty() ? MONITOR_TIMEOUT : defined.get(0).timeout(), now, given);
+        service,
+        trigger,
+        trigger || defined.isEmpty() ? MONITOR_TIMEOUT : defined.get(0).timeout(),
+        now,
+        given);
     return null;
   }
 
   /** An operation has ended; if an administrator asked for it, this is its result. */
   void ended(LocalResource service, Operation operation, @Nullable String failure, long nanos) {
+    ended(service, operation, null, failure, nanos);
+  }
+
+  void ended(
+      LocalResource service,
+      Operation operation,
+      @Nullable Callback callback,
+      @Nullable String failure,
+      long nanos) {
     ResourceOrders.Asked asked = service.orders.answer(operation, failure != null);
     if (asked == null) {
       return;
     }
-    String name = operation.name().toLowerCase(Locale.ROOT);
+    String name = callback != null ? callback.name() : operation.name().toLowerCase(Locale.ROOT);
     String after = " after " + Duration.ofNanos(nanos).toMillis() + " ms";
     gather(
         asked.request(),

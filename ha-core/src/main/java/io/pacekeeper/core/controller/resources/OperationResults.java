@@ -110,7 +110,7 @@ final class OperationResults {
           String outcome =
               refused ? "it was not started, because the lease is about to end" : problem;
           manualOperations.ended(
-              service, Operation.MONITOR, outcome, now.nanos() - run.begunNanos());
+              service, Operation.MONITOR, run.callback(), outcome, now.nanos() - run.begunNanos());
         } else {
           // The timeout was counted when it happened.
           monitored(service, check, refused || overdue ? null : failure, now, given);

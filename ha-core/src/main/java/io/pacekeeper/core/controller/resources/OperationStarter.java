@@ -331,16 +331,15 @@ final class OperationStarter {
     }
   }
 
-  void monitorByHand(LocalResource service, Duration timeout, Moment now, Conditions given) {
+  void monitorByHand(
+      LocalResource service, boolean trigger, Duration timeout, Moment now, Conditions given) {
     table.busy.put(service.id, service);
-    table.run(
-        service,
-        Operation.MONITOR,
-        null,
-        timeout,
-        right(service, given, service.isPromoted()),
-        "by hand",
-        now);
+    Effect.Right right = right(service, given, service.isPromoted());
+    if (trigger) {
+      table.run(service, new Callback.Trigger(), timeout, right, "by hand", now);
+    } else {
+      table.run(service, Operation.MONITOR, null, timeout, right, "by hand", now);
+    }
   }
 
   /** Returns the right that a start or a promotion gives. */
