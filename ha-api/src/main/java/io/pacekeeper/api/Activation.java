@@ -71,6 +71,20 @@ public interface Activation {
   Duration remaining();
 
   /**
+   * Returns the time until the node begins to stop everything if its lease is not renewed. Unlike
+   * {@link #remaining}, it goes on during a stop. A stop that waits for work must end that work
+   * when this is zero: only the stop budget is left then, 5 seconds by default.
+   */
+  default Duration untilForcedStop() {
+    return remaining();
+  }
+
+  /** Returns the clock and the timer of the node. */
+  default ServiceTimer timer() {
+    throw new UnsupportedOperationException("this activation has no timer");
+  }
+
+  /**
    * Runs an action once when the permission ends, which is before {@link ResourceAgent#stop} is
    * called. The stop does not wait for the action. If the permission has already ended, the action
    * runs immediately on the calling thread.

@@ -49,6 +49,7 @@ class ThreadsTest {
       WarmupThread         -warmup                 ThreadFailureTest        aNodeRunsItsServicesWithoutAWarmUp
       RuntimeNode          -close                  ThreadFailureTest        aNodeClosesWithoutAThreadForThat
       RuntimeNode          -shutdown               ShutdownTest             aJvmThatShutsDownWithoutThreads
+      SystemTimer          -service-timer          SystemTimerTest          aTaskWithoutAThread
       DetachedStage        whenClosed              ThreadFailureTest        aNodeClosesWithoutAThreadForThat
       RunningAgent         ha-resource-            ThreadFailureTest        aBodyWhoseThreadDies
       DeviceCalls          -fencing-               ThreadFailureTest        aFencingThreadThatDiesOutsideTheDevice

@@ -139,11 +139,11 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
   }
 
   @Override
-  public boolean mayBegin() {
+  public long beginNanos() {
     Effect.Guard current = deadlines;
-    return current != null
-        && haltReason.get() == null
-        && nanoTime.getAsLong() - current.beginUntilNanos() < 0;
+    return current == null || haltReason.get() != null
+        ? 0
+        : current.beginUntilNanos() - nanoTime.getAsLong();
   }
 
   @Override

@@ -9,7 +9,15 @@ public interface OperationGuard extends HaltGuard {
   boolean awaitOuterGuard() throws InterruptedException;
 
   /** Returns whether a start or a monitor may begin. */
-  boolean mayBegin();
+  default boolean mayBegin() {
+    return beginNanos() > 0;
+  }
+
+  /**
+   * Returns for how long they may begin if the lease is not renewed. Zero or negative if they may
+   * not.
+   */
+  long beginNanos();
 
   /** Returns whether the JVM should already have been halted, so that nothing may begin. */
   boolean isOver();

@@ -5,6 +5,7 @@ import io.pacekeeper.api.ActivationEndedException;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.protocol.InstanceName;
@@ -16,7 +17,6 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -29,7 +29,7 @@ final class LeasedActivation implements Activation {
   private final LogContext log;
   private final Effect.RunOperation granting;
   private final OperationGuard guard;
-  private final Executor threads;
+  private final TaskThreads threads;
   private final Consumer<? super Input> mailbox;
   private final AtomicBoolean revoked = new AtomicBoolean();
   private final AtomicBoolean failed = new AtomicBoolean();
@@ -48,7 +48,7 @@ final class LeasedActivation implements Activation {
       LogContext log,
       Effect.RunOperation granting,
       OperationGuard guard,
-      Executor threads,
+      TaskThreads threads,
       AtomicInteger publishedOnNode,
       NodeCheckpoints.@Nullable Handle checkpoints,
       Consumer<? super Input> mailbox) {
@@ -118,6 +118,16 @@ final class LeasedActivation implements Activation {
   @Override
   public Duration remaining() {
     return revoked.get() ? Duration.ZERO : Duration.ofNanos(Math.max(0, guard.remainingNanos()));
+  }
+
+  @Override
+  public Duration untilForcedStop() {
+    return Duration.ofNanos(Math.max(0, guard.beginNanos()));
+  }
+
+  @Override
+  public ServiceTimer timer() {
+    return threads.timer();
   }
 
   @Override

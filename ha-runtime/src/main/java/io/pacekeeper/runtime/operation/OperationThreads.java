@@ -1,10 +1,13 @@
 package io.pacekeeper.runtime.operation;
 
+import io.pacekeeper.core.controller.Callback;
+import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.log.BackgroundLog;
 import io.pacekeeper.runtime.thread.Persistent;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -40,6 +43,9 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
 
   /** The thread that was woken and has not taken a task yet. */
   private @Nullable OperationThread called;
+
+  /** Created when a service first needs it. */
+  private volatile @Nullable SystemTimer timer;
 
   private int alive;
   private int made;
@@ -126,9 +132,34 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
     }
   }
 
-  /** Returns whether the calling thread belongs to this pool. */
+  @Override
+  public SystemTimer timer() {
+    lock.lock();
+    try {
+      SystemTimer own = timer;
+      if (own == null) {
+        own = new SystemTimer(cluster, Duration.ofNanos(keepIdleNanos), starter);
+        timer = own;
+        if (closed) {
+          own.close();
+        }
+      }
+      return own;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public Executor of(Effect.RunOperation operation) {
+    return operation.callback() instanceof Callback.LongStop ? timer().threads() : this;
+  }
+
+  /** Returns whether the calling thread belongs to this pool or its timer. */
   public boolean isCurrent() {
-    return Thread.currentThread() instanceof OperationThread thread && thread.owner == this;
+    SystemTimer own = timer;
+    return Thread.currentThread() instanceof OperationThread thread
+        && (thread.owner == this || (own != null && thread.owner == own.threads()));
   }
 
   /** Ends the threads when they have no more tasks. */
@@ -137,6 +168,10 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
     lock.lock();
     try {
       closed = true;
+      SystemTimer own = timer;
+      if (own != null) {
+        own.close();
+      }
       idle.forEach(thread -> thread.call.signal());
     } finally {
       lock.unlock();

@@ -2,6 +2,7 @@ package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.lease.OperationGuard;
 import io.pacekeeper.runtime.log.LogContext;
@@ -37,8 +38,8 @@ public final class OperationWarmup {
     }
 
     @Override
-    public boolean mayBegin() {
-      return true;
+    public long beginNanos() {
+      return Long.MAX_VALUE;
     }
 
     @Override
@@ -56,6 +57,11 @@ public final class OperationWarmup {
 
     @Override
     public void halt(String reason) {}
+
+    @Override
+    public ServiceTimer timer() {
+      throw new UnsupportedOperationException("the warm-up has no timer");
+    }
 
     @Override
     public void check(Runnable action) {

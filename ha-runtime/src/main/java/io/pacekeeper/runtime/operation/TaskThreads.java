@@ -1,5 +1,7 @@
 package io.pacekeeper.runtime.operation;
 
+import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.core.controller.Effect;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 
@@ -10,6 +12,14 @@ public interface TaskThreads extends Executor {
    * an earlier check that has not run.
    */
   void check(Runnable action);
+
+  /** Returns the timer of the node's services. */
+  ServiceTimer timer();
+
+  /** Returns the threads that run an operation. */
+  default Executor of(Effect.RunOperation operation) {
+    return this;
+  }
 
   /**
    * A save of checkpoints begins. If time stands still for a task, it must pass until the answer.

@@ -125,7 +125,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
         promoted.promotion = activation(operation, mailbox);
       }
     }
-    threads.execute(() -> answerLogged(call, mailbox));
+    threads.of(operation).execute(() -> answerLogged(call, mailbox));
   }
 
   private static boolean activates(Effect.RunOperation operation) {

@@ -54,9 +54,9 @@ final class LifeGuard implements OperationGuard {
   }
 
   @Override
-  public boolean mayBegin() {
+  public long beginNanos() {
     Effect.Guard current = deadlines;
-    return current != null && !over && now() - current.beginUntilNanos() < 0;
+    return current == null || over ? 0 : current.beginUntilNanos() - now();
   }
 
   @Override

@@ -104,6 +104,7 @@ final class NodeLife {
     this.timeline = new ProcessTimeline(world.timeline());
     this.link = world.connect(setup, timeline);
     this.threads = threads;
+    threads.follow(world, timeline);
     this.guard = new LifeGuard(world, this::halted);
     this.operations =
         new ThreadedOperationRunner(

@@ -1,6 +1,11 @@
 package io.pacekeeper.testkit.junit;
 
+import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.testkit.time.Timeline;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -8,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +48,14 @@ final class TurnThreads implements ServiceThreads {
   private final Set<Thread> working = ConcurrentHashMap.newKeySet();
 
   private final AtomicInteger openSaves = new AtomicInteger();
+
+  /**
+   * The tasks that let time pass until a future is done, and do not count as running. Guarded by
+   * the lock.
+   */
+  private final Map<Thread, Future<?>> parked = new HashMap<>();
+
+  private volatile @Nullable ServiceTimer timer;
 
   /** The threads of a node, and all that its services start on them. */
   static final class NodeThreads extends ThreadGroup {
@@ -151,13 +165,79 @@ final class TurnThreads implements ServiceThreads {
   }
 
   @Override
-  public void awaitInterrupted() {
+  public void follow(World world, Timeline process) {
+    timer = new TurnTimer(world, process, this);
+  }
+
+  @Override
+  public ServiceTimer timer() {
+    return Objects.requireNonNull(timer);
+  }
+
+  /** Lets time pass until a future is done. Whoever completes it has to call {@link #wake}. */
+  void park(Future<?> until) throws InterruptedException {
+    Thread self = Thread.currentThread();
+    boolean isTask = working.contains(self);
+    if (isTask) {
+      locked(
+          () -> {
+            parked.put(self, until);
+            running--;
+            hanging = Math.min(hanging, running);
+            working.remove(self);
+            returned.signalAll();
+          });
+    } else {
+      beforeWaiting(until);
+    }
+    // The flag of an interrupt stays set until the task counts again, so that the test waits for
+    // it.
+    while (!until.isDone() && !self.isInterrupted() && !group.killed) {
+      LockSupport.park(this);
+    }
+    if (isTask) {
+      locked(
+          () -> {
+            parked.remove(self);
+            running++;
+            working.add(self);
+          });
+    }
+    if (Thread.interrupted() || !until.isDone()) {
+      throw new InterruptedException();
+    }
+  }
+
+  /** Gives a parked thread its turn. */
+  void wake(Thread thread) {
+    LockSupport.unpark(thread);
+    if (current() == null) {
+      await();
+    }
+  }
+
+  private boolean isAnyWoken() {
+    return parked.entrySet().stream()
+        .anyMatch(one -> one.getValue().isDone() || one.getKey().isInterrupted());
+  }
+
+  private void locked(Runnable action) {
     lock.lock();
     try {
-      hanging = 0;
+      action.run();
     } finally {
       lock.unlock();
     }
+  }
+
+  /** A task was interrupted, so the test waits again for those that hang. */
+  void interrupted() {
+    locked(() -> hanging = 0);
+  }
+
+  @Override
+  public void awaitInterrupted() {
+    interrupted();
     await();
   }
 
@@ -170,6 +250,7 @@ final class TurnThreads implements ServiceThreads {
   @Override
   public void close() {
     threads.shutdown();
+    locked(() -> parked.keySet().forEach(Thread::interrupt));
   }
 
   private void run(Runnable task) {
@@ -194,10 +275,10 @@ final class TurnThreads implements ServiceThreads {
     boolean interrupted = false;
     lock.lock();
     try {
-      while (running > hanging && left > 0) {
+      while ((running > hanging || isAnyWoken()) && left > 0) {
         try {
           left -= LOOK_EVERY_NANOS - returned.awaitNanos(LOOK_EVERY_NANOS);
-          if (mayWaitForSave()) {
+          if (!isAnyWoken() && mayWaitForSave()) {
             return; // The end of the save waits for them again.
           }
         } catch (InterruptedException e) {

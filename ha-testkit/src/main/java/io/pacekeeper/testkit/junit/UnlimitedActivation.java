@@ -3,10 +3,15 @@ package io.pacekeeper.testkit.junit;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.Role;
+import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.runtime.operation.SystemTimer;
 import java.time.Duration;
 
 /** A permission that never ends, for an agent without a cluster. */
 record UnlimitedActivation(long fencingToken, Checkpoints checkpoints) implements Activation {
+  private static final ServiceTimer TIMER =
+      new SystemTimer("tested", Duration.ofSeconds(1), Thread::start);
+
   @Override
   public String resource() {
     return "tested";
@@ -40,6 +45,11 @@ record UnlimitedActivation(long fencingToken, Checkpoints checkpoints) implement
   @Override
   public Duration remaining() {
     return Duration.ofDays(1);
+  }
+
+  @Override
+  public ServiceTimer timer() {
+    return TIMER;
   }
 
   @Override

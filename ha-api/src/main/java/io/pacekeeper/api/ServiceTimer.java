@@ -1,0 +1,45 @@
+package io.pacekeeper.api;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+
+/**
+ * The clock and the threads of a node, for services that work at certain times. In a test cluster
+ * they follow the time of the test. Thread-safe.
+ *
+ * <p>The stop of a service does not end its tasks: cancel them there, and wait for those that run.
+ */
+public interface ServiceTimer {
+  /** Returns the time of the node's wall clock. */
+  Instant now();
+
+  /** Returns the node's monotonic time, like {@link System#nanoTime}. */
+  long nanoTime();
+
+  /**
+   * Runs a task after a delay, unless the node has left by then. It has a thread only while it
+   * runs, and never waits for another task.
+   *
+   * @return a future that can cancel or interrupt the task, and has what it threw
+   */
+  Future<?> schedule(Duration delay, Runnable task);
+
+  /**
+   * Waits until a stage has completed in any way, and returns false after the timeout.
+   *
+   * @throws InterruptedException if the calling thread is interrupted
+   */
+  boolean await(CompletionStage<?> stage, Duration timeout) throws InterruptedException;
+
+  /**
+   * Waits for this long.
+   *
+   * @throws InterruptedException if the calling thread is interrupted
+   */
+  default void pause(Duration time) throws InterruptedException {
+    await(new CompletableFuture<Boolean>(), time);
+  }
+}

@@ -1,0 +1,85 @@
+package io.pacekeeper.runtime.operation;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.Role;
+import io.pacekeeper.core.controller.Callback;
+import io.pacekeeper.core.controller.Effect;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class SystemTimerTest {
+  private final AtomicInteger missing = new AtomicInteger();
+  private final List<Thread> threads = new CopyOnWriteArrayList<>();
+
+  @AutoClose
+  private final SystemTimer timer =
+      new SystemTimer(
+          "shop",
+          Duration.ofMinutes(1),
+          thread -> {
+            if (missing.getAndDecrement() > 0) {
+              throw new OutOfMemoryError("no thread");
+            }
+            threads.add(thread);
+            thread.start();
+          });
+
+  @Test
+  void waitingTasksShareOneThreadAndEndWithTheNode() throws Exception {
+    List<Future<?>> tasks = new ArrayList<>();
+    for (int i = 0; i < 1000; i++) {
+      tasks.add(timer.schedule(Duration.ofHours(1), () -> {}));
+    }
+
+    timer.close();
+
+    assertThat(tasks).allMatch(Future::isCancelled);
+    assertThat(threads).hasSize(1);
+    threads.get(0).join(30_000);
+    assertThat(threads).noneMatch(Thread::isAlive);
+  }
+
+  @Test
+  void aTaskWithoutAThreadIsRefusedOrRunsLater() throws Exception {
+    missing.set(1);
+    assertThatThrownBy(() -> timer.schedule(Duration.ZERO, () -> {}).get())
+        .isInstanceOf(OutOfMemoryError.class);
+    Future<?> later = timer.schedule(Duration.ofHours(1), () -> {});
+    missing.set(1);
+
+    timer.schedule(Duration.ofMillis(5), () -> {}).get(30, SECONDS);
+
+    assertThat(later.isDone()).isFalse();
+  }
+
+  @Test
+  void longStopsDoNotNeedTheThreadsOfOtherOperations() throws Exception {
+    Effect.RunOperation stop =
+        new Effect.RunOperation(
+            1,
+            Operation.STOP,
+            "job",
+            new Effect.Right(Role.STARTED, 1, true),
+            "",
+            new Callback.LongStop(),
+            null);
+    CompletableFuture<Boolean> second = new CompletableFuture<>();
+    try (OperationThreads one = new OperationThreads("shop", 1, Duration.ofMinutes(1))) {
+      one.of(stop).execute(second::join);
+      one.of(stop).execute(() -> second.complete(one.isCurrent()));
+
+      assertThat(second.get(30, SECONDS)).isTrue();
+    }
+  }
+}

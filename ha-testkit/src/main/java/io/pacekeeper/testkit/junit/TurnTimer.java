@@ -1,0 +1,71 @@
+package io.pacekeeper.testkit.junit;
+
+import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.testkit.time.Timeline;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+
+/**
+ * The timer of a node's services in the time of the test. It stands still while the node is paused.
+ */
+record TurnTimer(World world, Timeline process, TurnThreads threads) implements ServiceTimer {
+  @Override
+  public Instant now() {
+    return world.clock().now().wall();
+  }
+
+  @Override
+  public long nanoTime() {
+    return world.clock().now().nanos();
+  }
+
+  @Override
+  public Future<?> schedule(Duration delay, Runnable action) {
+    FutureTask<Boolean> task =
+        new FutureTask<>(action, true) {
+          @Override
+          public boolean cancel(boolean interrupt) {
+            boolean cancelled = super.cancel(interrupt);
+            if (cancelled && interrupt) {
+              threads.interrupted();
+            }
+            return cancelled;
+          }
+        };
+    after(
+        delay,
+        () -> {
+          if (!task.isCancelled()) {
+            threads.execute(task);
+          }
+        });
+    return task;
+  }
+
+  @Override
+  public boolean await(CompletionStage<?> stage, Duration timeout) throws InterruptedException {
+    Thread caller = Thread.currentThread();
+    CompletableFuture<Boolean> inTime = new CompletableFuture<>();
+    Consumer<Boolean> end =
+        result -> {
+          if (inTime.complete(result)) {
+            threads.wake(caller);
+          }
+        };
+    stage.whenComplete((value, failure) -> end.accept(true));
+    after(timeout, () -> end.accept(false));
+    threads.park(inTime);
+    return inTime.join();
+  }
+
+  private void after(Duration delay, Runnable action) {
+    long nanos = delay.isNegative() ? 0 : Durations.atMostTenYears(delay).toNanos();
+    world.soon(() -> process.after(nanos, action));
+  }
+}
