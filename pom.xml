@@ -32,6 +32,7 @@
     <module>ha-runtime</module>
     <module>ha-store</module>
     <module>ha-zookeeper</module>
+    <module>integrations/ha-jobs</module>
     <module>ha-testkit</module>
     <module>ha-simulator</module>
     <module>integrations/ha-jdbc</module>
@@ -59,6 +60,7 @@
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <cron-utils.version>9.2.1</cron-utils.version>
     <curator.version>5.9.0</curator.version>
     <gson.version>2.13.2</gson.version>
     <guava.version>33.8.0-jre</guava.version>

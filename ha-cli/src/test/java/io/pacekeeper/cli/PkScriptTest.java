@@ -36,6 +36,7 @@ class PkScriptTest {
           "ha-runtime",
           "ha-store",
           "ha-zookeeper",
+          "integrations/ha-jobs",
           "integrations/ha-agents",
           "integrations/ha-pacemaker",
           "integrations/ha-web",

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
   private static final String API = "io.pacekeeper.api..";
   private static final String JDBC = "io.pacekeeper.jdbc..";
+  private static final String JOBS = "io.pacekeeper.jobs..";
   private static final String POLICY = "io.pacekeeper.core.policy..";
   private static final String CORE = "io.pacekeeper.core..";
   private static final String CONTROLLER = "io.pacekeeper.core.controller";
@@ -76,6 +77,7 @@ class ArchitectureTest {
         Set.of(
             API,
             JDBC,
+            JOBS,
             CORE,
             PACEMAKER,
             WEB,
@@ -136,7 +138,7 @@ class ArchitectureTest {
   void theCoreAsksNobodyForTimeOrChance() {
     noClasses()
         .that()
-        .resideInAPackage(CORE)
+        .resideInAnyPackage(CORE, "io.pacekeeper.jobs.engine")
         .should()
         .accessTargetWhere(describe("it brings in time, chance or the machine", this::isAmbient))
         .because("whoever calls the core says what time it is")
@@ -147,7 +149,7 @@ class ArchitectureTest {
   void theCoreHasNoThreadNoNetworkAndNoFile() {
     noClasses()
         .that()
-        .resideInAPackage(CORE)
+        .resideInAnyPackage(CORE, "io.pacekeeper.jobs.engine")
         .should()
         .dependOnClassesThat(
             describe("are threads, input or output", ArchitectureTest::threadsOrTalks))
@@ -256,12 +258,12 @@ class ArchitectureTest {
     classes()
         .that()
         .resideInAnyPackage(
-            API, JDBC, CORE, PACEMAKER, WEB, AGENTS, MICROMETER, SPRING, RUNTIME, TESTKIT)
+            API, JDBC, JOBS, CORE, PACEMAKER, WEB, AGENTS, MICROMETER, SPRING, RUNTIME, TESTKIT)
         .or()
         .resideInAnyPackage("io.pacekeeper.zookeeper", "io.pacekeeper.zookeeper.embedded")
         .should(
             new KeepForeignTypesOutOfSignatures(
-                "com.google.common..", "org.apache..", "com.fasterxml.."))
+                "com.cronutils..", "com.google.common..", "org.apache..", "com.fasterxml.."))
         .because("an application would be tied to our version of that library")
         .check(CLASSES);
   }
@@ -274,6 +276,8 @@ class ArchitectureTest {
         .definedBy(API)
         .layer("jdbc")
         .definedBy(JDBC)
+        .layer("jobs")
+        .definedBy(JOBS)
         .layer("policy")
         .definedBy(POLICY)
         .layer("core")
@@ -302,6 +306,8 @@ class ArchitectureTest {
         .mayNotAccessAnyLayer()
         .whereLayer("jdbc")
         .mayOnlyAccessLayers("api")
+        .whereLayer("jobs")
+        .mayOnlyAccessLayers("api")
         .whereLayer("policy")
         .mayOnlyAccessLayers("api")
         .whereLayer("core")
@@ -311,11 +317,11 @@ class ArchitectureTest {
         .whereLayer("agents")
         .mayOnlyAccessLayers("api", "core", "runtime")
         .whereLayer("web")
-        .mayOnlyAccessLayers("api", "policy", "core", "runtime", "store")
+        .mayOnlyAccessLayers("api", "jobs", "policy", "core", "runtime", "store")
         .whereLayer("micrometer")
-        .mayOnlyAccessLayers("api")
+        .mayOnlyAccessLayers("api", "jobs")
         .whereLayer("spring")
-        .mayOnlyAccessLayers("api", "micrometer", "runtime", "zookeeper", "web")
+        .mayOnlyAccessLayers("api", "jobs", "micrometer", "runtime", "zookeeper", "web")
         .whereLayer("runtime")
         .mayOnlyAccessLayers("api", "policy", "core")
         .whereLayer("store")
@@ -323,7 +329,7 @@ class ArchitectureTest {
         .whereLayer("zookeeper")
         .mayOnlyAccessLayers("api", "policy", "core", "runtime", "store")
         .whereLayer("testkit")
-        .mayOnlyAccessLayers("api", "policy", "core", "runtime")
+        .mayOnlyAccessLayers("api", "jobs", "policy", "core", "runtime")
         .whereLayer("programs")
         .mayNotBeAccessedByAnyLayer()
         .check(CLASSES);

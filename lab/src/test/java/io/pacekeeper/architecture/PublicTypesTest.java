@@ -27,6 +27,8 @@ class PublicTypesTest {
           "io.pacekeeper.core.policy.model",
           "io.pacekeeper.core.policy.rule",
           "io.pacekeeper.jdbc",
+          "io.pacekeeper.jobs",
+          "io.pacekeeper.jobs.status",
           "io.pacekeeper.pacemaker",
           "io.pacekeeper.testkit.junit",
           "io.pacekeeper.web",
@@ -47,7 +49,10 @@ class PublicTypesTest {
 
   /** Other modules or packages need them, but applications do not. */
   private static final Set<String> INTERNAL_TYPES =
-      Set.of("io.pacekeeper.api.fencing.FenceCall", "io.pacekeeper.core.policy.rule.Comparisons");
+      Set.of(
+          "io.pacekeeper.api.fencing.FenceCall",
+          "io.pacekeeper.core.policy.rule.Comparisons",
+          "io.pacekeeper.jobs.JobMethod");
 
   private static final Set<String> NOT_PUBLISHED =
       Set.of("io.pacekeeper.benchmarks", "io.pacekeeper.examples", "io.pacekeeper.lab");

@@ -28,6 +28,7 @@ class SourcesTest {
           "ha-testkit",
           "ha-simulator",
           "integrations/ha-jdbc",
+          "integrations/ha-jobs",
           "integrations/ha-agents",
           "integrations/ha-pacemaker",
           "integrations/ha-web",

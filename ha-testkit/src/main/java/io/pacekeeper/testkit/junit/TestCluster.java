@@ -3,6 +3,7 @@ package io.pacekeeper.testkit.junit;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.runtime.NodeSetup;
 import io.pacekeeper.runtime.admin.Administration;
@@ -291,6 +292,11 @@ public final class TestCluster implements AutoCloseable {
     }
     world.advance(time);
     record.throwFailure();
+  }
+
+  /** Lets time pass until a job is due and that run has succeeded or failed, and returns it. */
+  public JobStatus.Run advanceToNextRun(String job) {
+    return new NextRun(this, world, job).await();
   }
 
   /** Returns the nodes on which a service is active now. */

@@ -39,6 +39,7 @@ class JavadocExamplesTest {
               "io.pacekeeper.api.fencing",
               "io.pacekeeper.core.controller",
               "io.pacekeeper.jdbc",
+              "io.pacekeeper.jobs",
               "io.pacekeeper.micrometer",
               "io.pacekeeper.runtime",
               "io.pacekeeper.runtime.log",

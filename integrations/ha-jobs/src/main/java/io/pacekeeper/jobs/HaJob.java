@@ -1,0 +1,57 @@
+package io.pacekeeper.jobs;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Declares a method as a scheduled job. It returns {@code void}, and takes nothing or a {@link
+ * JobRun}. Set one of {@link #cron}, {@link #fixedRate} and {@link #fixedDelay}.
+ *
+ * <p>The Spring Boot starter finds it on beans, and resolves placeholders in its texts. Elsewhere,
+ * call {@link Job#annotated}. A duration needs a unit, as in {@code 30s}.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+public @interface HaJob {
+  /** The id of the job, unique among the resources of the cluster. */
+  String value();
+
+  /**
+   * A cron expression: six fields as in Spring, or five as in a crontab. {@code -} turns the job
+   * off.
+   */
+  String cron() default "";
+
+  /**
+   * The time zone of the cron expression, such as {@code Europe/Berlin}. Default: that of the JVM.
+   */
+  String zone() default "";
+
+  /** The time between due times. {@code -} turns the job off. */
+  String fixedRate() default "";
+
+  /** The time between the end of a run and the next. {@code -} turns the job off. */
+  String fixedDelay() default "";
+
+  /** See {@link Job#catchUp}. */
+  int catchUp() default 1;
+
+  /** See {@link Job#repeatInterrupted}. */
+  boolean repeatInterrupted() default false;
+
+  /** See {@link Job#retries}. */
+  int retries() default 0;
+
+  /** See {@link Job#retryDelay}. */
+  String retryDelay() default "10s";
+
+  /** See {@link Job#stopTimeout}. */
+  String stopTimeout() default "1min";
+
+  /** See {@link Job#mayOverlap}. */
+  boolean mayOverlap() default false;
+}

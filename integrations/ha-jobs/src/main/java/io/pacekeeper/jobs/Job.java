@@ -1,0 +1,190 @@
+package io.pacekeeper.jobs;
+
+import io.pacekeeper.api.Names;
+import io.pacekeeper.api.OnFail;
+import io.pacekeeper.api.OperationDefinition;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.jobs.engine.CronSchedule;
+import io.pacekeeper.jobs.engine.JobMachine;
+import io.pacekeeper.jobs.engine.JobRules;
+import io.pacekeeper.jobs.engine.Schedule;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Builds a scheduled job, which is a {@link Resource}. It runs on one node at a time, and its runs
+ * never overlap.
+ *
+ * <pre>{@code
+ * Resource report = Job.cron("report", "0 0 3 * * *", run -> writeReport()).build();
+ * }</pre>
+ *
+ * <p>To declare a method as a job instead, annotate it with {@link HaJob}.
+ */
+public final class Job {
+  /** The work of a job. */
+  @FunctionalInterface
+  public interface Body {
+    /**
+     * Does the work of one run, and returns when all of it has ended.
+     *
+     * @throws Exception if the run has failed, which is no failure of the resource or the node
+     */
+    void run(JobRun run) throws Exception;
+  }
+
+  private final String id;
+  private final Supplier<Schedule> schedule;
+  private final Body body;
+  private Consumer<Resource.Builder> settings = builder -> {};
+  private int catchUp = 1;
+  private boolean repeatInterrupted;
+  private int retries;
+  private Duration retryDelay = Duration.ofSeconds(10);
+  private Duration stopTimeout = Duration.ofMinutes(1);
+  private boolean mayOverlap;
+
+  private Job(String id, Supplier<Schedule> schedule, Body body) {
+    this.id = Names.requireValid("job", id);
+    this.schedule = schedule;
+    this.body = Objects.requireNonNull(body, "body");
+  }
+
+  /**
+   * Returns a job for the times of a cron expression: six fields as in Spring, or five as in a
+   * crontab.
+   */
+  public static Job cron(String id, String expression, ZoneId zone, Body body) {
+    return new Job(id, () -> CronSchedule.parse(expression, zone), body);
+  }
+
+  /** Like {@link #cron(String, String, ZoneId, Body)}, in the zone of this JVM. */
+  public static Job cron(String id, String expression, Body body) {
+    return cron(id, expression, ZoneId.systemDefault(), body);
+  }
+
+  /**
+   * Returns a job that is due at its first start in the cluster, and at each multiple of a period
+   * from then.
+   */
+  public static Job fixedRate(String id, Duration period, Body body) {
+    return new Job(id, () -> new Schedule.Rate(period), body);
+  }
+
+  /**
+   * Returns a job that is due at its first start in the cluster, and this long after each run on
+   * any node.
+   */
+  public static Job fixedDelay(String id, Duration delay, Body body) {
+    return new Job(id, () -> new Schedule.Delay(delay), body);
+  }
+
+  /**
+   * Returns a job for each method of an object that has {@link HaJob} and is not turned off.
+   *
+   * @throws IllegalArgumentException if no method has the annotation, or one is wrong
+   */
+  public static List<Resource> annotated(Object object) {
+    return JobMethod.resourcesOf(object);
+  }
+
+  /**
+   * Sets how many missed due times run afterwards: the latest ones, oldest first. From 0 to 1,000.
+   * Default 1.
+   */
+  public Job catchUp(int value) {
+    catchUp = value;
+    return this;
+  }
+
+  /**
+   * Sets whether a run begins again that a crash or a stop has interrupted. It may have done all of
+   * its work. Default false.
+   */
+  public Job repeatInterrupted(boolean value) {
+    repeatInterrupted = value;
+    return this;
+  }
+
+  /** Sets how often a run that throws is tried again. Default 0. */
+  public Job retries(int value) {
+    retries = value;
+    return this;
+  }
+
+  /** Sets the time between a failure and its retry. Default 10 seconds. */
+  public Job retryDelay(Duration value) {
+    retryDelay = Objects.requireNonNull(value, "retryDelay");
+    return this;
+  }
+
+  /**
+   * Sets how long a deployment or another stop waits for a run before it interrupts it. The end of
+   * the lease interrupts it at once. Default one minute.
+   */
+  public Job stopTimeout(Duration value) {
+    stopTimeout = Objects.requireNonNull(value, "stopTimeout");
+    return this;
+  }
+
+  /**
+   * Sets whether a run that ignores its interrupt is left behind, so that the next may overlap it.
+   * Default false: its JVM is halted.
+   */
+  public Job mayOverlap(boolean value) {
+    mayOverlap = value;
+    return this;
+  }
+
+  /**
+   * Sets what any resource has, except the stop, as in {@code resource(it ->
+   * it.after("database"))}.
+   */
+  public Job resource(Consumer<? super Resource.Builder> more) {
+    settings = settings.andThen(more);
+    return this;
+  }
+
+  /**
+   * Returns the resource. Add it to every node that may run the job.
+   *
+   * @throws IllegalArgumentException if a setting is not valid
+   */
+  public Resource build() {
+    try {
+      JobRules rules =
+          new JobRules(
+              schedule.get(),
+              catchUp,
+              repeatInterrupted,
+              retries,
+              retryDelay,
+              stopTimeout,
+              mayOverlap);
+      OperationDefinition stop =
+          new OperationDefinition(rules.stopTimeout().plus(JobMachine.STOP_MARGIN), OnFail.FENCE);
+      Resource.Builder builder =
+          Resource.of(id, () -> new JobAgent(rules, body))
+              .stop(stop.timeout(), stop.onFail())
+              .longStop();
+      settings.accept(builder);
+      ResourceDefinition definition = builder.build().definition();
+      if (!definition.stop().equals(stop)) {
+        throw new IllegalArgumentException(
+            "it has a stop of its own: set stopTimeout or mayOverlap");
+      }
+      if (definition.cloning() != null) {
+        throw new IllegalArgumentException(
+            "it runs once, so it cannot be cloned: declare a job for each shard");
+      }
+      return builder.checkpoints().build();
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("job " + id + ": " + e.getMessage(), e);
+    }
+  }
+}

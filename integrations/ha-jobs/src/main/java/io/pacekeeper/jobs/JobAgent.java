@@ -1,0 +1,226 @@
+package io.pacekeeper.jobs;
+
+import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.ResourceAgent;
+import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.jobs.engine.JobMachine;
+import io.pacekeeper.jobs.engine.JobRules;
+import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.jobs.status.JobStatus.Result;
+import io.pacekeeper.jobs.status.JobStatus.Run;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs a {@link JobMachine} with the timer and the checkpoints of an activation. */
+final class JobAgent implements ResourceAgent {
+  private static final Logger LOG = LoggerFactory.getLogger(Job.class);
+
+  /** Longer than a save takes, and shorter than the default timeout of an operation. */
+  private static final Duration CONFIRMATION = Duration.ofSeconds(15);
+
+  private static final Duration USUAL_SKEW = Duration.ofMinutes(1);
+
+  private final JobRules rules;
+  private final Job.Body body;
+  private @Nullable Started started;
+
+  JobAgent(JobRules rules, Job.Body body) {
+    this.rules = rules;
+    this.body = body;
+  }
+
+  @Override
+  public void start(Activation activation) throws InterruptedException {
+    JobStatus stored = JobStatus.of(activation.checkpoints().all()).orElse(null);
+    Started job = new Started(activation, stored);
+    started = job;
+    job.tell(() -> {});
+    if (stored != null) {
+      job.logTakeover(stored);
+    } else if (!job.timer.await(job.known, CONFIRMATION)) {
+      // Tools and meters know a job by its checkpoints, so it has not started without them.
+      throw new HaException("its schedule could not be stored: " + job.problem);
+    }
+  }
+
+  @Override
+  public void trigger() throws InterruptedException {
+    Started job = Objects.requireNonNull(started);
+    if (!job.timer.await(job.trigger(), CONFIRMATION)) {
+      throw new HaException("the run is not stored yet, but may still begin: see pk job list");
+    }
+  }
+
+  @Override
+  public void stop() throws InterruptedException {
+    Started job = started;
+    if (job != null) {
+      // If the run never ends, the cluster ends this wait, and halts the JVM.
+      do {
+        job.tell(() -> job.machine.stop(job.timer.nanoTime()));
+      } while (!job.timer.await(job.stopped, CONFIRMATION));
+    }
+  }
+
+  /** One activation. Its lock guards the machine and the fields, and is never held in a run. */
+  private final class Started {
+    private final Activation activation;
+    private final String id;
+    private final ServiceTimer timer;
+    private final JobMachine machine;
+    private final CompletableFuture<Boolean> known = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
+    private CompletableFuture<Boolean> begun = new CompletableFuture<>();
+    private volatile String problem = "the store does not answer";
+    private @Nullable Future<?> wake;
+    private @Nullable Future<?> task;
+
+    /** The run whose body has been entered and has not returned. */
+    private @Nullable RunActivation current;
+
+    Started(Activation activation, @Nullable JobStatus stored) {
+      this.activation = activation;
+      this.id = activation.resource();
+      this.timer = activation.timer();
+      this.machine = new JobMachine(rules, stored, timer.now());
+    }
+
+    void logTakeover(JobStatus stored) {
+      if (!stored.schedule().equals(rules.schedule().toString())) {
+        LOG.info("job={} was due {}, and is now due {}", id, stored.schedule(), rules.schedule());
+      }
+      Run last = stored.last();
+      if (last != null && stored.isRunning()) {
+        LOG.warn("job={} the run for {} was interrupted", id, last.dueTime());
+      }
+      if (last != null && last.began().isAfter(timer.now().plus(USUAL_SKEW))) {
+        LOG.warn(
+            "job={} last ran at {}, and waits for that time: correct this clock, or pause the job and run pk checkpoint reset",
+            id,
+            last.began());
+      }
+    }
+
+    synchronized CompletableFuture<Boolean> trigger() {
+      if (!machine.trigger()) {
+        throw new HaException("it is running: try again when that run has ended");
+      }
+      begun = new CompletableFuture<>();
+      tell(() -> {});
+      return begun;
+    }
+
+    /** Tells the machine what has happened, and does what follows. */
+    void tell(Runnable news) {
+      try {
+        // Afterwards, so that a log that blocks cannot keep the job from stopping.
+        step(news).forEach(this::log);
+      } catch (RuntimeException | Error e) {
+        // Nothing might wake the job any more.
+        activation.failed("its timer threw " + e);
+        throw e;
+      }
+    }
+
+    private synchronized List<JobMachine.Effect> step(Runnable news) {
+      news.run();
+      List<JobMachine.Effect> effects =
+          machine.step(timer.now(), timer.nanoTime(), activation.untilForcedStop());
+      if (wake != null) {
+        wake.cancel(false);
+      }
+      effects.forEach(this::carryOut);
+      return effects;
+    }
+
+    private void carryOut(JobMachine.Effect effect) {
+      if (effect instanceof JobMachine.Wake next) {
+        wake = timer.schedule(next.after(), () -> tell(() -> {}));
+      } else if (effect instanceof JobMachine.Save save) {
+        activation
+            .checkpoints()
+            .saveAsync(save.status().toCheckpoints())
+            .whenComplete((nothing, failure) -> tell(() -> saved(failure)));
+      } else if (effect instanceof JobMachine.Begin begin) {
+        RunActivation run = new RunActivation(activation, begin.run());
+        task = timer.schedule(Duration.ZERO, activation.withLogContext(() -> call(run)));
+      } else if (effect instanceof JobMachine.Interrupt && current != null && task != null) {
+        current.revoke();
+        task.cancel(true);
+      } else if (effect instanceof JobMachine.Fail fail) {
+        activation.failed(fail.reason());
+      } else if (effect instanceof JobMachine.Stopped) {
+        stopped.complete(true);
+      }
+    }
+
+    private void log(JobMachine.Effect effect) {
+      if (effect instanceof JobMachine.Skipped skipped) {
+        LOG.info(
+            "job={} skips what it has missed since {}, and goes on with {}",
+            id,
+            skipped.from(),
+            skipped.before());
+      }
+    }
+
+    private void saved(@Nullable Throwable failure) {
+      if (failure == null) {
+        known.complete(true);
+      } else {
+        problem =
+            String.valueOf(Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
+      }
+      machine.saved(failure == null ? null : problem, timer.nanoTime());
+    }
+
+    /** The JVM may have paused since the run was stored, so this looks at the lease again. */
+    private synchronized boolean enter(RunActivation run) {
+      if (run.isAskedToEnd() || !machine.mayEnter()) {
+        return false;
+      }
+      current = run;
+      begun.complete(true);
+      return true;
+    }
+
+    private void call(RunActivation run) {
+      if (!enter(run)) {
+        tell(machine::notBegun);
+        return;
+      }
+      try {
+        body.run(run);
+      } catch (Throwable e) {
+        boolean cutShort =
+            !run.isValid() || (e instanceof InterruptedException && run.isAskedToEnd());
+        end(run, cutShort ? Result.INTERRUPTED : Result.FAILED, e);
+        LOG.warn(
+            "job={} attempt {} for {} {}",
+            id,
+            run.attempt(),
+            run.dueTime(),
+            cutShort ? "was interrupted" : "failed",
+            e);
+        return;
+      }
+      end(run, Result.SUCCEEDED, null);
+    }
+
+    private void end(RunActivation run, Result result, @Nullable Throwable thrown) {
+      tell(
+          () -> {
+            current = null;
+            run.revoke();
+            machine.ended(result, thrown == null ? "" : thrown.toString(), timer.now());
+          });
+    }
+  }
+}

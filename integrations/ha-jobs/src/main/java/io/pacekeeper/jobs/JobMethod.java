@@ -1,0 +1,209 @@
+package io.pacekeeper.jobs;
+
+import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ToolApi;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.UndeclaredThrowableException;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A method with {@link HaJob}, for frameworks that resolve its texts and call it in their own way.
+ */
+@ToolApi
+public final class JobMethod {
+  private static final Logger LOG = LoggerFactory.getLogger(Job.class);
+
+  /** Calls the method. */
+  @FunctionalInterface
+  public interface Call {
+    /** Returns when the method has returned, and throws what that throws. */
+    void with(@Nullable Object[] arguments) throws Throwable;
+  }
+
+  private final Method method;
+
+  private JobMethod(Method method) {
+    this.method = method;
+  }
+
+  /**
+   * Returns the annotated methods of a class and its supertypes. The annotation of an override
+   * replaces the inherited one.
+   */
+  public static List<JobMethod> in(Class<?> type) {
+    Map<String, JobMethod> found = new TreeMap<>();
+    for (Class<?> owner : hierarchy(type)) {
+      for (Method method : owner.getDeclaredMethods()) {
+        if (method.isAnnotationPresent(HaJob.class) && !method.isBridge()) {
+          boolean inherited = (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) == 0;
+          found.merge(
+              method.getName()
+                  + Arrays.toString(method.getParameterTypes())
+                  + (inherited ? "" : owner.getName()),
+              new JobMethod(method),
+              (one, other) -> one.method.getDeclaringClass().isAssignableFrom(owner) ? other : one);
+        }
+      }
+    }
+    return List.copyOf(found.values());
+  }
+
+  private static List<Class<?>> hierarchy(Class<?> type) {
+    List<Class<?>> types = new ArrayList<>();
+    for (Class<?> at = type; at != null; at = at.getSuperclass()) {
+      types.add(at);
+    }
+    for (int i = 0; i < types.size(); i++) {
+      types.addAll(List.of(types.get(i).getInterfaces()));
+    }
+    return types.stream().distinct().toList();
+  }
+
+  static List<Resource> resourcesOf(Object object) {
+    Class<?> type = object.getClass();
+    if (hierarchy(type).stream()
+        .anyMatch(one -> one.getName().equals("org.springframework.aop.SpringProxy"))) {
+      throw new IllegalArgumentException(
+          type.getName()
+              + " is a proxy, which may return before a run has ended: let the Spring Boot starter add its jobs");
+    }
+    List<JobMethod> methods = in(type);
+    if (methods.isEmpty()) {
+      throw new IllegalArgumentException(
+          type.getName() + " has no method with @HaJob: give an object that has one");
+    }
+    return methods.stream()
+        .flatMap(
+            one -> one.resource(text -> text, arguments -> one.invoke(object, arguments)).stream())
+        .toList();
+  }
+
+  /** Returns the method that has the annotation. */
+  public Method method() {
+    return method;
+  }
+
+  /** Calls the method of an object, and throws what it throws. */
+  public void invoke(Object target, @Nullable Object[] arguments) throws Throwable {
+    try {
+      method.invoke(target, arguments);
+    } catch (InvocationTargetException e) {
+      throw e.getTargetException();
+    }
+  }
+
+  /**
+   * Returns the job, or nothing if it is turned off.
+   *
+   * @param texts resolves the placeholders in a text of the annotation
+   * @throws IllegalArgumentException if the method or its annotation is wrong
+   */
+  public Optional<Resource> resource(UnaryOperator<String> texts, Call call) {
+    try {
+      requireCallable();
+      HaJob set = method.getAnnotation(HaJob.class);
+      return scheduled(set, text -> texts.apply(text).strip(), run -> run(call, run))
+          .map(
+              job ->
+                  job.catchUp(set.catchUp())
+                      .repeatInterrupted(set.repeatInterrupted())
+                      .retries(set.retries())
+                      .retryDelay(duration("retryDelay", texts.apply(set.retryDelay())))
+                      .stopTimeout(duration("stopTimeout", texts.apply(set.stopTimeout())))
+                      .mayOverlap(set.mayOverlap())
+                      .build());
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(this + ": @HaJob: " + e.getMessage(), e);
+    }
+  }
+
+  private void requireCallable() {
+    if (method.getReturnType() != void.class) {
+      throw new IllegalArgumentException(
+          "a run ends when the method returns: wait for the work in it, and return void");
+    }
+    if (method.getParameterCount() > 0
+        && !List.of(method.getParameterTypes()).equals(List.of(JobRun.class))) {
+      throw new IllegalArgumentException(
+          "nobody can fill its parameters: take nothing, or a JobRun");
+    }
+    if (!method.trySetAccessible()) {
+      throw new IllegalArgumentException(
+          "it cannot be called: open its package to io.pacekeeper.jobs");
+    }
+  }
+
+  private void run(Call call, JobRun run) throws Exception {
+    try {
+      call.with(method.getParameterCount() == 0 ? new Object[0] : new Object[] {run});
+    } catch (Exception | Error e) {
+      throw e;
+    } catch (Throwable e) {
+      throw new UndeclaredThrowableException(e);
+    }
+  }
+
+  private static Optional<Job> scheduled(HaJob set, UnaryOperator<String> texts, Job.Body body) {
+    String id = texts.apply(set.value());
+    String cron = texts.apply(set.cron());
+    String zone = texts.apply(set.zone());
+    String rate = texts.apply(set.fixedRate());
+    String delay = texts.apply(set.fixedDelay());
+    if (Stream.of(cron, rate, delay).filter(text -> !text.isEmpty()).count() != 1) {
+      throw new IllegalArgumentException("set exactly one of cron, fixedRate and fixedDelay");
+    }
+    if ((cron + rate + delay).equals("-")) {
+      LOG.info("job={} is turned off on this node", id);
+      return Optional.empty();
+    }
+    if (!cron.isEmpty()) {
+      return Optional.of(Job.cron(id, cron, zone(zone), body));
+    }
+    if (!zone.isEmpty()) {
+      throw new IllegalArgumentException("only cron has a zone: leave it out");
+    }
+    return Optional.of(
+        rate.isEmpty()
+            ? Job.fixedDelay(id, duration("fixedDelay", delay), body)
+            : Job.fixedRate(id, duration("fixedRate", rate), body));
+  }
+
+  private static ZoneId zone(String name) {
+    try {
+      return name.isEmpty() ? ZoneId.systemDefault() : ZoneId.of(name);
+    } catch (DateTimeException e) {
+      throw new IllegalArgumentException(
+          "there is no zone '" + name + "': write one such as Europe/Berlin or UTC", e);
+    }
+  }
+
+  /** A bare number means milliseconds in Spring, and seconds in the rest of Pacekeeper. */
+  private static Duration duration(String name, String text) {
+    if (text.strip().matches("\\d+")) {
+      throw new IllegalArgumentException(
+          "%s has no unit: write %2$sms or %2$ss".formatted(name, text.strip()));
+    }
+    return Durations.parse(text);
+  }
+
+  @Override
+  public String toString() {
+    return method.getDeclaringClass().getName() + "." + method.getName();
+  }
+}

@@ -1,0 +1,166 @@
+package io.pacekeeper.jobs;
+
+import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.ActivationEndedException;
+import io.pacekeeper.api.Checkpoints;
+import io.pacekeeper.api.Role;
+import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.jobs.status.JobStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.OptionalInt;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A run and its permission. The job's own permission already ends when its stop begins to wait. */
+final class RunActivation implements JobRun, Activation {
+  private static final Logger LOG = LoggerFactory.getLogger(Job.class);
+
+  private final Activation job;
+  private final JobStatus.Run run;
+  private final Queue<Runnable> actions = new ConcurrentLinkedQueue<>();
+  private volatile boolean revoked;
+
+  RunActivation(Activation job, JobStatus.Run run) {
+    this.job = job;
+    this.run = run;
+  }
+
+  /** Ends the permission. The actions run on another thread. */
+  void revoke() {
+    revoked = true;
+    if (!actions.isEmpty()) {
+      var unused = job.timer().schedule(Duration.ZERO, withLogContext(this::runActions));
+    }
+  }
+
+  private void runActions() {
+    for (Runnable action = actions.poll(); action != null; action = actions.poll()) {
+      try {
+        action.run();
+      } catch (RuntimeException e) {
+        LOG.warn("job={} an onRevoked action failed", resource(), e);
+      }
+    }
+  }
+
+  @Override
+  public void onRevoked(Runnable action) {
+    actions.add(action);
+    if (revoked) {
+      runActions();
+    }
+  }
+
+  @Override
+  public boolean isValid() {
+    return !remaining().isZero();
+  }
+
+  @Override
+  public void requireValid() {
+    if (!isValid()) {
+      throw new ActivationEndedException(
+          resource(),
+          fencingToken(),
+          revoked ? "its run has ended or was interrupted" : "the node's lease is ending");
+    }
+  }
+
+  @Override
+  public Duration remaining() {
+    return revoked ? Duration.ZERO : job.untilForcedStop();
+  }
+
+  @Override
+  public boolean isAskedToEnd() {
+    return !job.isValid() || !isValid();
+  }
+
+  @Override
+  public Instant dueTime() {
+    return run.dueTime();
+  }
+
+  @Override
+  public int attempt() {
+    return run.attempt();
+  }
+
+  @Override
+  public Activation activation() {
+    return this;
+  }
+
+  @Override
+  public String resource() {
+    return job.resource();
+  }
+
+  @Override
+  public int instance() {
+    return job.instance();
+  }
+
+  @Override
+  public OptionalInt declaredInstances() {
+    return job.declaredInstances();
+  }
+
+  @Override
+  public Role role() {
+    return job.role();
+  }
+
+  @Override
+  public String reason() {
+    return job.reason();
+  }
+
+  @Override
+  public long fencingToken() {
+    return job.fencingToken();
+  }
+
+  @Override
+  public Duration untilForcedStop() {
+    return job.untilForcedStop();
+  }
+
+  @Override
+  public ServiceTimer timer() {
+    return job.timer();
+  }
+
+  @Override
+  public Checkpoints checkpoints() {
+    return job.checkpoints();
+  }
+
+  @Override
+  public Runnable withLogContext(Runnable action) {
+    return job.withLogContext(action);
+  }
+
+  @Override
+  public void promotionScore(int score) {
+    job.promotionScore(score);
+  }
+
+  @Override
+  public void failed(String reason) {
+    job.failed(reason);
+  }
+
+  @Override
+  public void publish(String key, String value) {
+    job.publish(key, value);
+  }
+
+  @Override
+  public void release() {
+    job.release();
+  }
+}

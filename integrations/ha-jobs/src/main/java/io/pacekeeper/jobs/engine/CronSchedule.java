@@ -1,0 +1,133 @@
+package io.pacekeeper.jobs.engine;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.time.zone.ZoneOffsetTransition;
+import java.util.BitSet;
+import java.util.Locale;
+import java.util.function.Predicate;
+
+/** A cron expression in a time zone: six fields as in Spring, or five as in a crontab. */
+public final class CronSchedule implements Schedule {
+  /** Each date falls on each day of the week within this time, even 29 February around 2100. */
+  private static final int YEARS = 41;
+
+  private final String text;
+  private final ZoneId zone;
+  private final BitSet seconds;
+  private final BitSet minutes;
+  private final BitSet hours;
+  private final BitSet months;
+  private final Predicate<LocalDate> days;
+  private final boolean frequent;
+
+  private CronSchedule(String text, ZoneId zone) {
+    this.text = text;
+    this.zone = zone;
+    String written = withoutMacro(text.toUpperCase(Locale.ROOT));
+    boolean crontab = written.split(" ").length == 5;
+    String[] fields = (crontab ? "0 " + written : written).split(" ");
+    if (fields.length != 6) {
+      throw new IllegalArgumentException(
+          "write six fields as in Spring, five as in a crontab, or a period such as @daily");
+    }
+    seconds = CronField.SECOND.numbers(fields[0], crontab);
+    minutes = CronField.MINUTE.numbers(fields[1], crontab);
+    hours = CronField.HOUR.numbers(fields[2], crontab);
+    months = CronField.MONTH.numbers(fields[4], crontab);
+    Predicate<LocalDate> ofMonth = CronField.DAY_OF_MONTH.days(fields[3], crontab);
+    Predicate<LocalDate> ofWeek = CronField.DAY_OF_WEEK.days(fields[5], crontab);
+    boolean either = crontab && !fields[3].startsWith("*") && !fields[5].startsWith("*");
+    days = either ? ofMonth.or(ofWeek) : ofMonth.and(ofWeek);
+    frequent = hours.cardinality() == 24 || (fields[1] + fields[2]).matches(".*[*/].*");
+  }
+
+  /**
+   * Reads an expression.
+   *
+   * @throws IllegalArgumentException if it is not valid, or never due
+   */
+  public static CronSchedule parse(String expression, ZoneId zone) {
+    try {
+      CronSchedule schedule = new CronSchedule(expression.strip().replaceAll("\\s+", " "), zone);
+      // Throws if it is never due. By that year each zone follows its present rules.
+      Instant probe = Instant.parse("2050-01-01T00:00:00Z");
+      var unused = schedule.after(probe, probe);
+      return schedule;
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "the cron expression '" + expression + "' is not valid: " + e.getMessage(), e);
+    }
+  }
+
+  private static String withoutMacro(String text) {
+    return switch (text) {
+      case "@YEARLY", "@ANNUALLY" -> "0 0 1 1 *";
+      case "@MONTHLY" -> "0 0 1 * *";
+      case "@WEEKLY" -> "0 0 * * 0";
+      case "@DAILY", "@MIDNIGHT" -> "0 0 * * *";
+      case "@HOURLY" -> "0 * * * *";
+      default -> text;
+    };
+  }
+
+  @Override
+  public Instant after(Instant moment, Instant known) {
+    Instant second = moment.truncatedTo(ChronoUnit.SECONDS);
+    int lastYear = second.atZone(zone).getYear() + YEARS;
+    return frequent ? wheneverShown(second.plusSeconds(1), lastYear) : onceEach(second, lastYear);
+  }
+
+  /** Skips the times that the zone leaves out, and repeats those that it repeats. */
+  private Instant wheneverShown(Instant earliest, int lastYear) {
+    Instant from = earliest;
+    while (true) {
+      ZoneOffset offset = zone.getRules().getOffset(from);
+      Instant due = firstFrom(LocalDateTime.ofInstant(from, offset), lastYear).toInstant(offset);
+      ZoneOffsetTransition change = zone.getRules().nextTransition(from);
+      if (change == null || due.isBefore(change.getInstant())) {
+        return due;
+      }
+      from = change.getInstant();
+    }
+  }
+
+  /** Takes the end of a gap for a time inside it, and the first of two equal times. */
+  private Instant onceEach(Instant after, int lastYear) {
+    LocalDateTime local = LocalDateTime.ofInstant(after, zone);
+    while (true) {
+      local = firstFrom(local.plusSeconds(1), lastYear);
+      ZoneOffsetTransition change = zone.getRules().getTransition(local);
+      Instant due =
+          change != null && change.isGap() ? change.getInstant() : local.atZone(zone).toInstant();
+      if (due.isAfter(after)) {
+        return due;
+      }
+    }
+  }
+
+  private LocalDateTime firstFrom(LocalDateTime earliest, int lastYear) {
+    LocalDateTime at = earliest;
+    while (at.getYear() <= lastYear) {
+      if (!months.get(at.getMonthValue()) || !days.test(at.toLocalDate())) {
+        at = at.toLocalDate().plusDays(1).atStartOfDay();
+      } else if (!hours.get(at.getHour())) {
+        at = at.truncatedTo(ChronoUnit.HOURS).plusHours(1);
+      } else if (!minutes.get(at.getMinute()) || seconds.nextSetBit(at.getSecond()) < 0) {
+        at = at.truncatedTo(ChronoUnit.MINUTES).plusMinutes(1);
+      } else {
+        return at.withSecond(seconds.nextSetBit(at.getSecond()));
+      }
+    }
+    throw new IllegalArgumentException("it is never due: name a day and a time that exist");
+  }
+
+  @Override
+  public String toString() {
+    return text + " in " + zone.getId();
+  }
+}

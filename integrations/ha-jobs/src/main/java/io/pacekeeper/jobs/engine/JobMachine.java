@@ -1,0 +1,228 @@
+package io.pacekeeper.jobs.engine;
+
+import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.jobs.status.JobStatus.Result;
+import io.pacekeeper.jobs.status.JobStatus.Run;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A job from its start on a node until its stop. Tell it what has happened, then call {@link #step}
+ * and carry out the effects in their order. Not thread-safe.
+ *
+ * <p>A run begins only when the store has confirmed the status that names it. So every successor
+ * knows of each run that may have begun.
+ */
+public final class JobMachine {
+  /** How much longer than the job's stop timeout the cluster has to wait for the stop. */
+  public static final Duration STOP_MARGIN = Duration.ofSeconds(10);
+
+  /** After the stop timeout: when a run that may overlap is left behind. */
+  private static final long LEAVE_RUN = Duration.ofSeconds(5).toNanos();
+
+  /** After the stop timeout: when the end of the last run is left unsaved. */
+  private static final long LEAVE_SAVE = Duration.ofSeconds(7).toNanos();
+
+  private static final long TRY_AGAIN = Duration.ofMillis(200).toNanos();
+  private static final long UNSAVED_TOO_LONG = Duration.ofMinutes(1).toNanos();
+
+  /** The wall clock may be set meanwhile. */
+  private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
+
+  /** What the caller has to do. */
+  public sealed interface Effect {}
+
+  /** Save the status, and answer with {@link #saved}. */
+  public record Save(JobStatus status) implements Effect {}
+
+  /** Call the job, and answer with {@link #ended} or {@link #notBegun}. */
+  public record Begin(Run run) implements Effect {}
+
+  /** Interrupt the run. */
+  public record Interrupt() implements Effect {}
+
+  /** Step again after this time, and not at that of an earlier such effect. */
+  public record Wake(Duration after) implements Effect {}
+
+  /** Log that the due times from one, and before another, do not run. */
+  public record Skipped(Instant from, Instant before) implements Effect {}
+
+  /** Report a failure of the resource. */
+  public record Fail(String reason) implements Effect {}
+
+  /** Let the stop return. */
+  public record Stopped() implements Effect {}
+
+  private enum Phase {
+    IDLE,
+    CLAIMING,
+    RUNNING,
+    INTERRUPTED,
+    STOPPED
+  }
+
+  private final JobRules rules;
+  private Phase phase = Phase.IDLE;
+  private JobStatus status;
+
+  /** The status to go back to if the claimed run does not begin. */
+  private JobStatus unclaimed;
+
+  /** What the store has; null if that is nothing or not known. */
+  private @Nullable JobStatus confirmed;
+
+  private @Nullable JobStatus saving;
+  private @Nullable Unsaved unsaved;
+  private @Nullable Long interruptAtNanos;
+  private boolean triggered;
+
+  private record Unsaved(String problem, long sinceNanos, long againNanos) {}
+
+  public JobMachine(JobRules rules, @Nullable JobStatus stored, Instant now) {
+    this.rules = rules;
+    this.confirmed = stored;
+    this.status = rules.resumed(stored, now.truncatedTo(ChronoUnit.MILLIS));
+    this.unclaimed = status;
+  }
+
+  /** Asks for a run now. Returns false if one is under way, or the job is stopping. */
+  public boolean trigger() {
+    triggered = phase == Phase.IDLE && interruptAtNanos == null;
+    return triggered;
+  }
+
+  /** The job is to stop. */
+  public void stop(long nanos) {
+    if (interruptAtNanos == null) {
+      interruptAtNanos = nanos + rules.stopTimeout().toNanos();
+    }
+  }
+
+  /** A save has ended. It is confirmed if there is no problem. */
+  public void saved(@Nullable String problem, long nanos) {
+    confirmed = problem == null ? saving : null;
+    saving = null;
+    long since = unsaved == null ? nanos : unsaved.sinceNanos();
+    unsaved = problem == null ? null : new Unsaved(problem, since, nanos + TRY_AGAIN);
+  }
+
+  /** Returns whether the run that was to begin has not been interrupted since. */
+  public boolean mayEnter() {
+    return phase == Phase.RUNNING;
+  }
+
+  /** The run has ended. */
+  public void ended(Result result, String failure, Instant now) {
+    if (isRunning()) {
+      status = rules.ended(status, result, failure, now.truncatedTo(ChronoUnit.MILLIS));
+      phase = Phase.IDLE;
+    }
+  }
+
+  /** The job was not called after all, so its due time is still open. */
+  public void notBegun() {
+    if (isRunning() || phase == Phase.CLAIMING) {
+      status = unclaimed;
+      phase = Phase.IDLE;
+    }
+  }
+
+  private boolean isRunning() {
+    return phase == Phase.RUNNING || phase == Phase.INTERRUPTED;
+  }
+
+  /**
+   * Returns what has to be done now.
+   *
+   * @param nanos the monotonic time
+   * @param lease the time until the node has to stop everything
+   */
+  public List<Effect> step(Instant wall, long nanos, Duration lease) {
+    List<Effect> effects = new ArrayList<>();
+    if (phase == Phase.STOPPED) {
+      return effects;
+    }
+    Instant now = wall.truncatedTo(ChronoUnit.MILLIS);
+    // How far the stop timeout is exceeded. The end of the lease leaves no time for anything.
+    long over =
+        lease.isZero()
+            ? Long.MAX_VALUE
+            : interruptAtNanos == null ? Long.MIN_VALUE : nanos - interruptAtNanos;
+    if (interruptAtNanos == null && !lease.isZero()) {
+      goOn(now, effects);
+    } else {
+      windDown(now, over, effects);
+    }
+    if (interruptAtNanos != null && phase == Phase.IDLE && (isSaved() || over >= LEAVE_SAVE)) {
+      phase = Phase.STOPPED;
+      effects.add(new Stopped());
+      return effects;
+    }
+    effects.add(new Wake(Duration.ofNanos(waitNanos(wall, lease, over))));
+    if (unsaved != null && nanos - unsaved.sinceNanos() >= UNSAVED_TOO_LONG) {
+      effects.add(new Fail("it cannot store its runs: " + unsaved.problem()));
+    }
+    if (saving == null && !isSaved() && (unsaved == null || nanos - unsaved.againNanos() >= 0)) {
+      saving = status;
+      effects.add(new Save(status));
+    }
+    return effects;
+  }
+
+  private boolean isSaved() {
+    return saving == null && status.equals(confirmed);
+  }
+
+  private void goOn(Instant now, List<Effect> effects) {
+    // The end of a run is stored first, or a job that is behind would never show a result.
+    if (phase == Phase.IDLE && isSaved()) {
+      Instant first = status.nextDue();
+      status = rules.skipped(status, now);
+      if (!first.equals(status.nextDue())) {
+        effects.add(new Skipped(first, status.nextDue()));
+      }
+      if (triggered || !status.nextRun().isAfter(now)) {
+        triggered = false;
+        unclaimed = status;
+        status = rules.begun(status, now);
+        phase = Phase.CLAIMING;
+      }
+    }
+    if (phase == Phase.CLAIMING && isSaved()) {
+      phase = Phase.RUNNING;
+      effects.add(new Begin(Objects.requireNonNull(status.last())));
+    }
+  }
+
+  private void windDown(Instant now, long over, List<Effect> effects) {
+    if (phase == Phase.CLAIMING) {
+      notBegun();
+    }
+    if (phase == Phase.RUNNING && over >= 0) {
+      phase = Phase.INTERRUPTED;
+      effects.add(new Interrupt());
+    }
+    if (rules.mayOverlap() && interruptAtNanos != null && over >= LEAVE_RUN) {
+      ended(Result.INTERRUPTED, "it was left behind, and may still run", now);
+    }
+  }
+
+  private long waitNanos(Instant wall, Duration lease, long over) {
+    if (lease.isZero() || unsaved != null || over >= 0) {
+      return TRY_AGAIN;
+    }
+    if (interruptAtNanos != null) {
+      return Math.min(-over, lease.toNanos());
+    }
+    if (phase != Phase.IDLE || !isSaved()) {
+      return lease.toNanos();
+    }
+    Duration untilDue = Duration.between(wall, status.nextRun());
+    return (untilDue.compareTo(LONGEST_WAIT) < 0 ? untilDue : LONGEST_WAIT).toNanos();
+  }
+}

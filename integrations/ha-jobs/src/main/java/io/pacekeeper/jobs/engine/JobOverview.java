@@ -1,0 +1,111 @@
+package io.pacekeeper.jobs.engine;
+
+import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.ClusterStatus.Activity;
+import io.pacekeeper.api.ClusterStatus.ResourceStatus;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.api.admin.SavedCheckpoints;
+import io.pacekeeper.jobs.status.JobStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A job as {@code pk} and the page show it.
+ *
+ * @param node where it is or may be active, or null
+ * @param status null if its checkpoints cannot be read
+ * @param problem why they cannot be read, or null
+ */
+public record JobOverview(
+    String id,
+    State state,
+    @Nullable String node,
+    @Nullable JobStatus status,
+    @Nullable String problem) {
+  /** As in the alert. */
+  private static final Duration LATE = Duration.ofMinutes(5);
+
+  /** What a job does. */
+  public enum State {
+    WAITING,
+    RUNNING,
+    OVERDUE,
+    PAUSED,
+    STOPPED,
+    UNKNOWN
+  }
+
+  /** Returns the checkpoints of any activation; none if it declares none. */
+  public static Map<String, String> checkpoints(Activation activation) {
+    try {
+      return activation.checkpoints().all();
+    } catch (IllegalStateException | UnsupportedOperationException none) {
+      return Map.of();
+    }
+  }
+
+  /**
+   * Returns the declared jobs that have ever started, sorted by id.
+   *
+   * @param saved reads all checkpoints; called only if there may be a job
+   */
+  public static List<JobOverview> all(
+      ClusterStatus cluster,
+      Map<String, ResourceDefinition> declared,
+      Supplier<List<SavedCheckpoints>> saved) {
+    Map<String, ResourceStatus> candidates = new HashMap<>();
+    for (ResourceStatus resource : cluster.resources()) {
+      ResourceDefinition definition = declared.get(resource.id());
+      if (definition != null && definition.handling().longStop() && definition.cloning() == null) {
+        candidates.put(resource.id(), resource);
+      }
+    }
+    if (candidates.isEmpty()) {
+      return List.of();
+    }
+    List<JobOverview> jobs = new ArrayList<>();
+    for (SavedCheckpoints one : saved.get()) {
+      ResourceStatus resource = candidates.get(one.resource());
+      if (resource != null && (one.problem() != null || JobStatus.isIn(one.values()))) {
+        jobs.add(of(resource, one, cluster.lastUpdated()));
+      }
+    }
+    return List.copyOf(jobs);
+  }
+
+  private static JobOverview of(ResourceStatus resource, SavedCheckpoints saved, Instant now) {
+    String node = resource.active().isEmpty() ? null : resource.active().get(0).node();
+    try {
+      JobStatus status = JobStatus.of(saved.values()).orElse(null);
+      return new JobOverview(
+          resource.id(),
+          status == null ? State.UNKNOWN : state(resource, status, now),
+          node,
+          status,
+          saved.problem());
+    } catch (IllegalArgumentException damaged) {
+      return new JobOverview(resource.id(), State.UNKNOWN, node, null, damaged.getMessage());
+    }
+  }
+
+  private static State state(ResourceStatus resource, JobStatus status, Instant now) {
+    if (resource.active().isEmpty()) {
+      return resource.targetRole() == TargetRole.STOPPED ? State.PAUSED : State.STOPPED;
+    }
+    if (resource.active().stream().noneMatch(Activity::confirmed)) {
+      return State.UNKNOWN;
+    }
+    if (status.nextRun().isBefore(now.minus(LATE))) {
+      return State.OVERDUE;
+    }
+    return status.isRunning() ? State.RUNNING : State.WAITING;
+  }
+}

@@ -1,0 +1,196 @@
+package io.pacekeeper.jobs.engine;
+
+import io.pacekeeper.api.Durations;
+import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.jobs.status.JobStatus.Result;
+import io.pacekeeper.jobs.status.JobStatus.Run;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The settings of a job, and how its status changes by them. All times are whole milliseconds. */
+public record JobRules(
+    Schedule schedule,
+    int catchUp,
+    boolean repeatInterrupted,
+    int retries,
+    Duration retryDelay,
+    Duration stopTimeout,
+    boolean mayOverlap) {
+  /** A due time is not missed if it is at most this late, which is longer than a failover takes. */
+  private static final Duration ON_TIME = Duration.ofMinutes(1);
+
+  /** Beside the retries. A run that crashes its JVM must not do that forever. */
+  private static final int INTERRUPTED_ATTEMPTS = 5;
+
+  private static final int MAX_CATCH_UP = 1000;
+  private static final int MAX_FAILURE = 200;
+
+  public JobRules {
+    if (catchUp < 0 || catchUp > MAX_CATCH_UP) {
+      throw new IllegalArgumentException(
+          "catchUp is " + catchUp + ": make it 0 to " + MAX_CATCH_UP);
+    }
+    if (catchUp != 1 && schedule instanceof Schedule.Delay) {
+      throw new IllegalArgumentException("a fixed delay misses no runs: leave catchUp out");
+    }
+    if (retries < 0) {
+      throw new IllegalArgumentException("retries is " + retries + ": make it 0 or more");
+    }
+    retryDelay = checked("retryDelay", retryDelay);
+    stopTimeout = checked("stopTimeout", stopTimeout);
+  }
+
+  private static Duration checked(String name, Duration time) {
+    if (time.isNegative()) {
+      throw new IllegalArgumentException(
+          name + " is " + Durations.format(time) + ": make it zero or longer");
+    }
+    return Durations.atMostTenYears(time).truncatedTo(ChronoUnit.MILLIS);
+  }
+
+  /** Returns the status with which an activation goes on from that of its predecessor. */
+  JobStatus resumed(@Nullable JobStatus stored, Instant now) {
+    if (stored == null) {
+      Instant first = schedule instanceof CronSchedule ? schedule.after(now, now) : now;
+      return new JobStatus(schedule.toString(), first, null, null, null, 0);
+    }
+    JobStatus status =
+        stored.schedule().equals(schedule.toString())
+            ? stored
+            : withNext(stored, rescheduled(stored, now));
+    return status.isRunning()
+        ? ended(status, Result.INTERRUPTED, "its node did not store its end", now)
+        : status;
+  }
+
+  private Instant rescheduled(JobStatus stored, Instant now) {
+    // The new schedule has missed nothing while the old one was served.
+    Instant from = stored.nextDue().isBefore(now) ? stored.nextDue() : now;
+    Run last = stored.last();
+    if (schedule instanceof CronSchedule) {
+      return schedule.after(afterLast(stored, from).minusMillis(1), from);
+    } else if (last == null) {
+      return from;
+    }
+    Instant ended = last.ended();
+    Instant since =
+        schedule instanceof Schedule.Delay && ended != null
+            ? later(ended, last.dueTime())
+            : last.dueTime();
+    return later(from, schedule.after(since, since));
+  }
+
+  /** Returns the status without the missed due times that are not to run. */
+  JobStatus skipped(JobStatus status, Instant now) {
+    Instant next = status.nextDue();
+    if (status.retryAt() != null || next.isAfter(now) || schedule instanceof Schedule.Delay) {
+      return status;
+    }
+    if (areTooMany(next, now)) {
+      // By halves, because millions may have been missed.
+      long tooEarly = next.toEpochMilli() - 1;
+      long lateEnough = now.toEpochMilli();
+      while (lateEnough - tooEarly > 1) {
+        long middle = tooEarly + (lateEnough - tooEarly) / 2;
+        if (areTooMany(schedule.after(Instant.ofEpochMilli(middle), next), now)) {
+          tooEarly = middle;
+        } else {
+          lateEnough = middle;
+        }
+      }
+      next = schedule.after(Instant.ofEpochMilli(lateEnough), next);
+    }
+    boolean missed =
+        catchUp == 0 && (next.plus(ON_TIME).isBefore(now) || fellIntoRun(status, next));
+    return withNext(status, missed ? schedule.after(now, next) : next);
+  }
+
+  private static boolean fellIntoRun(JobStatus status, Instant due) {
+    Run last = status.last();
+    Instant ended = last == null || last.result() == Result.INTERRUPTED ? null : last.ended();
+    return ended != null && due.isBefore(ended);
+  }
+
+  private boolean areTooMany(Instant first, Instant now) {
+    Instant due = first;
+    for (int i = 0; i < Math.max(1, catchUp) && !due.isAfter(now); i++) {
+      due = schedule.after(due, first);
+    }
+    return !due.isAfter(now);
+  }
+
+  /** Returns the status with a run that begins now: a retry, what is due, or else an extra one. */
+  JobStatus begun(JobStatus status, Instant now) {
+    Run last = status.last();
+    Instant next = status.nextDue();
+    Run run =
+        last != null && status.retryAt() != null
+            ? new Run(last.dueTime(), last.attempt() + 1, now, null, Result.RUNNING, "")
+            : new Run(
+                next.isAfter(now) ? afterLast(status, now) : next,
+                1,
+                now,
+                null,
+                Result.RUNNING,
+                "");
+    if (schedule instanceof Schedule.Delay) {
+      next = schedule.after(later(now, run.dueTime()), next);
+    } else if (!next.isAfter(run.dueTime())) {
+      next = schedule.after(run.dueTime(), next);
+    }
+    return new JobStatus(
+        status.schedule(), next, null, run, status.lastSuccess(), status.failures());
+  }
+
+  /** Returns the status after the end of its run. */
+  JobStatus ended(JobStatus status, Result result, String failure, Instant now) {
+    Run run = Objects.requireNonNull(status.last());
+    Instant retryAt = null;
+    if (result == Result.FAILED && run.attempt() <= retries) {
+      retryAt = now.plus(retryDelay);
+    } else if (result == Result.INTERRUPTED
+        && repeatInterrupted
+        && run.attempt() - INTERRUPTED_ATTEMPTS < retries) {
+      retryAt = now;
+    }
+    boolean success = result == Result.SUCCEEDED;
+    return new JobStatus(
+        status.schedule(),
+        schedule instanceof Schedule.Delay
+            ? schedule.after(later(now, run.dueTime()), now)
+            : status.nextDue(),
+        retryAt,
+        new Run(run.dueTime(), run.attempt(), run.began(), now, result, oneLine(failure)),
+        success ? now : status.lastSuccess(),
+        success ? 0 : status.failures() + 1);
+  }
+
+  /** Half of a surrogate pair could not be stored. */
+  private static String oneLine(String text) {
+    return text.substring(0, Math.min(text.length(), MAX_FAILURE))
+        .replaceAll("[\\p{Cc}\\p{Cs}]+", " ");
+  }
+
+  /** Due times only grow, whatever the clock says. */
+  private static Instant afterLast(JobStatus status, Instant wanted) {
+    Run last = status.last();
+    return last == null ? wanted : later(wanted, last.dueTime().plusMillis(1));
+  }
+
+  private JobStatus withNext(JobStatus status, Instant next) {
+    return new JobStatus(
+        schedule.toString(),
+        next,
+        status.retryAt(),
+        status.last(),
+        status.lastSuccess(),
+        status.failures());
+  }
+
+  private static Instant later(Instant one, Instant other) {
+    return one.isAfter(other) ? one : other;
+  }
+}

@@ -1,0 +1,62 @@
+package io.pacekeeper.jobs.engine;
+
+import io.pacekeeper.api.Durations;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/** The due times of a job. Equal schedules have the same {@code toString}. */
+public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.Delay {
+  /**
+   * Returns the first due time after a moment.
+   *
+   * @param known any due time, from which a fixed rate counts
+   */
+  Instant after(Instant moment, Instant known);
+
+  /** Due at equal distances. */
+  record Rate(Duration period) implements Schedule {
+    public Rate {
+      period = checked("fixedRate", period);
+    }
+
+    @Override
+    public Instant after(Instant moment, Instant known) {
+      long millis = period.toMillis();
+      long passed = Math.floorDiv(moment.toEpochMilli() - known.toEpochMilli(), millis);
+      return known.plusMillis((passed + 1) * millis);
+    }
+
+    @Override
+    public String toString() {
+      return "every " + Durations.format(period);
+    }
+  }
+
+  /** Due some time after the end of the last run. */
+  record Delay(Duration pause) implements Schedule {
+    public Delay {
+      pause = checked("fixedDelay", pause);
+    }
+
+    @Override
+    public Instant after(Instant moment, Instant known) {
+      return moment.plus(pause);
+    }
+
+    @Override
+    public String toString() {
+      return Durations.format(pause) + " after each run";
+    }
+  }
+
+  /** A run needs two of the ten checkpoints that an activation may save in a second. */
+  private static Duration checked(String name, Duration time) {
+    if (time.compareTo(Duration.ofMillis(250)) < 0) {
+      throw new IllegalArgumentException(
+          "%s is %s, but each run is stored: make it 250ms or longer, or loop in Resource.whileRunning"
+              .formatted(name, Durations.format(time)));
+    }
+    return Durations.atMostTenYears(time).truncatedTo(ChronoUnit.MILLIS);
+  }
+}

@@ -1,0 +1,143 @@
+package io.pacekeeper.jobs.status;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the cluster keeps of a job, in its checkpoints. Each time is from the clock of the node that
+ * ran the job then.
+ *
+ * @param schedule the schedule, as text for people
+ * @param nextDue the first due time that has neither begun nor been skipped
+ * @param retryAt when the last run is tried again, or null if it is not
+ * @param last the run that began last, or null if there was none
+ * @param lastSuccess when the last successful run ended, or null if there was none
+ * @param failures how many attempts have failed or were interrupted since then
+ */
+public record JobStatus(
+    String schedule,
+    Instant nextDue,
+    @Nullable Instant retryAt,
+    @Nullable Run last,
+    @Nullable Instant lastSuccess,
+    long failures) {
+  /** What came of a run. */
+  public enum Result {
+    /** Its end is not stored. After a crash that lasts until the job has started again. */
+    RUNNING,
+    /** It returned. */
+    SUCCEEDED,
+    /** It threw. */
+    FAILED,
+    /** A crash or a stop has cut it short, or has kept its end from being stored. */
+    INTERRUPTED
+  }
+
+  /**
+   * An attempt for a due time.
+   *
+   * @param dueTime the time that it is for
+   * @param attempt its number, from 1
+   * @param began when it began
+   * @param ended when it ended or was found interrupted, or null while it runs
+   * @param result what came of it
+   * @param failure why it did not succeed; otherwise empty
+   */
+  public record Run(
+      Instant dueTime,
+      int attempt,
+      Instant began,
+      @Nullable Instant ended,
+      Result result,
+      String failure) {}
+
+  /** Returns when the next run or retry should begin. */
+  public Instant nextRun() {
+    return retryAt == null ? nextDue : retryAt;
+  }
+
+  /** Returns whether a run has begun whose end is not stored. */
+  public boolean isRunning() {
+    return last != null && last.result() == Result.RUNNING;
+  }
+
+  /** Returns whether these are the checkpoints of a job. */
+  public static boolean isIn(Map<String, String> checkpoints) {
+    return checkpoints.containsKey("job.schedule");
+  }
+
+  /**
+   * Reads the checkpoints of a resource. Returns nothing if it has never started as a job.
+   *
+   * @throws IllegalArgumentException if they are damaged
+   */
+  public static Optional<JobStatus> of(Map<String, String> checkpoints) {
+    if (!isIn(checkpoints)) {
+      return Optional.empty();
+    }
+    Instant due = time(checkpoints, "job.due");
+    Run last =
+        due == null
+            ? null
+            : new Run(
+                due,
+                read(checkpoints, "job.attempt", Integer::valueOf),
+                read(checkpoints, "job.began", Instant::parse),
+                time(checkpoints, "job.ended"),
+                read(checkpoints, "job.result", Result::valueOf),
+                checkpoints.getOrDefault("job.failure", ""));
+    return Optional.of(
+        new JobStatus(
+            checkpoints.getOrDefault("job.schedule", ""),
+            read(checkpoints, "job.next", Instant::parse),
+            time(checkpoints, "job.retry"),
+            last,
+            time(checkpoints, "job.success"),
+            read(checkpoints, "job.failures", Long::valueOf)));
+  }
+
+  private static @Nullable Instant time(Map<String, String> checkpoints, String key) {
+    return checkpoints.getOrDefault(key, "").isEmpty()
+        ? null
+        : read(checkpoints, key, Instant::parse);
+  }
+
+  private static <T> T read(
+      Map<String, String> checkpoints, String key, Function<String, T> parser) {
+    String text = checkpoints.getOrDefault(key, "");
+    try {
+      return parser.apply(text);
+    } catch (IllegalArgumentException | DateTimeException e) {
+      throw new IllegalArgumentException(
+          "the checkpoint %s is '%s', which a job cannot read: pause the job, and run pk checkpoint reset"
+              .formatted(key, text),
+          e);
+    }
+  }
+
+  /** Returns the checkpoints that {@link #of} reads. What is absent has an empty value. */
+  public Map<String, String> toCheckpoints() {
+    Map<String, String> values = new TreeMap<>();
+    values.put("job.schedule", schedule);
+    values.put("job.next", nextDue.toString());
+    values.put("job.retry", text(retryAt));
+    values.put("job.success", text(lastSuccess));
+    values.put("job.failures", Long.toString(failures));
+    values.put("job.due", last == null ? "" : text(last.dueTime()));
+    values.put("job.attempt", last == null ? "" : text(last.attempt()));
+    values.put("job.began", last == null ? "" : text(last.began()));
+    values.put("job.ended", last == null ? "" : text(last.ended()));
+    values.put("job.result", last == null ? "" : last.result().name());
+    values.put("job.failure", last == null ? "" : last.failure());
+    return values;
+  }
+
+  private static String text(@Nullable Object value) {
+    return value == null ? "" : value.toString();
+  }
+}

@@ -1,0 +1,115 @@
+package io.pacekeeper.jobs.engine;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.jobs.status.JobStatus.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class JobRulesTest {
+  private static final Instant THREE = Instant.parse("2026-01-01T03:00:00Z");
+  private static final Duration LEASE = ofSeconds(14);
+  private final JobRules nightly = cron("0 3 * * *", 1);
+  private final JobStatus due = nightly.resumed(null, THREE.minusSeconds(1));
+  private final JobStatus ran =
+      nightly.ended(nightly.begun(due, THREE), Result.SUCCEEDED, "", THREE.plusSeconds(60));
+
+  private static JobRules rules(Schedule schedule, int catchUp) {
+    return new JobRules(schedule, catchUp, true, 0, ofSeconds(10), ofMinutes(1), false);
+  }
+
+  private static JobRules cron(String expression, int catchUp) {
+    return rules(CronSchedule.parse(expression, ZoneOffset.UTC), catchUp);
+  }
+
+  @Test
+  void aNewScheduleGoesOnFromTheLastRunAndHasMissedNothing() {
+    Instant now = THREE.plusSeconds(90);
+    assertThat(cron("* * * * *", 9).resumed(ran, now).nextDue()).isEqualTo(THREE.plusSeconds(120));
+    assertThat(rules(new Schedule.Rate(ofMinutes(5)), 1).resumed(ran, now).nextDue())
+        .isEqualTo(THREE.plusSeconds(300));
+    assertThat(rules(new Schedule.Rate(ofSeconds(1)), 9).resumed(ran, now).nextDue())
+        .isEqualTo(now);
+    assertThat(rules(new Schedule.Delay(ofMinutes(5)), 1).resumed(ran, now).nextDue())
+        .isEqualTo(THREE.plusSeconds(360));
+  }
+
+  @Test
+  void aNewScheduleOnASlowClockDoesNotRepeatADueTime() {
+    assertThat(cron("0 * * * *", 1).resumed(ran, THREE.minusSeconds(30)).nextDue())
+        .isEqualTo(THREE.plusSeconds(3600));
+  }
+
+  @Test
+  void aNewScheduleKeepsWhatWasDueDuringTheDeployment() {
+    assertThat(cron("0 3,15 * * *", 1).resumed(due, THREE.plusSeconds(30)).nextDue())
+        .isEqualTo(THREE);
+  }
+
+  @Test
+  void theLatestOfMillionsOfMissedTimesAreFound() {
+    Instant now = THREE.plus(Duration.ofDays(3000));
+    assertThat(cron("* * * * * *", 1000).skipped(due, now).nextDue())
+        .isEqualTo(now.minusSeconds(999));
+  }
+
+  @Test
+  void withoutCatchUpARunMayBeAMinuteLate() {
+    JobRules rules = cron("0 3 * * *", 0);
+    assertThat(rules.skipped(due, THREE.plusSeconds(60)).nextDue()).isEqualTo(THREE);
+    assertThat(rules.skipped(due, THREE.plusSeconds(61)).nextDue()).isEqualTo(ran.nextDue());
+  }
+
+  @Test
+  void aRunThatAlwaysCrashesIsGivenUp() {
+    JobStatus status = due;
+    for (int i = 0; i < 5; i++) {
+      assertThat(status.nextRun()).isEqualTo(THREE);
+      status =
+          nightly.resumed(
+              JobStatus.of(nightly.begun(status, THREE).toCheckpoints()).orElseThrow(), THREE);
+    }
+    assertThat(status.nextRun()).isEqualTo(ran.nextDue());
+  }
+
+  @Test
+  void aStopGivesBackADueTimeThatMayBeStoredButHasNotBegun() {
+    JobMachine machine = new JobMachine(nightly, due, THREE);
+    assertThat(machine.step(THREE, 0, LEASE))
+        .contains(new JobMachine.Save(nightly.begun(due, THREE)));
+    machine.saved("no answer", 0);
+
+    machine.stop(0);
+
+    assertThat(machine.step(THREE, 1_000_000_000, LEASE))
+        .contains(new JobMachine.Save(due))
+        .doesNotContain(new JobMachine.Stopped());
+  }
+
+  @Test
+  void aJobThatCannotSaveForAMinuteHasFailed() {
+    JobMachine machine = new JobMachine(nightly, due, THREE);
+    machine.step(THREE, 0, LEASE);
+    machine.saved("too large", 0);
+
+    assertThat(machine.step(THREE, ofMinutes(1).toNanos(), LEASE))
+        .contains(new JobMachine.Fail("it cannot store its runs: too large"));
+  }
+
+  @Test
+  void aDamagedStatusIsNotTakenForNone() {
+    Map<String, String> values = new HashMap<>(ran.toCheckpoints());
+    values.put("job.next", "soon");
+
+    assertThatThrownBy(() -> JobStatus.of(values))
+        .hasMessageContainingAll("job.next is 'soon'", "pk checkpoint reset");
+  }
+}
