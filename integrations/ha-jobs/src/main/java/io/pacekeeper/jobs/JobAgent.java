@@ -100,11 +100,11 @@ final class JobAgent implements ResourceAgent {
       if (last != null && stored.isRunning()) {
         LOG.warn("job={} the run for {} was interrupted", id, last.dueTime());
       }
-      if (last != null && last.began().isAfter(timer.now().plus(USUAL_SKEW))) {
+      if (last != null && last.dueTime().isAfter(timer.now().plus(USUAL_SKEW))) {
         LOG.warn(
-            "job={} last ran at {}, and waits for that time: correct this clock, or pause the job and run pk checkpoint reset",
+            "job={} last ran for {}, and waits for that time: correct this clock, or pause the job and run pk checkpoint reset",
             id,
-            last.began());
+            last.dueTime());
       }
     }
 

@@ -30,6 +30,9 @@ enum CronField {
   private static final String OF_CRONTAB = VALUE + "|(\\*|" + VALUE + "-" + VALUE + ")(/\\d+)?";
   private static final String OF_SPRING = OF_CRONTAB + "|" + VALUE + "/\\d+";
 
+  /** Beyond it, L and W name days that some months lack. */
+  private static final int SHORTEST_MONTH = 28;
+
   private final int min;
   private final int max;
   private final String furtherForms;
@@ -101,8 +104,11 @@ enum CronField {
       to = item instanceof Every ? max : from;
     } else if (range instanceof Between between) {
       from = within((Integer) between.getFrom().getValue(), min, max);
-      from = springWeek ? from % 7 : from;
       to = within((Integer) between.getTo().getValue(), min, max);
+      if (springWeek && from == 7 && to == 7) {
+        throw mistake("a range from Sunday to Sunday, which may be one day or all: write SUN or *");
+      }
+      from = springWeek ? from % 7 : from;
     }
     if (from > to) {
       throw mistake("the range " + from + "-" + to + ", which runs backwards: write two ranges");
@@ -130,7 +136,8 @@ enum CronField {
   private Predicate<LocalDate> specialDay(On on) {
     SpecialChar letter = on.getSpecialChar().getValue();
     if (letter == SpecialChar.L) {
-      int before = on.getNth().getValue() < 0 ? 0 : within(on.getNth().getValue(), 1, 30);
+      int before =
+          on.getNth().getValue() < 0 ? 0 : within(on.getNth().getValue(), 1, SHORTEST_MONTH - 1);
       return day -> day.getDayOfMonth() == day.lengthOfMonth() - before;
     }
     if (letter == SpecialChar.LW) {
@@ -138,7 +145,7 @@ enum CronField {
           weekday(day) <= 5
               && day.getDayOfMonth() + (weekday(day) == 5 ? 3 : 1) > day.lengthOfMonth();
     }
-    int near = within(on.getTime().getValue(), min, max);
+    int near = within(on.getTime().getValue(), min, SHORTEST_MONTH);
     return day -> {
       int late = day.getDayOfMonth() - near;
       return (late == 0 && weekday(day) <= 5)

@@ -181,6 +181,7 @@ public final class JobMachine {
   private void goOn(Instant now, List<Effect> effects) {
     // The end of a run is stored first, or a job that is behind would never show a result.
     if (phase == Phase.IDLE && isSaved()) {
+      status = rules.corrected(status, now);
       Instant first = status.nextDue();
       status = rules.skipped(status, now);
       if (!first.equals(status.nextDue())) {

@@ -100,12 +100,18 @@ public record JobOverview(
     if (resource.active().isEmpty()) {
       return resource.targetRole() == TargetRole.STOPPED ? State.PAUSED : State.STOPPED;
     }
-    if (resource.active().stream().noneMatch(Activity::confirmed)) {
+    if (resource.active().stream().noneMatch(JobOverview::isAlive)) {
       return State.UNKNOWN;
     }
-    if (status.nextRun().isBefore(now.minus(LATE))) {
+    if (status.overdue(now).compareTo(LATE) > 0) {
       return State.OVERDUE;
     }
     return status.isRunning() ? State.RUNNING : State.WAITING;
+  }
+
+  private static boolean isAlive(Activity one) {
+    return one.confirmed()
+        && (one.phase() == ClusterStatus.Phase.STARTED
+            || one.phase() == ClusterStatus.Phase.STOPPING);
   }
 }

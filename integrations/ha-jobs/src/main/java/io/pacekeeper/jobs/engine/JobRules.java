@@ -68,7 +68,7 @@ public record JobRules(
 
   private Instant rescheduled(JobStatus stored, Instant now) {
     // The new schedule has missed nothing while the old one was served.
-    Instant from = stored.nextDue().isBefore(now) ? stored.nextDue() : now;
+    Instant from = earlier(stored.nextDue(), now);
     Run last = stored.last();
     if (schedule instanceof CronSchedule) {
       return schedule.after(afterLast(stored, from).minusMillis(1), from);
@@ -81,6 +81,21 @@ public record JobRules(
             ? later(ended, last.dueTime())
             : last.dueTime();
     return later(from, schedule.after(since, since));
+  }
+
+  /** Takes back the waits that a faster clock has stored, as far as no due time repeats by that. */
+  JobStatus corrected(JobStatus status, Instant now) {
+    Run last = status.last();
+    Instant next =
+        schedule.after(last == null ? now : later(now, last.dueTime()), status.nextDue());
+    Instant retryAt = status.retryAt();
+    return new JobStatus(
+        status.schedule(),
+        earlier(next, status.nextDue()),
+        retryAt == null ? null : earlier(retryAt, now.plus(retryDelay)),
+        last,
+        status.lastSuccess(),
+        status.failures());
   }
 
   /** Returns the status without the missed due times that are not to run. */
@@ -104,14 +119,14 @@ public record JobRules(
       next = schedule.after(Instant.ofEpochMilli(lateEnough), next);
     }
     boolean missed =
-        catchUp == 0 && (next.plus(ON_TIME).isBefore(now) || fellIntoRun(status, next));
+        catchUp == 0 && (next.plus(ON_TIME).isBefore(now) || fellIntoRun(status, next, now));
     return withNext(status, missed ? schedule.after(now, next) : next);
   }
 
-  private static boolean fellIntoRun(JobStatus status, Instant due) {
+  private static boolean fellIntoRun(JobStatus status, Instant due, Instant now) {
     Run last = status.last();
     Instant ended = last == null || last.result() == Result.INTERRUPTED ? null : last.ended();
-    return ended != null && due.isBefore(ended);
+    return ended != null && due.isBefore(ended) && !ended.isAfter(now);
   }
 
   private boolean areTooMany(Instant first, Instant now) {
@@ -192,5 +207,9 @@ public record JobRules(
 
   private static Instant later(Instant one, Instant other) {
     return one.isAfter(other) ? one : other;
+  }
+
+  private static Instant earlier(Instant one, Instant other) {
+    return one.isBefore(other) ? one : other;
   }
 }

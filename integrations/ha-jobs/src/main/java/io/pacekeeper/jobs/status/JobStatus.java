@@ -1,6 +1,7 @@
 package io.pacekeeper.jobs.status;
 
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +60,17 @@ public record JobStatus(
   /** Returns when the next run or retry should begin. */
   public Instant nextRun() {
     return retryAt == null ? nextDue : retryAt;
+  }
+
+  /**
+   * Returns for how long the next run has been due, or zero. If a wrong clock has left the last due
+   * time in the future, it returns the time until then, because nothing runs before that.
+   */
+  public Duration overdue(Instant now) {
+    if (last != null && last.dueTime().isAfter(now)) {
+      return Duration.between(now, last.dueTime());
+    }
+    return nextRun().isBefore(now) ? Duration.between(nextRun(), now) : Duration.ZERO;
   }
 
   /** Returns whether a run has begun whose end is not stored. */

@@ -70,7 +70,9 @@ class CronScheduleTest {
       0 22-2 * * *      | runs backwards
       */0 * * * *       | a step of 0
       1-9/2/2 * * * *   | its minute has '1-9/2/2'
-      0 0 L * *         | which a crontab lacks
+      0 0 0 * * SUN-SUN | write SUN or *
+          0 0 0 31W * *     | write 1 to 28
+          0 0 L * *         | which a crontab lacks
       0 0 * * JAN       | its day of week has 'JAN'
       0 0 0 * * MON#6   | write 1 to 5
       0, 0 * * *        | its minute has ''

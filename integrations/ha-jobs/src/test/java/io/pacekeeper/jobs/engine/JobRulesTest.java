@@ -112,4 +112,13 @@ class JobRulesTest {
     assertThatThrownBy(() -> JobStatus.of(values))
         .hasMessageContainingAll("job.next is 'soon'", "pk checkpoint reset");
   }
+
+  @Test
+  void aClockThatWasAheadHoldsUpOnlyAJobThatRanAndThatIsOverdue() {
+    Instant now = THREE.minus(Duration.ofDays(30));
+
+    assertThat(nightly.corrected(due, now).nextDue()).isEqualTo(now.plus(Duration.ofDays(1)));
+    assertThat(nightly.corrected(ran, now)).isEqualTo(ran);
+    assertThat(ran.overdue(now)).hasDays(30);
+  }
 }
