@@ -73,6 +73,11 @@ class PacekeeperAutoConfiguration {
   }
 
   @Bean
+  static JobBeans pacekeeperJobBeans(ConfigurableListableBeanFactory factory) {
+    return new JobBeans(factory);
+  }
+
+  @Bean
   LifecycleGuard pacekeeperLifecycleGuard(
       ConfigurableListableBeanFactory factory, ResourceBeans resources) {
     return new LifecycleGuard(factory, resources);

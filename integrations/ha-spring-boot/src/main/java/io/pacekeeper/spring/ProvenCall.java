@@ -34,6 +34,21 @@ final class ProvenCall {
   static @Nullable Object run(
       AdvisedBean bean, AnnotatedMethod method, @Nullable Object[] arguments, AdvisedBean.Body real)
       throws Throwable {
+    return run(bean, method, arguments, real, true);
+  }
+
+  /**
+   * Makes the call.
+   *
+   * @param timed whether a timeout would end the wait for advice that has not called the method
+   */
+  static @Nullable Object run(
+      AdvisedBean bean,
+      AnnotatedMethod method,
+      @Nullable Object[] arguments,
+      AdvisedBean.Body real,
+      boolean timed)
+      throws Throwable {
     ProvenCall call = new ProvenCall(method, real);
     Object answer;
     try {
@@ -42,7 +57,9 @@ final class ProvenCall {
       call.end();
       throw failure;
     }
-    call.awaitBeginning();
+    if (timed) {
+      call.awaitBeginning();
+    }
     call.end();
     return call.outcome(answer);
   }

@@ -88,7 +88,7 @@ final class SpringAnnotations {
         resource.definition().id());
   }
 
-  private static @Nullable String caller(Class<?> type, Method method, List<String> names) {
+  static @Nullable String caller(Class<?> type, Method method, List<String> names) {
     if (annotations(method).isPresent("jakarta.annotation.PostConstruct")
         || annotations(method).isPresent("javax.annotation.PostConstruct")) {
       return "@PostConstruct";

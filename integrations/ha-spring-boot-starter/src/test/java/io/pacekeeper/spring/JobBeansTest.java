@@ -1,0 +1,158 @@
+package io.pacekeeper.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.pacekeeper.api.Companion;
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.jobs.HaJob;
+import io.pacekeeper.jobs.JobRun;
+import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.zookeeper.ZooKeeperNode;
+import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.scheduling.annotation.Scheduled;
+
+class JobBeansTest {
+  @RegisterExtension final Contexts contexts = new Contexts();
+
+  static class Reports implements Runnable {
+    final List<String> calls = new CopyOnWriteArrayList<>();
+
+    @HaJob(value = "${report.id}", fixedDelay = "${report.delay:1h}")
+    final void write(JobRun run) {
+      calls.add("attempt " + run.attempt());
+    }
+
+    @HaJob(value = "mail", cron = "${mail.cron:-}")
+    @Override
+    public void run() {}
+  }
+
+  @Lazy
+  static class Slow {
+    @Async
+    @HaJob(value = "async", fixedRate = "#{30 * 2}min")
+    public void fail() {
+      throw new IllegalStateException("seen");
+    }
+  }
+
+  static class Locked {
+    @HaJob(value = "locked", fixedRate = "1h")
+    public void run() {}
+  }
+
+  @EnableAsync
+  static class WithAsync {}
+
+  private static Object proxy(Object target, MethodInterceptor advice) {
+    ProxyFactory factory = new ProxyFactory(target);
+    factory.addAdvice(advice);
+    return factory.getProxy();
+  }
+
+  private static JobStatus.Run ended(HaNode node, String job) {
+    return await()
+        .atMost(Duration.ofSeconds(60))
+        .until(
+            () ->
+                node.activation(job)
+                    .flatMap(one -> JobStatus.of(one.checkpoints().all()))
+                    .map(JobStatus::last)
+                    .filter(run -> run.ended() != null),
+            Optional::isPresent)
+        .orElseThrow();
+  }
+
+  @Test
+  void jobsRunInsideTheirAdviceAndEndWithTheirMethod(@TempDir Path folder) {
+    Reports reports = new Reports();
+    contexts.start(
+        context -> {
+          context
+              .getEnvironment()
+              .getPropertySources()
+              .addFirst(new MapPropertySource("test", Map.of("report.id", "report")));
+          context.register(WithAsync.class, Slow.class);
+          context.registerBean(
+              "reports",
+              Object.class,
+              () ->
+                  proxy(
+                      reports,
+                      call -> {
+                        reports.calls.add("advice");
+                        return call.proceed();
+                      }));
+          context.registerBean("locked", Object.class, () -> proxy(new Locked(), call -> null));
+        });
+    assertThat(contexts.resources())
+        .extracting(Resource::id)
+        .containsExactlyInAnyOrder("report", "async", "locked");
+    assertThat(contexts.warnings()).isEmpty();
+
+    try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder)) {
+      server.start();
+      ZooKeeperNode.Builder builder =
+          ZooKeeperNode.builder(server.connectString())
+              .cluster("shop")
+              .node("node1")
+              .companion(Companion.OFF)
+              .warmup(false)
+              .startupDelay(Duration.ZERO);
+      contexts.resources().forEach(builder::resource);
+      try (HaNode node = builder.join()) {
+        assertThat(ended(node, "report").result()).isEqualTo(JobStatus.Result.SUCCEEDED);
+        assertThat(reports.calls).containsExactly("advice", "attempt 1");
+        assertThat(ended(node, "async").failure()).contains("seen");
+        assertThat(ended(node, "locked").failure()).contains("its advice did not call it");
+      }
+    }
+  }
+
+  static class Twice {
+    @Scheduled(cron = "@daily")
+    @HaJob(value = "twice", cron = "@daily")
+    void run() {}
+  }
+
+  @Test
+  void aJobThatSpringSchedulesTooIsRefused() {
+    assertThat(contexts.refusal(Twice.class)).contains("Twice.run", "remove @Scheduled");
+  }
+
+  static class Hiding {
+    @Bean
+    @Lazy
+    Object hidden() {
+      return new Locked();
+    }
+  }
+
+  @Test
+  void aJobThatAppearsTooLateIsNamed() {
+    contexts.start(Hiding.class).getBean("hidden");
+
+    assertThat(contexts.warnings())
+        .singleElement()
+        .asString()
+        .contains("Locked has @HaJob", "do not run");
+  }
+}

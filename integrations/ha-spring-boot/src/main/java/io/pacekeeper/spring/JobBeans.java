@@ -1,0 +1,176 @@
+package io.pacekeeper.spring;
+
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.jobs.HaJob;
+import io.pacekeeper.jobs.JobMethod;
+import io.pacekeeper.runtime.annotation.AnnotatedMethod;
+import java.lang.reflect.Method;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.aop.SpringProxy;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.FactoryBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.beans.factory.support.ScopeNotActiveException;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.config.TaskManagementConfigUtils;
+
+/** Gives the node a job for each method of a bean that has {@link HaJob}. */
+final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
+  private static final Logger LOG = LoggerFactory.getLogger(JobBeans.class);
+
+  private final ConfigurableListableBeanFactory factory;
+  private final Map<Class<?>, List<JobMethod>> methods = new ConcurrentHashMap<>();
+
+  /** The classes with jobs of which Spring has made a bean. A wrapper can hide them afterwards. */
+  private final Set<Class<?>> seen = ConcurrentHashMap.newKeySet();
+
+  /** The classes whose jobs the node has, or of which the log says that it has not. */
+  private final Set<Class<?>> settled = ConcurrentHashMap.newKeySet();
+
+  private volatile boolean collected;
+
+  JobBeans(ConfigurableListableBeanFactory factory) {
+    this.factory = factory;
+  }
+
+  @Override
+  public Object postProcessBeforeInitialization(Object bean, String name) {
+    Class<?> type = ResourceBeans.typeOf(bean);
+    if (!jobsIn(type).isEmpty() && seen.add(type) && collected) {
+      warnUnlessAdded(type);
+    }
+    return bean;
+  }
+
+  /** Spring shows the product of a factory bean only here. */
+  @Override
+  public Object postProcessAfterInitialization(Object bean, String name) {
+    return postProcessBeforeInitialization(bean, name);
+  }
+
+  private List<JobMethod> jobsIn(Class<?> type) {
+    try {
+      return methods.computeIfAbsent(type, JobMethod::in);
+    } catch (LinkageError e) {
+      LOG.debug("The methods of {} need a library that is not there", type.getName(), e);
+      return List.of();
+    }
+  }
+
+  @Override
+  public void afterSingletonsInstantiated() {
+    Map<String, AdvisedBean> found = new LinkedHashMap<>();
+    for (String name : factory.getBeanNamesForType(Object.class, true, false)) {
+      // A scoped proxy and its object are two beans, and the second is found on its own.
+      if (!factory.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(name))
+          && hasJobs(name)) {
+        AdvisedBean bean = fetch(name);
+        // A ProxyFactoryBean and its target have the same jobs, with the advice of the proxy.
+        found
+            .values()
+            .removeIf(other -> other.isSameServiceAs(bean) && other.depth() < bean.depth());
+        if (found.values().stream().noneMatch(bean::isSameServiceAs)) {
+          found.put(name, bean);
+        }
+      }
+    }
+    found.forEach(this::add);
+    collected = true;
+    seen.forEach(this::warnUnlessAdded);
+  }
+
+  private boolean hasJobs(String name) {
+    Object made = factory.getSingleton(name);
+    Class<?> type =
+        made == null || made instanceof FactoryBean
+            ? factory.getType(name, false)
+            : ResourceBeans.typeOf(made);
+    return type != null && !jobsIn(type).isEmpty();
+  }
+
+  private AdvisedBean fetch(String name) {
+    try {
+      return AdvisedBean.of(factory.getBean(name));
+    } catch (ScopeNotActiveException e) {
+      throw new IllegalArgumentException(
+          "the bean "
+              + name
+              + " has @HaJob, but it exists only within its scope: make it a singleton",
+          e);
+    }
+  }
+
+  private void add(String name, AdvisedBean bean) {
+    Class<?> type = ResourceBeans.typeOf(bean.target());
+    settled.add(type);
+    EmbeddedValueResolver texts = new EmbeddedValueResolver(factory);
+    // A singleton is kept, because a deployment may wait for a run while the context closes.
+    boolean fixed = factory.isSingleton(name) && !bean.changesItsTarget();
+    for (JobMethod job : jobsIn(type)) {
+      AnnotatedMethod method =
+          new AnnotatedMethod(
+              HaJob.class, job.method(), List.of(job.method().getParameterTypes()), void.class);
+      job.resource(
+              text -> Objects.requireNonNullElse(texts.resolveStringValue(text), ""),
+              arguments -> call(fixed ? bean : fetch(name), job, method, arguments))
+          .ifPresent(
+              resource -> {
+                check(bean, type, method);
+                factory.getBean(HaNode.class).add(resource);
+              });
+    }
+  }
+
+  private static void call(
+      AdvisedBean bean, JobMethod job, AnnotatedMethod method, @Nullable Object[] arguments)
+      throws Throwable {
+    AdvisedBean.Body real =
+        given -> {
+          job.invoke(bean.target(), given);
+          return null;
+        };
+    ProvenCall.run(bean, method, arguments, real, false);
+  }
+
+  /** Refuses what would let the method run beside a run of the job. */
+  private void check(AdvisedBean bean, Class<?> type, AnnotatedMethod method) {
+    Method real = method.implementationIn(type);
+    String caller = SpringAnnotations.caller(type, real, List.of());
+    if (caller != null) {
+      throw new IllegalArgumentException(
+          "%s, but because of %s Spring calls it on every instance of the application: remove %2$s"
+              .formatted(method, caller));
+    }
+    if (bean.target() instanceof SpringProxy) {
+      throw new IllegalArgumentException(
+          method + ", but its proxy is opaque, so the end of a run cannot be seen: unset opaque");
+    }
+    if (factory.containsBean(TaskManagementConfigUtils.ASYNC_EXECUTION_ASPECT_BEAN_NAME)
+        && (AnnotatedElementUtils.hasAnnotation(real, Async.class)
+            || AnnotatedElementUtils.hasAnnotation(type, Async.class))) {
+      throw new IllegalArgumentException(
+          method
+              + ", but with @Async and AspectJ it returns before it has run: put @Async on other methods only");
+    }
+  }
+
+  private void warnUnlessAdded(Class<?> type) {
+    if (settled.stream().noneMatch(type::isAssignableFrom) && settled.add(type)) {
+      LOG.warn(
+          "{} has @HaJob, but no bean showed that class when the node started, so its jobs do not run: declare a bean with that class as its type",
+          type.getName());
+    }
+  }
+}
