@@ -14,6 +14,7 @@ import io.pacekeeper.cli.fence.TokenCommand;
 import io.pacekeeper.cli.node.MaintenanceCommand;
 import io.pacekeeper.cli.node.NodeCommand;
 import io.pacekeeper.cli.resource.CheckpointCommand;
+import io.pacekeeper.cli.resource.JobCommand;
 import io.pacekeeper.cli.resource.RebalanceCommand;
 import io.pacekeeper.cli.resource.ResourceCommand;
 import io.pacekeeper.cli.shared.ExitStatus;
@@ -69,6 +70,7 @@ public final class Pk extends RootCommand {
           NodeCommand.class,
           ResourceCommand.class,
           CheckpointCommand.class,
+          JobCommand.class,
           PropertyCommand.class,
           ConstraintCommand.class,
           TicketCommand.class,

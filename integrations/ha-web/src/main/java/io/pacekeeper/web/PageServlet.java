@@ -59,6 +59,7 @@ final class PageServlet extends HttpServlet {
   private final Sessions sessions;
   private final ClusterFeed feed;
   private final Semaphore viewers;
+  private final RecentJobs jobs = new RecentJobs();
 
   record Viewer(@Nullable String user, boolean mayChange) {}
 
@@ -122,6 +123,10 @@ final class PageServlet extends HttpServlet {
         send(response, new Viewer(own.user, own.mayChange));
       }
       case "GET /events" -> stream(session.get(), response);
+      case "GET /jobs" -> {
+        Session own = session.get();
+        sendJson(response, jobs.json(view(own), own.client));
+      }
       case "GET /explain" ->
           send(
               response,
@@ -241,10 +246,12 @@ final class PageServlet extends HttpServlet {
   }
 
   private static void send(HttpServletResponse response, Object value) throws IOException {
+    sendJson(response, PageFiles.JSON.writeValueAsString(value));
+  }
+
+  private static void sendJson(HttpServletResponse response, String json) throws IOException {
     response.setContentType("application/json;charset=UTF-8");
-    response
-        .getOutputStream()
-        .write(PageFiles.JSON.writeValueAsString(value).getBytes(StandardCharsets.UTF_8));
+    response.getOutputStream().write(json.getBytes(StandardCharsets.UTF_8));
   }
 
   private static void refuse(

@@ -37,6 +37,7 @@ final class PageVerbs {
       case "clear" -> new ClearMoves(resource, null);
       case "disable" -> new AddClaim(Claimable.DISABLED, List.of(resource), null, reason, length);
       case "enable" -> new EndClaims(Claimable.DISABLED, List.of(resource), null, false);
+      case "trigger" -> new AskNodes.Trigger(resource);
       case "cleanup" -> AskNodes.cleanup(resource, null);
       case "standby" -> new AddClaim(Claimable.STANDBY, List.of(node), null, reason, length);
       case "unstandby" -> new EndClaims(Claimable.STANDBY, List.of(node), null, false);

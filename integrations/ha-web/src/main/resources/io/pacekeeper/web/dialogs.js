@@ -11,7 +11,7 @@ let shown, busy, outdated;
 
 const score = value => Math.abs(value) >= INFINITY ? (value < 0 ? '−∞' : '∞') : `${value}`;
 const remedy = words => words && el('p.remedy', text('remedy', words));
-const offer = (label, action) => having(button('button', text(label), () => preview(action)),
+export const offer = (label, action) => having(button('button', text(label), () => preview(action)),
   { title: text(`${action.verb}.title`, action.resource, action.node) });
 
 function open(target, title, closeLabel, body) {
@@ -88,7 +88,7 @@ function preview(action) {
   };
   const load = () => ask('preview', request()).then(answer => {
     digest = answer.digest;
-    fill(effects, el('p', text(answer.lines ? 'wouldDo' : 'wouldDoNothing')), answer.lines && el('ul.steps', answer.lines.map(line => el('li', line))));
+    fill(effects, el('p', text(answer.lines ? 'wouldDo' : action.verb === 'trigger' ? 'wouldRun' : 'wouldDoNothing')), answer.lines && el('ul.steps', answer.lines.map(line => el('li', line))));
     confirm.disabled = false;
   }, refusal => { fill(effects); fill(error, refusal.message); });
 

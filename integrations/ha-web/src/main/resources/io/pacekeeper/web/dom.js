@@ -68,6 +68,8 @@ const SIGNS = {
   failed: ['bad', '✕'], blocked: ['bad', '■'], down: ['bad', '✕'], unclean: ['bad', '?'], offline: ['bad', '✕'],
   standby: ['warn', '‖'], maintenance: ['warn', '◆'], leaving: ['warn', '→'], failures: ['warn', '▲'], cannotRun: ['bad', '✕'],
   disabled: ['quiet', '‖'], unmanaged: ['quiet', '◆'], idle: ['quiet', '–'], pinned: ['quiet', '→'], banned: ['quiet', '⊘'],
+  'job.waiting': ['good', '○'], 'job.running': ['good', '●'], 'job.overdue': ['warn', '▲'], 'job.paused': ['quiet', '‖'],
+  'job.stopped': ['bad', '✕'], 'job.unknown': ['warn', '?'], succeeded: ['good', '✓'], interrupted: ['warn', '▲'],
 };
 
 export function badge(state, ...values) {

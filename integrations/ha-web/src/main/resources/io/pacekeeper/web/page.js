@@ -2,6 +2,7 @@
 import { ask, button, byId, el, fill, text, time } from './dom.js';
 import { closeDialogs, refreshDetails } from './dialogs.js';
 import { drawGrid } from './grid.js';
+import { drawJobs, refreshJobs } from './jobs.js';
 import { state } from './state.js';
 import { drawSummary } from './summary.js';
 import { drawTimeline } from './timeline.js';
@@ -13,6 +14,7 @@ const REDRAW_MS = 5000;
 let stream, timer, seenAt, drawnAt;
 
 function draw() {
+  drawJobs();
   byId('cluster').hidden = !state.parts.has('head');
   if (byId('cluster').hidden) return;
   drawnAt = state.now;
@@ -51,6 +53,7 @@ function receive(event, parts) {
   state.now = seenAt ?? event.now;
   if (setProblem(event.problem) || changes.length || state.now - drawnAt >= REDRAW_MS) draw();
   if (changes.length) refreshDetails();
+  if (!event.problem) refreshJobs();
 }
 
 async function connect() {

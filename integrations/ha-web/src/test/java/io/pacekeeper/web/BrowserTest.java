@@ -9,6 +9,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.jobs.Job;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -61,6 +63,33 @@ class BrowserTest {
     browser.sees("#summary", "Degraded", "the disk is full");
     By gap = By.xpath("//*[@class='track'][div='ledger']//*[@class='gap']");
     await().atMost(Duration.ofSeconds(30)).until(() -> !browser.driver.findElements(gap).isEmpty());
+  }
+
+  @Tag("thorough")
+  @Test
+  void aJobIsShownRunAndPaused() {
+    AtomicInteger runs = new AtomicInteger();
+    shop.node("node1")
+        .add(
+            Job.fixedRate(
+                    "report",
+                    Duration.ofHours(24),
+                    run -> {
+                      if (runs.incrementAndGet() == 1) {
+                        throw new IOException("<b>no disk</b>");
+                      }
+                    })
+                .build());
+    browser.logIn(server, "ann");
+    browser.sees("#job-report", "Waiting", "node1", "Failed", "<b>no disk</b>", "Next run");
+
+    browser.click("[title='Run report now?']");
+    browser.click(CONFIRM);
+    browser.sees("#job-report", "Succeeded");
+
+    browser.click("[title='Disable report?']");
+    browser.click(CONFIRM);
+    browser.sees("#job-report", "Paused", "Resume");
   }
 
   @Tag("thorough")

@@ -1,0 +1,40 @@
+// The scheduled jobs. Their runs are not among the server's events, so the page asks for them.
+import { ask, badge, byId, el, fill, having, text, time } from './dom.js';
+import { offer } from './dialogs.js';
+import { state } from './state.js';
+
+const ASK_EVERY_MS = 2500;
+const SHOWN = 30;
+
+let jobs = [], problem, busy, askedAt = -Infinity;
+
+const isWrong = job => ['overdue', 'stopped', 'unknown'].includes(job.state) || job.status.failures > 0;
+
+function row(job) {
+  const { id: resource, status } = job;
+  const last = status?.last;
+  const verbs = job.state === 'paused' ? { resume: 'enable' } : { trigger: 'trigger', pause: 'disable' };
+  return having(el('tr',
+    having(el('th', resource, el('small', status?.schedule ?? job.problem)), { scope: 'row' }),
+    el('td', badge(`job.${job.state}`), el('small', job.node)),
+    el('td', last && [text('lastRun', time(last.began)), last.ended && badge(last.result), el('small', last.failure)]),
+    el('td', status && text(status.retryAt ? 'nextRetry' : 'nextRun', time(status.retryAt ?? status.nextDue))),
+    el('td', el('div.buttons', Object.entries(verbs).map(([label, verb]) => offer(label, { verb, resource }))))), { id: `job-${resource}` });
+}
+
+export function drawJobs() {
+  if (!state.parts.has('head')) [jobs, problem] = [[], null];
+  const wanted = byId('filter').value.trim().toLowerCase();
+  const found = jobs.filter(job => `${job.id} ${job.node ?? ''}`.toLowerCase().includes(wanted)).sort((one, other) => isWrong(other) - isWrong(one));
+  byId('jobs').hidden = !jobs.length;
+  fill(byId('jobs-table'), found.slice(0, SHOWN).map(job => el('tbody', row(job))));
+  fill(byId('jobs-note'), problem ? el('span.bad', problem) : found.length > SHOWN && text('showingJobs', SHOWN, found.length));
+}
+
+export async function refreshJobs() {
+  if (busy || performance.now() - askedAt < ASK_EVERY_MS) return;
+  busy = true;
+  [jobs, problem] = await ask('jobs').then(all => [all, null], error => [jobs, error.message]);
+  [busy, askedAt] = [false, performance.now()];
+  drawJobs();
+}
