@@ -281,3 +281,28 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 12m
         exp_samples: [{labels: '{alertname="PacekeeperRestarts"}', value: 1}]
+
+  - name: one job hangs, and another has failed
+    interval: 15s
+    input_series:
+      - {series: 'pacekeeper_job_overdue_seconds{cluster="shop", node="node1", resource="report"}', values: '0+15x80'}
+      - {series: 'pacekeeper_job_overdue_seconds{cluster="shop", node="node1", resource="mail"}', values: '0x80'}
+      - {series: 'pacekeeper_job_failures{cluster="shop", node="node1", resource="report"}', values: '0x80'}
+      - {series: 'pacekeeper_job_failures{cluster="shop", node="node1", resource="mail"}', values: '1x80'}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: PacekeeperJobOverdue, exp_alerts: []}
+      - {eval_time: 14m, alertname: PacekeeperJobFailed, exp_alerts: []}
+      - eval_time: 7m
+        alertname: PacekeeperJobOverdue
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: shop, resource: report}
+            exp_annotations:
+              summary: report of shop is overdue
+              description: pk job list shows whether an earlier run still goes on.
+      - eval_time: 16m
+        alertname: PacekeeperJobFailed
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: shop, resource: mail}
+            exp_annotations:
+              summary: The last run of mail in shop has not succeeded
+              description: pk job list says why, and pk job run tries again.

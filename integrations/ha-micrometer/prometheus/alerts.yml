@@ -107,3 +107,22 @@ groups:
         annotations:
           summary: '{{ $labels.resource }} of {{ or $labels.exported_cluster $labels.cluster }} starts {{ $value | humanize }} times a minute'
           description: pk history tells what failed.
+
+      # A job that is active nowhere raises PacekeeperNotExactlyOneActive instead.
+      - alert: PacekeeperJobOverdue
+        expr: max by (namespace, cluster, exported_cluster, resource) (pacekeeper_job_overdue_seconds > 300)
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.resource }} of {{ or $labels.exported_cluster $labels.cluster }} is overdue'
+          description: pk job list shows whether an earlier run still goes on.
+
+      - alert: PacekeeperJobFailed
+        expr: max by (namespace, cluster, exported_cluster, resource) (pacekeeper_job_failures > 0)
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The last run of {{ $labels.resource }} in {{ or $labels.exported_cluster $labels.cluster }} has not succeeded'
+          description: pk job list says why, and pk job run tries again.

@@ -21,6 +21,11 @@ final class MeterNames {
   static final String BLOCKED = "pacekeeper.resource.blocked";
   static final String STARTS = "pacekeeper.resource.starts";
   static final String FAILURES = "pacekeeper.resource.failures";
+  static final String JOB_OVERDUE = "pacekeeper.job.overdue";
+  static final String JOB_RUNNING = "pacekeeper.job.running";
+  static final String JOB_FAILURES = "pacekeeper.job.failures";
+  static final String JOB_DURATION = "pacekeeper.job.duration";
+  static final String JOB_SUCCESS_TIME = "pacekeeper.job.success.time";
   static final String OPERATION = "pacekeeper.operation";
 
   static final String DECISION = "pacekeeper.decision";

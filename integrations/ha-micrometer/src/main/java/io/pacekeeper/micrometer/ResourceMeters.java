@@ -30,6 +30,7 @@ final class ResourceMeters implements AutoCloseable {
   private final boolean promotable;
   private final Tags tags;
   private final List<Meter> own = new ArrayList<>();
+  private final JobMeters job;
   private final Counter starts;
   private final Counter failures;
   private final Map<Timed, Timer> operations = new ConcurrentHashMap<>();
@@ -95,6 +96,8 @@ final class ResourceMeters implements AutoCloseable {
             .tags(tags)
             .register(registry);
     own.add(starts);
+    job = new JobMeters(registry, tags, node, id);
+    job.addIfJob();
   }
 
   /** A node that is cut off still knows the configuration, so that alerts fire then, too. */
@@ -169,6 +172,7 @@ final class ResourceMeters implements AutoCloseable {
 
   void started() {
     starts.increment();
+    job.addIfJob();
   }
 
   void failed() {
@@ -177,6 +181,7 @@ final class ResourceMeters implements AutoCloseable {
 
   @Override
   public void close() {
+    job.close();
     own.forEach(registry::remove);
     operations.values().forEach(registry::remove);
   }

@@ -11,6 +11,7 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
+import io.pacekeeper.jobs.Job;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.nio.file.Path;
@@ -52,6 +53,7 @@ final class ScrapedCluster implements AutoCloseable {
       HaNode node =
           builder(name)
               .resource(Resource.of("ledger", Idle::new).build())
+              .resource(Job.cron("report", "@yearly", run -> {}).build())
               .resource(Resource.of("web", Idle::new).cloned(clone -> {}).build())
               .resource(Resource.of("db", Idle::new).promotable(clone -> {}).build())
               .resource(
@@ -107,6 +109,7 @@ final class ScrapedCluster implements AutoCloseable {
   private boolean isSettled() {
     List<String> lines = lines();
     return Stream.of("ledger", "db").allMatch(id -> active(lines, id) == 1)
+        && matching(lines, "pacekeeper_job_failures.* 0.0") == 1
         && active(lines, "web") == 2
         && matching(lines, "pacekeeper_cluster_health.*\"healthy\".* 1.0") == 3;
   }

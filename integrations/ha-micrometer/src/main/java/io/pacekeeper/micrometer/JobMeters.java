@@ -1,0 +1,116 @@
+package io.pacekeeper.micrometer;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.TimeGauge;
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.jobs.engine.JobOverview;
+import io.pacekeeper.jobs.status.JobStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The meters of a resource that turns out to be a job. They are NaN while it is not active here.
+ */
+final class JobMeters implements AutoCloseable {
+  private final MeterRegistry registry;
+  private final Tags tags;
+  private final HaNode node;
+  private final String id;
+  private final List<Meter> own = new ArrayList<>();
+  private boolean closed;
+
+  private record Seen(JobStatus status, Instant now) {}
+
+  JobMeters(MeterRegistry registry, Tags tags, HaNode node, String id) {
+    this.registry = registry;
+    this.tags = tags;
+    this.node = node;
+    this.id = id;
+  }
+
+  synchronized void addIfJob() {
+    if (closed || !own.isEmpty() || !isJob()) {
+      return;
+    }
+    time(
+        MeterNames.JOB_OVERDUE,
+        "For how long the next run has been due",
+        seen -> seen.status().overdue(seen.now()).toMillis() / 1e3);
+    time(
+        MeterNames.JOB_SUCCESS_TIME,
+        "When the last successful run ended, since the epoch",
+        seen -> seconds(Instant.EPOCH, seen.status().lastSuccess()));
+    time(
+        MeterNames.JOB_DURATION,
+        "How long the last run took, or has taken so far",
+        seen -> {
+          JobStatus.Run last = seen.status().last();
+          return last == null || last.result() == JobStatus.Result.INTERRUPTED
+              ? Double.NaN
+              : seconds(last.began(), last.ended() == null ? seen.now() : last.ended());
+        });
+    gauge(
+        MeterNames.JOB_RUNNING,
+        "Whether a run is under way",
+        seen -> seen.status().isRunning() ? 1 : 0);
+    gauge(
+        MeterNames.JOB_FAILURES,
+        "Attempts that have failed or were interrupted since the last success",
+        seen -> (double) seen.status().failures());
+  }
+
+  private boolean isJob() {
+    try {
+      return seen().isPresent();
+    } catch (UnsupportedOperationException | IllegalArgumentException e) {
+      return false; // A stand-in for a node, or a service that has such keys for itself.
+    }
+  }
+
+  private Optional<Seen> seen() {
+    return node.activation(id)
+        .flatMap(
+            active ->
+                JobStatus.of(JobOverview.checkpoints(active))
+                    .map(status -> new Seen(status, active.timer().now())));
+  }
+
+  private static double seconds(Instant from, @Nullable Instant to) {
+    return to == null ? Double.NaN : Duration.between(from, to).toMillis() / 1e3;
+  }
+
+  private double read(ToDoubleFunction<Seen> value) {
+    return seen().map(value::applyAsDouble).orElse(Double.NaN);
+  }
+
+  private void time(String name, String description, ToDoubleFunction<Seen> value) {
+    own.add(
+        TimeGauge.builder(name, () -> read(value), TimeUnit.SECONDS)
+            .description(description)
+            .tags(tags)
+            .register(registry));
+  }
+
+  private void gauge(String name, String description, ToDoubleFunction<Seen> value) {
+    own.add(
+        Gauge.builder(name, () -> read(value))
+            .description(description)
+            .tags(tags)
+            .register(registry));
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    own.forEach(registry::remove);
+  }
+}

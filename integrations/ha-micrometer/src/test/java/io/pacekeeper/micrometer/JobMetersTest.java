@@ -1,0 +1,50 @@
+package io.pacekeeper.micrometer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.pacekeeper.jobs.Job;
+import io.pacekeeper.testkit.junit.TestCluster;
+import java.io.IOException;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class JobMetersTest {
+  private final MeterRegistry registry = new SimpleMeterRegistry();
+
+  private double value(String name) {
+    return registry.get("pacekeeper.job." + name).tag("resource", "report").gauge().value();
+  }
+
+  @Test
+  void aRunThatHangsMakesItsJobOverdue() {
+    Job report =
+        Job.fixedRate(
+                "report",
+                Duration.ofMinutes(1),
+                run -> {
+                  run.activation().timer().pause(Duration.ofSeconds(100));
+                  throw new IOException("no answer");
+                })
+            .catchUp(0);
+    try (TestCluster cluster = TestCluster.inMemory(1)) {
+      cluster.start(node -> node.resource(report.build()));
+      new PacekeeperMetrics(cluster.node("node1")).bindTo(registry);
+      cluster.awaitActive("report");
+
+      cluster.advance(Duration.ofSeconds(90));
+      assertThat(value("overdue")).isBetween(29.0, 31.0);
+      assertThat(value("running")).isOne();
+
+      cluster.advance(Duration.ofSeconds(15));
+      assertThat(value("overdue")).isZero();
+      assertThat(value("failures")).isOne();
+      assertThat(value("duration")).isBetween(99.0, 101.0);
+      assertThat(value("success.time")).isNaN();
+
+      cluster.admin().disable("report").applyAndWait(Duration.ofMinutes(1));
+      assertThat(value("overdue")).isNaN();
+    }
+  }
+}
