@@ -7,6 +7,7 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.runtime.operation.OperationRunner;
 import io.pacekeeper.testkit.invariant.AtMostOneActive;
 import io.pacekeeper.testkit.invariant.ConfirmedSavesSurvive;
 import io.pacekeeper.testkit.invariant.DecisionsCanBeRepeated;
@@ -41,6 +42,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +76,7 @@ public final class SimulatedCluster implements World {
   private final SimulatedHistory history = new SimulatedHistory(this);
   private final HealedClusterRestsAndServes served = new HealedClusterRestsAndServes();
   private final Map<String, SimulatedNode> nodes = new TreeMap<>();
+  private Function<SimulatedProcess, OperationRunner> runners = SimulatedProcess::operations;
   private final Map<String, SimulatedProcess> processes = new HashMap<>();
   private final Map<String, Deployed> deployed = new HashMap<>();
   private final List<SimulatedCompanion> companions = new ArrayList<>();
@@ -175,6 +178,15 @@ public final class SimulatedCluster implements World {
 
   @Nullable Duration savesEvery() {
     return savesEvery;
+  }
+
+  /** Has new processes run their operations through what this function puts around them. */
+  public void wrapOperations(Function<SimulatedProcess, OperationRunner> wrapper) {
+    runners = wrapper;
+  }
+
+  OperationRunner runnerOf(SimulatedProcess process) {
+    return runners.apply(process);
   }
 
   /** Returns what decides on every DC. */

@@ -103,6 +103,11 @@ final class SimulatedGuard implements HaltGuard {
     return current == null || halted ? 0 : current.killAtNanos() - now();
   }
 
+  long beginNanos() {
+    Effect.Guard current = deadlines;
+    return current == null || halted ? 0 : current.beginUntilNanos() - now();
+  }
+
   private long now() {
     return clock.now().nanos();
   }

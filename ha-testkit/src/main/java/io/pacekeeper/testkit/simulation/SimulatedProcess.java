@@ -12,6 +12,7 @@ import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.store.StoreClient;
 import io.pacekeeper.testkit.time.ProcessTimeline;
 import io.pacekeeper.testkit.time.SkewedClock;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +75,7 @@ public final class SimulatedProcess {
             new Controller(options),
             new NodeLoop.Handlers(
                 layer,
-                operations,
+                cluster.runnerOf(this),
                 new SimulatedFencer(
                     name, timeline, () -> guard.permits(Operation.START), cluster.devices()),
                 guard,
@@ -112,7 +113,16 @@ public final class SimulatedProcess {
     return incarnation;
   }
 
-  SkewedClock clock() {
+  public ProcessTimeline timeline() {
+    return timeline;
+  }
+
+  /** Returns the time until the node stops everything for want of a lease. */
+  public Duration untilForcedStop() {
+    return Duration.ofNanos(Math.max(0, guard.beginNanos()));
+  }
+
+  public SkewedClock clock() {
     return clock;
   }
 

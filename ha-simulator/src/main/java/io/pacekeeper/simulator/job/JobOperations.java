@@ -1,0 +1,205 @@
+package io.pacekeeper.simulator.job;
+
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.jobs.engine.JobMachine;
+import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.jobs.status.JobStatus.Result;
+import io.pacekeeper.runtime.operation.OperationRunner;
+import io.pacekeeper.testkit.simulation.SimulatedProcess;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the production {@link JobMachine} beside the simulated operations of one process, on its
+ * clock and with real checkpoints.
+ */
+final class JobOperations implements OperationRunner {
+  private static final long REACTS_WITHIN_NANOS = 200_000_000;
+
+  private final SimulatedJobs jobs;
+  private final SimulatedProcess process;
+  private final Map<String, Effect.CheckpointsTaken> taken = new HashMap<>();
+  private final Map<String, Active> active = new TreeMap<>();
+  private final Map<Long, Active> saves = new HashMap<>();
+  private long lastSave;
+
+  JobOperations(SimulatedJobs jobs, SimulatedProcess process) {
+    this.jobs = jobs;
+    this.process = process;
+    jobs.ids.forEach(id -> process.post(new Input.CheckpointsWanted(id)));
+  }
+
+  @Override
+  public void run(Effect.RunOperation operation, Consumer<? super Input> mailbox) {
+    Effect.CheckpointsTaken given = taken.remove(operation.resource());
+    Active job = active.get(operation.resource());
+    if (given != null && given.problem() != null) {
+      mailbox.accept(new Input.OperationReturned(operation.id(), given.problem()));
+    } else if (given != null) {
+      process
+          .operations()
+          .run(
+              operation,
+              answer -> {
+                if (answer instanceof Input.OperationReturned returned
+                    && returned.failure() == null) {
+                  Active started = new Active(operation, JobStatus.of(given.values()).orElse(null));
+                  active.put(operation.resource(), started);
+                  started.step();
+                }
+                mailbox.accept(answer);
+              });
+    } else if (job != null && operation.operation() == Operation.STOP) {
+      process
+          .operations()
+          .run(
+              operation,
+              answer -> {
+                if (answer instanceof Input.OperationReturned && active.containsValue(job)) {
+                  job.stopped = () -> mailbox.accept(answer);
+                } else {
+                  mailbox.accept(answer);
+                }
+              });
+      job.machine.stop(now().nanos());
+      job.step();
+    } else {
+      process.operations().run(operation, mailbox);
+    }
+  }
+
+  @Override
+  public void tell(Effect.OfCheckpoints news) {
+    if (news instanceof Effect.CheckpointsTaken next) {
+      taken.put(next.resource(), next);
+    } else if (news instanceof Effect.Saved saved) {
+      answered(saved.id(), null);
+    } else if (news instanceof Effect.NotSaved not) {
+      answered(not.id(), not.problem());
+    }
+  }
+
+  private void answered(long id, @Nullable String problem) {
+    Active job = Objects.requireNonNull(saves.remove(id));
+    job.machine.saved(problem, now().nanos());
+    job.step();
+  }
+
+  @Override
+  public void interrupt(long id) {
+    process.operations().interrupt(id);
+  }
+
+  @Override
+  public void askBegun(long id, Consumer<? super Input> mailbox) {
+    process.operations().askBegun(id, mailbox);
+  }
+
+  @Override
+  public void ask(long question, Consumer<? super Input> mailbox) {
+    process.operations().ask(question, mailbox);
+  }
+
+  @Override
+  public void revoke(Effect.RevokeActivation revocation) {
+    process.operations().revoke(revocation);
+  }
+
+  private Moment now() {
+    return process.clock().now();
+  }
+
+  /** A job may wait for a due time that has begun on a faster clock. */
+  void requireOnTime() {
+    if (!process.timeline().isOver()) {
+      Duration usual = jobs.period.multipliedBy(5);
+      active.forEach(
+          (id, job) ->
+              SimulatedJobs.require(
+                  now().nanos() - job.beganNanos < usual.toNanos()
+                      || job.latest.plus(usual).isAfter(now().wall()),
+                  "JobsGoOn",
+                  id + " has not run on " + process.name() + " since " + job.latest));
+    }
+  }
+
+  private final class Active {
+    final Effect.RunOperation start;
+    final JobMachine machine;
+    Runnable stopped = () -> {};
+    Instant latest;
+    long beganNanos = now().nanos();
+    private SimulatedJobs.@Nullable Call call;
+    private long wakes;
+
+    Active(Effect.RunOperation start, @Nullable JobStatus stored) {
+      this.start = start;
+      this.machine = new JobMachine(jobs.rules(start.resource()), stored, now().wall());
+      JobStatus.Run last = stored == null ? null : stored.last();
+      this.latest = last == null ? Instant.EPOCH : last.dueTime();
+    }
+
+    void step() {
+      machine.step(now().wall(), now().nanos(), process.untilForcedStop()).forEach(this::carryOut);
+    }
+
+    private void carryOut(JobMachine.Effect effect) {
+      if (effect instanceof JobMachine.Wake wake) {
+        long number = ++wakes;
+        long at = process.clock().driverNanosAt(now().nanos() + wake.after().toNanos());
+        process
+            .timeline()
+            .after(
+                at - process.timeline().nanos(),
+                () -> {
+                  if (number == wakes) {
+                    step();
+                  }
+                });
+      } else if (effect instanceof JobMachine.Save save) {
+        saves.put(++lastSave, this);
+        process.post(
+            new Input.Save(
+                lastSave, start.resource(), start.token(), save.status().toCheckpoints()));
+      } else if (effect instanceof JobMachine.Begin begin) {
+        call = jobs.begins(start.resource(), process.name(), begin.run());
+        beganNanos = now().nanos();
+        latest = begin.run().dueTime();
+        long longest = jobs.period.toNanos() * (jobs.random.chance(0.1) ? 4 : 1) / 2;
+        endWithin(longest, jobs.random.chance(0.2) ? Result.FAILED : Result.SUCCEEDED);
+      } else if (effect instanceof JobMachine.Interrupt) {
+        endWithin(REACTS_WITHIN_NANOS, Result.INTERRUPTED);
+      } else if (effect instanceof JobMachine.Fail fail) {
+        process.post(new Input.ServiceFailed(start.resource(), start.token(), fail.reason()));
+      } else if (effect instanceof JobMachine.Stopped) {
+        active.remove(start.resource());
+        stopped.run();
+      }
+    }
+
+    private void endWithin(long nanos, Result result) {
+      SimulatedJobs.Call ending = Objects.requireNonNull(call);
+      process
+          .timeline()
+          .after(
+              jobs.random.between(0, nanos),
+              () -> {
+                if (!ending.returned) {
+                  ending.returned = true;
+                  ending.finished = result != Result.INTERRUPTED;
+                  machine.ended(result, "", now().wall());
+                  step();
+                }
+              });
+    }
+  }
+}

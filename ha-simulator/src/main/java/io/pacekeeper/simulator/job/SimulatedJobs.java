@@ -1,0 +1,147 @@
+package io.pacekeeper.simulator.job;
+
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.jobs.engine.CronSchedule;
+import io.pacekeeper.jobs.engine.JobRules;
+import io.pacekeeper.jobs.engine.Schedule;
+import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.testkit.invariant.Happening;
+import io.pacekeeper.testkit.simulation.SeededRandom;
+import io.pacekeeper.testkit.simulation.SimulatedCluster;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Lets some resources of a simulated cluster be jobs, and judges their runs by what the code of the
+ * jobs has seen.
+ */
+public final class SimulatedJobs {
+  private static final int ALL = 1000;
+
+  /** The attempts that a job has without retries. */
+  private static final int ATTEMPTS = 5;
+
+  /** A call of a job's code. */
+  static final class Call {
+    final String process;
+    final JobStatus.Run run;
+    boolean returned;
+    boolean finished;
+
+    Call(String process, JobStatus.Run run) {
+      this.process = process;
+      this.run = run;
+    }
+
+    @Override
+    public String toString() {
+      return "attempt " + run.attempt() + " for " + run.dueTime() + " on " + process;
+    }
+  }
+
+  final SimulatedCluster cluster;
+  final SeededRandom random;
+  final Duration period;
+  final List<String> ids;
+  private final Map<String, Call> last = new HashMap<>();
+  private final List<JobOperations> processes = new ArrayList<>();
+  private int calls;
+
+  /**
+   * Makes jobs of these resources in all new processes. Every other one, from the first, is set to
+   * lose no run. The rest have other settings at each start, as if from another release.
+   *
+   * @param period about how often they run, in seconds that divide a minute
+   */
+  public SimulatedJobs(SimulatedCluster cluster, List<String> ids, Duration period) {
+    this.cluster = cluster;
+    this.random = cluster.random().fork();
+    this.ids = List.copyOf(ids);
+    this.period = period;
+    cluster.wrapOperations(
+        process -> {
+          JobOperations operations = new JobOperations(this, process);
+          processes.add(operations);
+          return operations;
+        });
+    cluster
+        .history()
+        .keep(
+            (happening, world) -> {
+              // After a reset, a job begins anew.
+              if (happening instanceof Happening.Written written) {
+                written.changes().stream()
+                    .filter(
+                        change ->
+                            change.after() == null
+                                && change.key().kind() == DocumentKey.Kind.CHECKPOINTS)
+                    .forEach(change -> last.remove(change.key().node()));
+              }
+            });
+  }
+
+  private boolean losesNothing(String id) {
+    return ids.indexOf(id) % 2 == 0;
+  }
+
+  JobRules rules(String id) {
+    Duration brief = Duration.ofMillis(500);
+    Schedule cron = CronSchedule.parse("*/" + period.toSeconds() + " * * * * *", ZoneOffset.UTC);
+    if (losesNothing(id)) {
+      return new JobRules(cron, ALL, true, 0, brief, brief, false);
+    }
+    Schedule schedule =
+        random.pick(List.of(cron, new Schedule.Rate(period), new Schedule.Delay(period)));
+    return new JobRules(
+        schedule,
+        schedule instanceof Schedule.Delay ? 1 : random.below(3),
+        random.chance(0.5),
+        random.below(3),
+        brief,
+        brief,
+        false);
+  }
+
+  Call begins(String id, String process, JobStatus.Run run) {
+    calls++;
+    Call call = new Call(process, run);
+    Call before = last.put(id, call);
+    if (before != null) {
+      String what = id + " begins " + call + " after " + before;
+      require(before.returned || !cluster.canAct(before.process), "RunsNeverOverlap", what);
+      Duration step = Duration.between(before.run.dueTime(), run.dueTime());
+      require(
+          step.isZero() ? run.attempt() > before.run.attempt() : !step.isNegative(),
+          "NoDueTimeBeginsTwice",
+          what);
+      boolean tooMany = before.run.dueTime().plus(period.multipliedBy(ALL)).isBefore(run.began());
+      if (losesNothing(id) && !step.isZero() && !tooMany) {
+        require(
+            step.equals(period) && (before.finished || before.run.attempt() == ATTEMPTS),
+            "NoRunIsLost",
+            what);
+      }
+    }
+    return call;
+  }
+
+  /** Fails if an active job is behind its schedule. Call it when the cluster has rested. */
+  public void requireOnTime() {
+    processes.forEach(JobOperations::requireOnTime);
+  }
+
+  /** Returns how many runs have begun. */
+  public int calls() {
+    return calls;
+  }
+
+  static void require(boolean holds, String rule, String otherwise) {
+    if (!holds) {
+      throw new AssertionError(rule + ": " + otherwise);
+    }
+  }
+}

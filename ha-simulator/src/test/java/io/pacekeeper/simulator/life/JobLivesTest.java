@@ -1,0 +1,89 @@
+package io.pacekeeper.simulator.life;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.simulator.job.SimulatedJobs;
+import io.pacekeeper.simulator.seed.Seeds;
+import io.pacekeeper.testkit.chaos.Chaos;
+import io.pacekeeper.testkit.simulation.SeededRandom;
+import io.pacekeeper.testkit.simulation.SimulatedCluster;
+import io.pacekeeper.testkit.simulation.SimulationOptions;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.function.LongUnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/** Jobs in random lives, and under random faults. {@link SimulatedJobs} has the rules. */
+class JobLivesTest {
+  private static final Seeds SEEDS = Seeds.of(8, 60);
+
+  private static void each(Seeds seeds, LongUnaryOperator calls) {
+    long all =
+        seeds.stream()
+            .parallel()
+            .map(
+                seed -> {
+                  try {
+                    return calls.applyAsLong(seed);
+                  } catch (RuntimeException | AssertionError e) {
+                    throw new AssertionError(
+                        e
+                            + "\nreplay: mvn -q test -pl ha-simulator -am -Dtest=JobLivesTest -Dsurefire.failIfNoSpecifiedTests=false -Dpacekeeper.seed="
+                            + seed,
+                        e);
+                  }
+                })
+            .sum();
+    if (!seeds.isReplay()) {
+      assertThat(all).as("runs").isPositive();
+    }
+  }
+
+  @Test
+  void jobsKeepTheirRulesThroughALife() {
+    each(SEEDS.oneIn(6), JobLivesTest::live);
+  }
+
+  @Test
+  void jobsKeepTheirRulesUnderFaults() {
+    each(SEEDS, JobLivesTest::suffer);
+  }
+
+  private static long live(long seed) {
+    Life life = new Life(seed);
+    if (SEEDS.isReplay()) {
+      life.cluster.history().listen(System.out::println);
+    }
+    SimulatedJobs jobs =
+        new SimulatedJobs(
+            life.cluster,
+            List.of("ledger", "mailer", "queue", "search", "writer", "consumer", "index", "job1"),
+            Duration.ofSeconds(10));
+    life.atEachRest(rest -> jobs.requireOnTime());
+    new RandomLife(life, seed, EnumSet.allOf(RandomLife.Kind.class)).live();
+    return jobs.calls();
+  }
+
+  private static long suffer(long seed) {
+    SeededRandom random = new SeededRandom(seed);
+    SimulationOptions options =
+        seed % 2 == 0 ? SimulationOptions.USUAL : SimulationOptions.small(random);
+    SimulatedCluster cluster = new SimulatedCluster(options, random);
+    if (SEEDS.isReplay()) {
+      cluster.history().listen(System.out::println);
+    }
+    SimulatedJobs jobs = new SimulatedJobs(cluster, options.resourceNames(), Duration.ofSeconds(1));
+    cluster.configure();
+    cluster.startAll();
+    cluster.runFor(Duration.ofSeconds(3));
+    Chaos chaos = new Chaos(cluster);
+    chaos.begin();
+    cluster.runFor(Duration.ofSeconds(40));
+    chaos.end();
+    // A job notices within a minute that its clock was set.
+    cluster.runFor(Duration.ofSeconds(70));
+    jobs.requireOnTime();
+    return jobs.calls();
+  }
+}
