@@ -7,6 +7,7 @@ import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.api.annotation.HaResource;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.core.cib.ClusterProperty;
+import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -147,6 +148,21 @@ class ManualTest {
     assertThat(matches(JAVA_BLOCK, page))
         .hasSize(1)
         .map(ManualTest::withoutSpace)
+        .allMatch(tests()::contains);
+  }
+
+  @Test
+  void thePagesAboutJobsNameEveryOptionAndTheirExamplesRun() throws IOException {
+    String page = Files.readString(DOCS.resolve("jobs.md"));
+    String migration = Files.readString(DOCS.resolve("migrating-from-shedlock.md"));
+
+    assertThat(HaJob.class.getDeclaredMethods())
+        .extracting(Method::getName)
+        .allMatch(page::contains);
+    assertThat(matches(JAVA_BLOCK, page + migration))
+        .filteredOn(block -> !block.startsWith("// ShedLock"))
+        .hasSize(4)
+        .map(block -> withoutSpace(block.replace("// Pacekeeper", "")))
         .allMatch(tests()::contains);
   }
 
