@@ -61,6 +61,7 @@ final class AdminRequest {
       case "ban" -> admin.ban(required("resource"), required("node"));
       case "disable" -> admin.disable(required("resource"));
       case "enable" -> admin.enable(required("resource"));
+      case "trigger" -> admin.trigger(required("resource"));
       case "restart" -> admin.restart(required("resource"));
       case "cleanup" -> admin.cleanup(required("resource"));
       case "resetCheckpoints" -> admin.resetCheckpoints(required("resource"));
