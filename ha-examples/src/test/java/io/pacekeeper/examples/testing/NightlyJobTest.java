@@ -10,6 +10,7 @@ import io.pacekeeper.testkit.junit.HaCluster;
 import io.pacekeeper.testkit.junit.TestCluster;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The examples of the page about jobs. */
@@ -46,5 +47,18 @@ class NightlyJobTest {
     cluster.advance(Duration.ofMinutes(11));
 
     assertThat(runs).hasValue(3);
+  }
+
+  @Test
+  @Tag("thorough")
+  void onZooKeeperJobsRunInRealTime() {
+    try (TestCluster cluster = TestCluster.onZooKeeper(2)) {
+      cluster.start(node -> node.resource(Job.cron("tick", "* * * * * *", run -> {}).build()));
+      JobStatus.Run first = cluster.advanceToNextRun("tick");
+
+      cluster.crash(cluster.awaitActive("tick"));
+
+      assertThat(cluster.advanceToNextRun("tick").dueTime()).isAfter(first.dueTime());
+    }
   }
 }

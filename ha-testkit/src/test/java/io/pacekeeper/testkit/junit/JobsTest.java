@@ -302,4 +302,20 @@ class JobsTest {
 
     assertThat(cluster.admin().checkpoints("job").get(0).values()).containsEntry("offset", "7");
   }
+
+  @Test
+  void aRebalanceGivesJobsToANodeThatCameLater() {
+    List<String> ids = List.of("a", "b", "c", "d");
+    cluster.start(
+        node -> ids.forEach(id -> node.resource(Job.cron(id, "@daily", run -> {}).build())));
+    cluster.node("node2").leave();
+    cluster.advance(ofSeconds(5));
+    cluster.restart("node2");
+    cluster.advance(ofSeconds(5));
+    assertThat(ids).noneMatch(cluster.node("node2")::isActive);
+
+    cluster.admin().rebalance(10).apply();
+
+    assertThat(ids).filteredOn(cluster.node("node2")::isActive).hasSize(2);
+  }
 }
