@@ -106,16 +106,5 @@
       <version>${snakeyaml.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- ZooKeeper's embedded server needs these two and does not declare them. -->
-    <dependency>
-      <groupId>io.dropwizard.metrics</groupId>
-      <artifactId>metrics-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.xerial.snappy</groupId>
-      <artifactId>snappy-java</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

@@ -34,7 +34,7 @@
       <groupId>io.pacekeeper</groupId>
       <artifactId>ha-zookeeper</artifactId>
     </dependency>
-    <!-- Alone: it brings JUnit, and what an embedded ZooKeeper server needs. -->
+    <!-- Alone: it brings JUnit. -->
     <dependency>
       <groupId>io.pacekeeper</groupId>
       <artifactId>ha-testkit</artifactId>

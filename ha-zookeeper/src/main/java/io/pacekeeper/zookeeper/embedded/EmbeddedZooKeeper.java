@@ -19,9 +19,7 @@ import org.jspecify.annotations.Nullable;
  * and keeps its data and its port across restarts. In production a server needs its own process, or
  * the store would die with a node.
  *
- * <p>Needs {@code io.dropwizard.metrics:metrics-core} and {@code org.xerial.snappy:snappy-java},
- * which Pacekeeper does not include. Sets some of ZooKeeper's system properties, among them {@code
- * zookeeper.admin.enableServer}.
+ * <p>Sets some of ZooKeeper's system properties, among them {@code zookeeper.admin.enableServer}.
  */
 public final class EmbeddedZooKeeper implements AutoCloseable {
   /** The unit in which the server counts time; sessions end on a multiple of it. */
