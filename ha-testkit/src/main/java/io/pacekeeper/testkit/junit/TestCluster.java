@@ -10,10 +10,11 @@ import io.pacekeeper.runtime.admin.Administration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -21,7 +22,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster for tests: its nodes run the services of an application in this JVM, and the test lets
@@ -52,7 +52,7 @@ public final class TestCluster implements AutoCloseable {
   private final List<String> names = new ArrayList<>();
   private final Set<String> failingMonitors = ConcurrentHashMap.newKeySet();
   private final AtomicInteger lives = new AtomicInteger();
-  private @Nullable Consumer<? super NodeBuilder<?>> application;
+  private final Map<String, Consumer<? super NodeBuilder<?>>> releases = new HashMap<>();
   private boolean closed;
 
   private final class Surroundings implements NodeLife.Surroundings {
@@ -98,30 +98,26 @@ public final class TestCluster implements AutoCloseable {
    *     effect.
    */
   public void start(Consumer<? super NodeBuilder<?>> application) {
-    if (this.application != null) {
+    if (!nodes.isEmpty()) {
       throw new IllegalStateException("the cluster is started already: use restart for a node");
     }
-    this.application = application;
-    names.forEach(this::create);
+    names.forEach(name -> create(name, application));
     nodes.values().forEach(TestNode::start);
     nodes.values().forEach(TestNode::join);
     record.throwFailure();
   }
 
-  private TestNode create(String name) {
-    Consumer<? super NodeBuilder<?>> configuring = application;
-    if (configuring == null) {
-      throw new IllegalStateException("the cluster is not started: call start first");
-    }
+  private TestNode create(String name, Consumer<? super NodeBuilder<?>> release) {
     NodeBuilder<?> builder = world.newBuilder(name);
     ServiceThreads threads = world.newThreads(name);
-    configure(() -> configuring.accept(builder), threads);
+    configure(() -> release.accept(builder), threads);
     // Last, because the application may set its own names, too.
     builder.cluster(NAME).node(name);
     TestNode created =
         new TestNode(
             world, new Surroundings(), NodeSetup.of(builder), threads, lives::incrementAndGet);
     nodes.put(name, created);
+    releases.put(name, release);
     return created;
   }
 
@@ -137,9 +133,9 @@ public final class TestCluster implements AutoCloseable {
     }
   }
 
-  /** Returns the names of the nodes: {@code node1}, {@code node2} and so on. */
+  /** Returns the names of the nodes: {@code node1} and so on, without those that were replaced. */
   public List<String> nodes() {
-    return Collections.unmodifiableList(names);
+    return List.copyOf(names);
   }
 
   /**
@@ -190,22 +186,78 @@ public final class TestCluster implements AutoCloseable {
    */
   public void crash(String node) {
     NodeLife life = living(node);
+    act(() -> life.die("killed by the test"));
+  }
+
+  private void act(Runnable action) {
     world.call(
         () -> {
-          life.die("killed by the test");
+          action.run();
           return true;
         });
   }
 
   /** Starts a node again that was killed or has left, with new objects of its services. */
   public void restart(String node) {
+    restart(node, Objects.requireNonNull(releases.get(known(node).name())));
+  }
+
+  /** Starts a node again with another release, which configures it as in {@link #start}. */
+  public void restart(String node, Consumer<? super NodeBuilder<?>> release) {
     TestNode last = known(node);
     if (last.life() != null) {
       throw new IllegalStateException(node + " runs: crash it first, or let it leave");
     }
     former.add(last);
-    create(node).join();
+    join(create(node, release));
+  }
+
+  /** Starts a further node with the next unused name, and returns that when it has joined. */
+  public String addNode(Consumer<? super NodeBuilder<?>> release) {
+    requireStarted();
+    String name = "node" + (nodes.size() + 1);
+    join(create(name, release));
+    return name;
+  }
+
+  private void join(TestNode node) {
+    if (!names.contains(node.name())) {
+      names.add(node.name());
+    }
+    node.join();
     record.throwFailure();
+  }
+
+  private void requireStarted() {
+    if (nodes.isEmpty()) {
+      throw new IllegalStateException("the cluster is not started: call start first");
+    }
+  }
+
+  /** Deploys a release: one node after the other leaves, and starts again with it. */
+  public void rollOut(Consumer<? super NodeBuilder<?>> release) {
+    requireStarted();
+    for (String name : nodes()) {
+      known(name).close();
+      restart(name, release);
+      advance(REACTION);
+    }
+  }
+
+  /**
+   * Deploys a release as Kubernetes does: for each node a new one joins, then the old one leaves.
+   * First a minute passes, or the cluster would take old and new nodes as started together.
+   */
+  public void rollOutWithNewNames(Consumer<? super NodeBuilder<?>> release) {
+    requireStarted();
+    advance(REACTION.plusMinutes(1));
+    for (String name : nodes()) {
+      addNode(release);
+      advance(REACTION);
+      known(name).close();
+      names.remove(name);
+      advance(REACTION);
+    }
   }
 
   /**
@@ -215,22 +267,12 @@ public final class TestCluster implements AutoCloseable {
    * <p>Threads that your services have started go on, because a test cannot pause them.
    */
   public void pause(String node) {
-    NodeLife life = living(node);
-    world.call(
-        () -> {
-          life.pause();
-          return true;
-        });
+    act(living(node)::pause);
   }
 
   /** Ends a {@linkplain #pause pause}. */
   public void resume(String node) {
-    NodeLife life = living(node);
-    world.call(
-        () -> {
-          life.resume();
-          return true;
-        });
+    act(living(node)::resume);
   }
 
   /**
@@ -238,32 +280,17 @@ public final class TestCluster implements AutoCloseable {
    * its services before its lease ends, and they start on other nodes afterwards.
    */
   public void cutOff(String node) {
-    StoreLink link = living(node).link();
-    world.call(
-        () -> {
-          link.cutOff();
-          return true;
-        });
+    act(living(node).link()::cutOff);
   }
 
   /** Connects a node again that was {@linkplain #cutOff cut off}. */
   public void reconnect(String node) {
-    StoreLink link = living(node).link();
-    world.call(
-        () -> {
-          link.reconnect();
-          return true;
-        });
+    act(living(node).link()::reconnect);
   }
 
   /** Lets the store forget the session of a node, as after a long disturbance. */
   public void expire(String node) {
-    StoreLink link = living(node).link();
-    world.call(
-        () -> {
-          link.expire();
-          return true;
-        });
+    act(living(node).link()::expire);
   }
 
   /**

@@ -7,12 +7,13 @@ import java.util.function.ObjIntConsumer;
 /** Restarts the nodes of a cluster with other releases of an application. */
 final class Rollouts {
   private final TestCluster cluster;
-  private volatile int release = 1;
+  private final ObjIntConsumer<NodeBuilder<?>> application;
 
   /** Starts all nodes with release 1. */
   Rollouts(TestCluster cluster, ObjIntConsumer<NodeBuilder<?>> application) {
     this.cluster = cluster;
-    cluster.start(node -> application.accept(node, release));
+    this.application = application;
+    cluster.start(node -> application.accept(node, 1));
     pass(60);
   }
 
@@ -27,8 +28,7 @@ final class Rollouts {
   }
 
   void restart(int with, String node) {
-    release = with;
-    cluster.restart(node);
+    cluster.restart(node, builder -> application.accept(builder, with));
   }
 
   void pass(int seconds) {
