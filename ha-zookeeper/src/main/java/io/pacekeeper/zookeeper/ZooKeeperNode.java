@@ -11,6 +11,7 @@ import io.pacekeeper.zookeeper.companion.CompanionClassPath;
 import io.pacekeeper.zookeeper.companion.CompanionSettings;
 import io.pacekeeper.zookeeper.connection.CuratorSettings;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
+import io.pacekeeper.zookeeper.standalone.StandaloneStore;
 import io.pacekeeper.zookeeper.store.ZooKeeperLayer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,10 +57,29 @@ public final class ZooKeeperNode {
     return new Builder(settings.servers()).chroot(settings.chroot());
   }
 
+  /**
+   * Returns a builder of a node that is a cluster by itself and needs no ZooKeeper, for development
+   * and tests. <b>Two such nodes with different folders both run every service.</b>
+   *
+   * <p>While the node is started, it runs a server in this JVM that only this host can reach. Its
+   * start throws a {@link io.pacekeeper.api.HaException} if another node uses the folder. The
+   * cluster is called {@code standalone} and the node {@code local}, unless you name them. It has
+   * no companion.
+   *
+   * @param folder keeps the cluster's state across restarts; created if necessary
+   */
+  public static Builder standalone(Path folder) {
+    // The address is a placeholder until the server has started.
+    Builder builder = new Builder("localhost:1");
+    builder.standalone = new StandaloneStore(folder);
+    return builder.cluster("standalone").node("local").startupDelay(Duration.ZERO).warmup(false);
+  }
+
   /** Builds a node. The cluster and the node must be named, the rest has defaults. */
   public static final class Builder extends NodeBuilder<Builder> {
     private ZooKeeperOptions options;
     private @Nullable Path companionLog;
+    private @Nullable StandaloneStore standalone;
 
     private Builder(String connectString) {
       // The cluster's name is a placeholder until the node is built.
@@ -166,7 +186,10 @@ public final class ZooKeeperNode {
     }
 
     @Override
-    protected CompanionLaunch newCompanion(String cluster, String node) {
+    protected @Nullable CompanionLaunch newCompanion(String cluster, String node) {
+      if (standalone != null) {
+        return null; // The server ends with the JVM, so there is nobody to report to.
+      }
       SortedMap<String, String> settings =
           new CompanionSettings(node, options.withCluster(cluster)).toMap();
       Path folder = companionLog;
@@ -193,7 +216,10 @@ public final class ZooKeeperNode {
     @Override
     protected ClusterLayer newLayer(String cluster, String node, LeaseOptions lease) {
       Duration waitTimeout = lease.length().dividedBy(4);
-      return new ZooKeeperLayer(options.withCluster(cluster).withServerTimeout(waitTimeout), node);
+      ZooKeeperOptions here = options.withCluster(cluster).withServerTimeout(waitTimeout);
+      return standalone == null
+          ? new ZooKeeperLayer(here, node)
+          : standalone.newLayer(here, node, lease.length());
     }
   }
 }

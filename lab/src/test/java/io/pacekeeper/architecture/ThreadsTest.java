@@ -66,6 +66,7 @@ class ThreadsTest {
       -                    ha-zookeeper-leave      SilentServerTest         anAttemptToLeaveThatHasNoThread
       ConnectionTrial      ha-zookeeper-trial      OutageReportTest         aTrialWhoseThreadHasDied
       ZooKeeperLayer       ha-zookeeper-proof      ThreadFailureTest        aProofWithoutAThread
+      StandaloneStore      ha-standalone           StandaloneTest           aServerThatCannotStart
       -                    SendThread              DeadClientTest           aStandbyStillTakesOver
       -                    EventThread             DeadClientTest           aStandbyStillTakesOver
       WorkerLife           pacekeeper-keep-alive   WorkerTest               itOutlivesItsMainMethod

@@ -110,7 +110,14 @@ final class ZooKeeperChecks {
 
   /** Asks the servers in the settings and checks their answers. Finds nothing of another store. */
   static List<Finding> ask(StoreSettings settings, List<Member> members, boolean hasDevices) {
-    if (!settings.provider().scheme().equals("zookeeper")) {
+    String scheme = settings.provider().scheme();
+    if (scheme.equals("standalone")) {
+      return List.of(
+          problem(
+              "servers",
+              "the node is standalone, so a second instance would run every service again",
+              "connect it to three or five ZooKeeper servers"));
+    } else if (!scheme.equals("zookeeper")) {
       return List.of();
     }
     List<String> words = hasDevices ? List.of("srvr", "conf", "cons") : List.of("srvr", "conf");

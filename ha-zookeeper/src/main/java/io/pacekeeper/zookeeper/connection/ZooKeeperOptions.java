@@ -88,6 +88,19 @@ public record ZooKeeperOptions(
         true);
   }
 
+  public ZooKeeperOptions withServers(String servers) {
+    return new ZooKeeperOptions(
+        servers,
+        chroot,
+        cluster,
+        sessionTimeout,
+        serverTimeout,
+        credentials,
+        identities,
+        properties,
+        creating);
+  }
+
   public ZooKeeperOptions withChroot(String path) {
     return new ZooKeeperOptions(
         connectString,

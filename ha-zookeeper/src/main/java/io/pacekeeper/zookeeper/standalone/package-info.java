@@ -1,0 +1,7 @@
+/** A cluster of one node, whose ZooKeeper server runs in its JVM and keeps its data in a folder. */
+@NullMarked
+@ToolApi
+package io.pacekeeper.zookeeper.standalone;
+
+import io.pacekeeper.api.ToolApi;
+import org.jspecify.annotations.NullMarked;
