@@ -86,6 +86,11 @@
       <artifactId>spring-boot-actuator-autoconfigure</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-test</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- Health is the exception: its types have other names since Spring Boot 4. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

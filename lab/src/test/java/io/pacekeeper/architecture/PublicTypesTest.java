@@ -38,6 +38,7 @@ class PublicTypesTest {
       Set.of(
           "io.pacekeeper.micrometer.PacekeeperMetrics",
           "io.pacekeeper.runtime.NodeBuilder",
+          "io.pacekeeper.spring.AutoConfigureTestNode",
           "io.pacekeeper.spring.NodeCustomizer",
           "io.pacekeeper.spring.RoleChanged",
           "io.pacekeeper.testkit.FencingDeviceContract",

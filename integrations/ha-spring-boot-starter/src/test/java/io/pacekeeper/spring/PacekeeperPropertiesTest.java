@@ -17,11 +17,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.mock.env.MockEnvironment;
 
 class PacekeeperPropertiesTest {
   private static PacekeeperProperties bind(Map<String, String> properties) {
     return new Binder(new MapConfigurationPropertySource(properties))
         .bindOrCreate("pacekeeper", PacekeeperProperties.class);
+  }
+
+  private static MockEnvironment bank() {
+    return new MockEnvironment().withProperty("spring.application.name", "bank");
   }
 
   @Test
@@ -40,9 +45,9 @@ class PacekeeperPropertiesTest {
   @Test
   void theApplicationNamesTheCluster() {
     PacekeeperProperties defaults = bind(Map.of("pacekeeper.node", "node1"));
-    assertThat(defaults.newBuilder("bank").build().localStatus().cluster()).isEqualTo("bank");
+    assertThat(defaults.newBuilder(bank()).build().localStatus().cluster()).isEqualTo("bank");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> defaults.newBuilder(null))
+        .isThrownBy(() -> defaults.newBuilder(new MockEnvironment()))
         .withMessageContaining("set pacekeeper.cluster or spring.application.name");
   }
 
@@ -52,7 +57,7 @@ class PacekeeperPropertiesTest {
         bind(Map.of("pacekeeper.cluster", "shop", "pacekeeper.password", "secret"));
     assertThat(properties.toString()).doesNotContain("secret");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> properties.newBuilder(null))
+        .isThrownBy(() -> properties.newBuilder(new MockEnvironment()))
         .withMessageContaining("set both or neither");
   }
 
@@ -67,7 +72,7 @@ class PacekeeperPropertiesTest {
     private Unnamed() {}
 
     public static void main(String[] args) {
-      System.out.println("named " + bind(Map.of()).newBuilder("bank").build().name());
+      System.out.println("named " + bind(Map.of()).newBuilder(bank()).build().name());
     }
   }
 

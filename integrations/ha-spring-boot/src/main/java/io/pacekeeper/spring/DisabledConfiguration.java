@@ -10,10 +10,15 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
-/** Names the resources of an application that has turned the starter off. */
+/** Lets an application start that has turned the starter off, and names what it does not run. */
 @AutoConfiguration
 @ConditionalOnProperty(name = "pacekeeper.enabled", havingValue = "false")
 class DisabledConfiguration {
+  @Bean
+  static DisabledInjection pacekeeperDisabledInjection() {
+    return new DisabledInjection();
+  }
+
   @Bean
   SmartInitializingSingleton pacekeeperDisabled(
       ListableBeanFactory factory, Environment environment) {

@@ -39,7 +39,7 @@ class PacekeeperAutoConfiguration {
         .forEach(LoggerFactory.getLogger(PacekeeperAutoConfiguration.class)::warn);
     ZooKeeperNode.Builder builder =
         properties
-            .newBuilder(environment.getProperty("spring.application.name"))
+            .newBuilder(environment)
             // Spring has one, which closes the context and so the node.
             .shutdownHook(false);
     customizers.orderedStream().forEach(customizer -> customizer.customize(builder));

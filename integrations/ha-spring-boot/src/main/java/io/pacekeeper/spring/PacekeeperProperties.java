@@ -11,6 +11,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /**
  * The properties of the application's node. What is null has the default of {@link
@@ -18,6 +21,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param enabled whether the application has a node
  * @param servers the ZooKeeper servers, as {@code host:port,host:port}
+ * @param standaloneFolder the folder of a node that is a cluster by itself, in place of servers
  * @param cluster the name of the cluster; by default that of the application
  * @param node the name of the node; by default that of the host
  * @param application the name of the application that declares the resources
@@ -44,7 +48,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("pacekeeper")
 record PacekeeperProperties(
     @DefaultValue("true") boolean enabled,
-    @DefaultValue("localhost:2181") String servers,
+    @Nullable String servers,
+    @Nullable String standaloneFolder,
     @Nullable String cluster,
     @Nullable String node,
     @DefaultValue("default") String application,
@@ -67,19 +72,41 @@ record PacekeeperProperties(
     @DefaultValue Map<String, String> client,
     @DefaultValue Map<String, String> clusterProperties) {
 
+  /** The name of the property source of {@link AutoConfigureTestNode}. */
+  static final String OF_A_TEST = "pacekeeperTestNode";
+
+  /** Returns whether the node is that of a test, which has none of the secrets of production. */
+  static boolean isOfATest(Environment environment) {
+    return environment instanceof ConfigurableEnvironment known
+        && known.getPropertySources().contains(OF_A_TEST);
+  }
+
   /**
-   * Returns a builder of a node with these properties.
-   *
-   * @param springName the name that the application has in Spring, or null if it has none
+   * Returns the folder of a standalone node, or null. An empty value lets a profile unset either.
    */
-  ZooKeeperNode.Builder newBuilder(@Nullable String springName) {
-    String name = cluster == null ? springName : cluster;
-    if (name == null || name.isBlank()) {
+  private @Nullable Path folder() {
+    if (standaloneFolder == null || standaloneFolder.isBlank()) {
+      return null;
+    } else if (StringUtils.hasText(servers)) {
       throw new IllegalArgumentException(
-          "the cluster has no name: set pacekeeper.cluster or spring.application.name");
+          "pacekeeper.standalone-folder and pacekeeper.servers are both set, but a standalone node would run every service beside that cluster: remove one of them, or make it empty");
     }
+    return Path.of(standaloneFolder);
+  }
+
+  /** Returns the address of the cluster's store. */
+  String address() {
+    Path folder = folder();
+    if (folder != null) {
+      return "standalone://" + folder;
+    }
+    return servers == null ? "localhost:2181" : servers;
+  }
+
+  /** Returns a builder of a node with these properties. */
+  ZooKeeperNode.Builder newBuilder(Environment environment) {
     ZooKeeperNode.Builder builder =
-        ZooKeeperNode.builder(servers).cluster(name).node(node == null ? host() : node);
+        named(cluster == null ? environment.getProperty("spring.application.name") : cluster);
     builder.application(application, applicationVersion);
     set(lease, builder::lease);
     set(companion, builder::companion);
@@ -93,10 +120,27 @@ record PacekeeperProperties(
     set(sessionTimeout, builder::sessionTimeout);
     attributes.forEach(builder::attribute);
     capacity.forEach(builder::capacity);
-    client.forEach(builder::property);
     clusterProperties.forEach(builder::clusterProperty);
-    authenticate(builder);
+    if (!isOfATest(environment)) {
+      client.forEach(builder::property);
+      authenticate(builder);
+    }
     return builder;
+  }
+
+  private ZooKeeperNode.Builder named(@Nullable String name) {
+    Path folder = folder();
+    if (folder != null) {
+      // Not the name of the host, which changes with the network of a laptop.
+      ZooKeeperNode.Builder builder = ZooKeeperNode.standalone(folder);
+      set(name, builder::cluster);
+      set(node, builder::node);
+      return builder;
+    } else if (name == null || name.isBlank()) {
+      throw new IllegalArgumentException(
+          "the cluster has no name: set pacekeeper.cluster or spring.application.name");
+    }
+    return ZooKeeperNode.builder(address()).cluster(name).node(node == null ? host() : node);
   }
 
   private void authenticate(ZooKeeperNode.Builder builder) {

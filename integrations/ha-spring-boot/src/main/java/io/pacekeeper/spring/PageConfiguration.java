@@ -29,13 +29,15 @@ class PageConfiguration {
   ClusterPage pacekeeperPage(Environment environment) {
     Binder settings = Binder.get(environment);
     PacekeeperProperties node = settings.bindOrCreate("pacekeeper", PacekeeperProperties.class);
-    ClusterPage.Builder builder = ClusterPage.builder(node.servers());
+    ClusterPage.Builder builder = ClusterPage.builder(node.address());
     settings
         .bind(
             node.cluster() == null ? "spring.application.name" : "pacekeeper.cluster", String.class)
         .ifBound(builder::cluster);
     settings.bind("pacekeeper.chroot", String.class).ifBound(builder::chroot);
-    node.client().forEach(builder::property);
+    if (!PacekeeperProperties.isOfATest(environment)) {
+      node.client().forEach(builder::property);
+    }
     settings.bind(PREFIX + "allow-changes", Boolean.class).ifBound(builder::allowChanges);
     settings
         .bind(PREFIX + "hosts", Bindable.listOf(String.class))
