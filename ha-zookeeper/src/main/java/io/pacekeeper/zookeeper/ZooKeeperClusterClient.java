@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Connects a tool to a cluster in ZooKeeper, to read and change documents without joining as a
- * node. Thread-safe. Every failure is a {@link HaException} with a one-sentence message.
+ * node. Thread-safe. Every failure is a {@link HaException} with a one-sentence message. Programs
+ * outside of Pacekeeper use {@link ZooKeeperCluster}.
  */
 @ToolApi
 public final class ZooKeeperClusterClient implements ClusterClient {

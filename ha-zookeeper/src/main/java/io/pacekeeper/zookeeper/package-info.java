@@ -2,8 +2,7 @@
  * Runs and administers clusters that keep their state in ZooKeeper.
  *
  * <p>Applications join a cluster with {@link io.pacekeeper.zookeeper.ZooKeeperNode}. Tools read and
- * change one with {@link io.pacekeeper.zookeeper.ZooKeeperClusterClient}; {@code ClusterAccess},
- * {@code HostProofs}, {@code LiveCluster} and {@code SavedInputs} are for tools, too.
+ * change one with {@link io.pacekeeper.zookeeper.ZooKeeperCluster}.
  *
  * <p>The packages below this one, {@code embedded} aside, are internal. Their types are public so
  * that Pacekeeper's own packages can use them, and may change in any release.

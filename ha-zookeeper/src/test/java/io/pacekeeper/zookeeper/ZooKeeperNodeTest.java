@@ -40,6 +40,25 @@ class ZooKeeperNodeTest {
   }
 
   @Test
+  void aProgramThatIsNoNodeReadsAndChangesTheCluster() {
+    char[] password = "right".toCharArray();
+    try (HaNode node = node("node1").chroot("/other").credentials("ann", password).join();
+        ZooKeeperCluster cluster =
+            ZooKeeperCluster.builder(server.connectString())
+                .chroot("/other")
+                .credentials("ann", password)
+                .connect()) {
+      await().atMost(LEASE).until(() -> node.isActive("ledger"));
+      assertThat(cluster.explain("ledger").toText()).contains("node1");
+
+      cluster.admin().disable("ledger").applyAndWait(LEASE);
+
+      assertThat(active).isEmpty();
+      assertThat(cluster.status().toText()).contains("disabled");
+    }
+  }
+
+  @Test
   void aServiceGoesOnElsewhereWhenItsNodeLeaves() {
     HaNode first = node("node1").join();
     await().until(() -> active.equals(List.of("ledger on node1")));

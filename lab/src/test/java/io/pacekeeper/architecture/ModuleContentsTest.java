@@ -63,11 +63,7 @@ class ModuleContentsTest {
   void theExamplesAndTheirTestsUseOnlyWhatIsForApplications() {
     List<String> allowed =
         ProductClasses.ALL.stream()
-            // The manual offers the client to tools that administer a cluster without joining it.
-            .filter(
-                type ->
-                    PublicTypesTest.isForApplications(type)
-                        || type.getSimpleName().equals("ZooKeeperClusterClient"))
+            .filter(PublicTypesTest::isForApplications)
             .map(type -> type.getName() + ".")
             .toList();
 

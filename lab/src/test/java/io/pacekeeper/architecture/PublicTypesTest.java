@@ -46,6 +46,7 @@ class PublicTypesTest {
           "io.pacekeeper.testkit.InMemoryStore",
           "io.pacekeeper.testkit.ManualClock",
           "io.pacekeeper.testkit.ScriptedFencingDevice",
+          "io.pacekeeper.zookeeper.ZooKeeperCluster",
           "io.pacekeeper.zookeeper.ZooKeeperNode");
 
   /** Other modules or packages need them, but applications do not. */

@@ -1,0 +1,100 @@
+package io.pacekeeper.zookeeper;
+
+import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.Explanation;
+import io.pacekeeper.api.admin.ClusterAdmin;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/**
+ * A connection to a cluster, for a program that reads or administers it without being a node.
+ * Thread-safe. A request that fails throws a {@link io.pacekeeper.api.HaException}.
+ */
+public final class ZooKeeperCluster implements AutoCloseable {
+  private final ZooKeeperClusterClient client;
+
+  private ZooKeeperCluster(ZooKeeperClusterClient client) {
+    this.client = client;
+  }
+
+  /**
+   * Returns a builder of a connection.
+   *
+   * @param connectString the ZooKeeper servers, as {@code host:port,host:port}
+   * @throws IllegalArgumentException if the connect string is malformed
+   */
+  public static Builder builder(String connectString) {
+    return new Builder(connectString);
+  }
+
+  /** Returns the administrator of the cluster. The history shows this JVM's user as the author. */
+  public ClusterAdmin admin() {
+    return client.admin();
+  }
+
+  /** Reads the status of the cluster. */
+  public ClusterStatus status() {
+    return client.status();
+  }
+
+  /** Explains why a resource runs on its node and not on another one. */
+  public Explanation explain(String resource) {
+    return client.explain(resource);
+  }
+
+  /** Ends the connection. The cluster goes on. */
+  @Override
+  public void close() {
+    client.close();
+  }
+
+  /** Builds a connection. Every setting has a default. */
+  public static final class Builder {
+    private final ZooKeeperClusterClient.Builder client;
+
+    private Builder(String connectString) {
+      this.client = ZooKeeperClusterClient.builder(connectString);
+    }
+
+    /** Sets the cluster's name. It can be left out if there is only one cluster. */
+    public Builder cluster(String name) {
+      client.cluster(name);
+      return this;
+    }
+
+    /** Sets the parent path of all clusters. Default {@code /pacekeeper}. */
+    public Builder chroot(String path) {
+      client.chroot(path);
+      return this;
+    }
+
+    /** Sets the timeout for connecting and for each request. Default 10 s. */
+    public Builder timeout(Duration value) {
+      client.timeout(value);
+      return this;
+    }
+
+    /** Sets a user with a role in the cluster. The password is copied. */
+    public Builder credentials(String user, char[] password) {
+      client.credentials(user, password);
+      return this;
+    }
+
+    /** Reads the credentials from a file with the single line {@code user:password}. */
+    public Builder credentialsFile(Path file) {
+      client.credentialsFile(file);
+      return this;
+    }
+
+    /** Sets a property of ZooKeeper's client for this connection only, such as one for TLS. */
+    public Builder property(String name, String value) {
+      client.property(name, value);
+      return this;
+    }
+
+    /** Connects, or throws if ZooKeeper cannot be reached in time or has no such cluster. */
+    public ZooKeeperCluster connect() {
+      return new ZooKeeperCluster(client.connect());
+    }
+  }
+}
