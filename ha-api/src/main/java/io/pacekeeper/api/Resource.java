@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  *         .build();
  * }</pre>
  *
- * <p>To declare a class as a resource instead, annotate it with {@link
- * io.pacekeeper.api.annotation.HaResource}.
+ * <p>Or annotate a class with {@link io.pacekeeper.api.annotation.HaResource}.
  */
 public final class Resource {
   private final ResourceDefinition definition;
@@ -241,19 +240,18 @@ public final class Resource {
       return this;
     }
 
-    /**
-     * Sets the timeout of a start, and what the cluster does if it fails. Default 20 seconds and
-     * {@link OnFail#RESTART}.
-     */
+    /** Sets a start's timeout and what follows a failure. Default 20 s, {@link OnFail#RESTART}. */
     public Builder start(Duration timeout, OnFail onFail) {
       start = named("start", () -> new OperationDefinition(timeout, onFail));
       return this;
     }
 
-    /**
-     * Sets the timeout of a stop, and what the cluster does if it fails. Default 20 seconds and
-     * {@link OnFail#FENCE}.
-     */
+    /** Sets only the timeout of a start. Default 20 seconds. */
+    public Builder startTimeout(Duration timeout) {
+      return start(timeout, start.onFail());
+    }
+
+    /** Sets a stop's timeout and what follows a failure. Default 20 s, {@link OnFail#FENCE}. */
     public Builder stop(Duration timeout, OnFail onFail) {
       stop = named("stop", () -> new OperationDefinition(timeout, onFail));
       return this;
@@ -263,6 +261,11 @@ public final class Resource {
     public Builder longStop() {
       handling = handling.withLongStop(true);
       return this;
+    }
+
+    /** Sets only the timeout of a stop. Default 20 seconds. */
+    public Builder stopTimeout(Duration timeout) {
+      return stop(timeout, stop.onFail());
     }
 
     /**
@@ -414,10 +417,7 @@ public final class Resource {
       return this;
     }
 
-    /**
-     * Sets what happens if the resource is found active on several nodes. Default {@link
-     * MultipleActive#STOP_START}.
-     */
+    /** Sets what happens if it is found active twice. Default {@link MultipleActive#STOP_START}. */
     public Builder multipleActive(MultipleActive value) {
       handling = handling.withMultipleActive(value);
       return this;

@@ -16,6 +16,22 @@ class ResourceTest {
   private final RecordedActivation activation = new RecordedActivation();
 
   @Test
+  void aTimeoutAloneKeepsWhatFollowsAFailure() {
+    Duration minute = Duration.ofMinutes(1);
+    Duration hour = Duration.ofHours(1);
+    ResourceDefinition ledger =
+        Resource.whileRunning("ledger", activation -> {})
+            .start(hour, OnFail.BLOCK)
+            .startTimeout(minute)
+            .stopTimeout(hour)
+            .build()
+            .definition();
+
+    assertThat(ledger.start()).isEqualTo(new OperationDefinition(minute, OnFail.BLOCK));
+    assertThat(ledger.stop()).isEqualTo(new OperationDefinition(hour, OnFail.FENCE));
+  }
+
+  @Test
   void aResourceHasEveryDefaultUnlessItSaysOtherwise() {
     Resource resource = Resource.of("ledger", QuietAgent::new).build();
 
