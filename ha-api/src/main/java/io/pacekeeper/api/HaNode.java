@@ -21,6 +21,9 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>Methods that take a resource also take a group. It is active where its last member is, and
  * {@link #remove} removes all its members.
+ *
+ * <p>Every node of Pacekeeper supports all methods. Some have a default that throws, only so that
+ * an implementation for an earlier release still compiles. For a test, take a node of the test kit.
  */
 public interface HaNode extends AutoCloseable {
   /** Returns the name of the node. */

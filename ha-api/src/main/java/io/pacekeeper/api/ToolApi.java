@@ -7,8 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks public types that applications do not need. They are public for Pacekeeper's tools and
- * modules. An annotated package covers all of its types, but not the packages below it.
+ * Marks types that are not part of the API. They are public only for the modules of Pacekeeper, and
+ * the Javadoc leaves them out. Do not use them in new code. An annotated package covers all of its
+ * types, but not the packages below it.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -82,29 +82,31 @@ public interface Change {
   }
 
   /**
-   * A request for a state such as standby. The state lasts while anybody wants it, so one owner
-   * cannot end what another still needs.
+   * One owner's hold on a state such as standby. The state lasts while anybody wants it, so one
+   * owner cannot end what another still needs.
    */
   interface Hold extends Change {
     /**
-     * Returns the request with a reason, which the status shows: one line of 200 characters at
-     * most.
+     * Returns the hold with a reason, which the status shows: one line of 200 characters at most.
      */
     Hold because(String reason);
 
-    /** Returns a request that ends by itself after this time. */
+    /** Returns a hold that ends by itself after this time. */
     Hold lasting(Duration length);
 
-    /** Returns the request of another owner than the author of the change. */
+    /** Returns the hold of another owner than the author of the change. */
     Hold ownedBy(String owner);
   }
 
-  /** The end of a {@link Hold}. By default it ends that of the author of the change. */
+  /**
+   * The end of a {@link Hold}. By default it ends that of the author of the change. To give up a
+   * resource, see {@link io.pacekeeper.api.HaNode#release} instead.
+   */
   interface Release extends Change {
-    /** Returns a change that ends the request of this owner. */
+    /** Returns a change that ends the hold of this owner. */
     Change ownedBy(String owner);
 
-    /** Returns a change that ends the requests of all owners. */
+    /** Returns a change that ends the holds of all owners. */
     Change ofEverybody();
   }
 
