@@ -548,10 +548,39 @@
               <quiet>true</quiet>
               <!-- By package: Maven would make a module of each jar. -->
               <legacyMode>true</legacyMode>
+              <!-- The API, and nothing else: PublicTypesTest compares them. -->
+              <sourceFileIncludes>
+                <sourceFileInclude>io/pacekeeper/agents/*.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/api/**</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/core/policy/*.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/core/policy/graph/*.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/core/policy/model/*.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/core/policy/rule/*.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/jdbc/*.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/micrometer/*.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/pacemaker/*.java</sourceFileInclude>
+                <!-- Javadoc 17 fails on a part of this package if a record in it has a nested type. -->
+                <sourceFileInclude>io/pacekeeper/runtime/NodeBuilder.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/spring/*.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/testkit/FencingDeviceContract.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/testkit/InMemory*.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/testkit/ManualClock.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/testkit/ScriptedFencingDevice.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/testkit/junit/*.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/web/*.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/zookeeper/ZooKeeperCluster.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/zookeeper/ZooKeeperNode.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/zookeeper/embedded/*.java</sourceFileInclude>
+              </sourceFileIncludes>
               <sourceFileExcludes>
-                <!-- A package with nothing but a description, which javadoc refuses. -->
-                <sourceFileExclude>io/pacekeeper/core/package-info.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/api/fencing/FenceCall.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/api/process/*.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/core/policy/rule/Comparisons.java</sourceFileExclude>
               </sourceFileExcludes>
+              <additionalOptions>
+                <!-- Where it finds the internal types that the API's code uses. -->
+                <option>-sourcepath '${project.build.sourceDirectory}'</option>
+              </additionalOptions>
             </configuration>
             <executions>
               <execution>

@@ -415,7 +415,9 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
         declared.resources(),
         List.copyOf(listeners),
         declared.fencing(fencingThreads),
-        this::newLayer);
+        () ->
+            newLayer(
+                requireNamed("cluster", cluster), requireNamed("node", node), options.lease()));
   }
 
   /**

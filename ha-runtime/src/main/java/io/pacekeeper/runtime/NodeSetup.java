@@ -3,10 +3,10 @@ package io.pacekeeper.runtime;
 import io.pacekeeper.api.ClusterListener;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ToolApi;
-import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.runtime.fencing.FencingSettings;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * What an application has told a {@link NodeBuilder}, for test kits, which run nodes on threads and
@@ -28,14 +28,7 @@ public record NodeSetup(
     List<Resource> resources,
     List<ClusterListener> listeners,
     FencingSettings fencing,
-    Layers layers) {
-
-  /** Creates a connection to the store of a cluster, without starting it. */
-  @FunctionalInterface
-  public interface Layers {
-    /** Creates a connection for a node with this lease. */
-    ClusterLayer create(String cluster, String node, LeaseOptions lease);
-  }
+    Supplier<ClusterLayer> layers) {
 
   /**
    * Returns what a builder has been told.

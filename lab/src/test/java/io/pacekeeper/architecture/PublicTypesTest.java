@@ -5,9 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.ToolApi;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -97,6 +103,54 @@ class PublicTypesTest {
     assertThat(CLASSES.stream().filter(PublicTypesTest::isForApplications))
         .hasSizeGreaterThan(60)
         .noneMatch(PublicTypesTest::isMarked);
+  }
+
+  @Test
+  void theJavadocHasExactlyTheTypesForApplications() throws IOException {
+    String pom = Files.readString(Path.of("../pom.xml"));
+    assertThat(CLASSES.stream().filter(PublicTypesTest::isPublished))
+        .filteredOn(
+            type ->
+                isForApplications(type)
+                    != (names(pom, "sourceFileInclude", type)
+                        && !names(pom, "sourceFileExclude", type)))
+        .as("types to include or exclude in the settings of maven-javadoc-plugin")
+        .isEmpty();
+  }
+
+  private static boolean names(String pom, String element, JavaClass type) {
+    Path file = Path.of(type.getName().replace('.', '/') + ".java");
+    return Pattern.compile("<" + element + ">([^<]+)<")
+        .matcher(pom)
+        .results()
+        .anyMatch(
+            glob -> file.getFileSystem().getPathMatcher("glob:" + glob.group(1)).matches(file));
+  }
+
+  @Test
+  void noNodeInheritsAMethodThatOnlyThrows() {
+    JavaClass api = CLASSES.get(HaNode.class);
+    List<Method> throwing =
+        api.getMethods().stream()
+            .filter(
+                method ->
+                    method.getConstructorCallsFromSelf().stream()
+                        .anyMatch(
+                            call ->
+                                call.getTargetOwner()
+                                    .isEquivalentTo(UnsupportedOperationException.class)))
+            .map(method -> method.reflect())
+            .toList();
+    assertThat(throwing).isNotEmpty();
+    assertThat(CLASSES.stream().filter(type -> type.getRawInterfaces().contains(api)))
+        .isNotEmpty()
+        .allSatisfy(
+            node ->
+                assertThat(throwing)
+                    .allMatch(
+                        method ->
+                            node.tryGetMethod(method.getName(), method.getParameterTypes())
+                                .isPresent()));
   }
 
   @Test

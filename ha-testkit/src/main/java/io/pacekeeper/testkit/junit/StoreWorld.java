@@ -188,7 +188,7 @@ final class StoreWorld implements World {
   }
 
   private static ClusterLayer open(NodeSetup setup) {
-    return setup.layers().create(setup.cluster(), setup.node(), setup.options().lease());
+    return setup.layers().get();
   }
 
   @Override
