@@ -1,4 +1,4 @@
-# One ZooKeeper server to try Pacekeeper with. In production, run three: docs/administration.md, "Run ZooKeeper".
+# One ZooKeeper server to try Pacekeeper with. In production, run three: docs/zookeeper.md.
 apiVersion: v1
 kind: Service
 metadata:

@@ -79,7 +79,7 @@
   </build>
 
   <profiles>
-    <!-- An application that cannot leave its old libraries: the oldest that docs/getting-started.md promises. -->
+    <!-- An application that cannot leave its old libraries: the oldest that docs/running-nodes.md promises. -->
     <profile>
       <id>old-libraries</id>
       <dependencyManagement>

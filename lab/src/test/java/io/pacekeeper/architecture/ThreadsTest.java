@@ -149,8 +149,7 @@ class ThreadsTest {
 
   @Test
   void everyKnownThreadHasItsTestAndItsLineInTheManual() throws IOException {
-    String manual = Files.readString(ROOT.resolve("docs/troubleshooting.md"));
-    String section = manual.replaceAll("(?s).*## When a thread fails(.*?)\n## .*", "$1");
+    String manual = Files.readString(ROOT.resolve("docs/threads.md"));
     List<Path> tests = new ArrayList<>();
     for (String module :
         List.of("ha-runtime", "ha-zookeeper", "integrations/ha-spring-boot-starter")) {
@@ -160,7 +159,7 @@ class ThreadsTest {
     }
 
     for (Known thread : KNOWN) {
-      assertThat(section).contains(thread.name());
+      assertThat(manual).contains(thread.name());
       assertThat(tests)
           .filteredOn(file -> file.endsWith(thread.testClass() + ".java"))
           .singleElement()

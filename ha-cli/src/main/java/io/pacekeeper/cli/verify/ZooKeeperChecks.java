@@ -47,7 +47,7 @@ final class ZooKeeperChecks {
   private static final Pattern SESSION =
       Pattern.compile(",sid=0x(\\p{XDigit}{1,16}),.*?,to=(\\d{1,10})[,)]");
 
-  /** A silent leader must be given up this long before half the lease: see "Choose L". */
+  /** A silent leader must be given up this long before half the lease: see docs/zookeeper.md. */
   private static final Duration ELECTION_RESERVE = Duration.ofSeconds(5);
 
   private static final List<Finding> NOT_SHOWN =

@@ -106,7 +106,7 @@ class ZooKeeperChecksTest {
     assertThat(findings("servers").get(1).text()).contains("only 2 of the 3 servers");
   }
 
-  /** The rows of "Choose L" in docs/guarantees.md, and one tick more. */
+  /** The rows of "A silent server" in docs/zookeeper.md, and one tick more. */
   @ParameterizedTest
   @CsvSource({
     "10, 1, PROBLEM",

@@ -69,6 +69,19 @@ class ReadmeTest {
     assertThat(dead).isEmpty();
   }
 
+  @Test
+  void everyPageIsInItsIndex() throws IOException {
+    for (Path page : pages()) {
+      Path index =
+          (page.getParent().endsWith("decisions") ? page.getParent() : ROOT).resolve("README.md");
+      if (!page.equals(index)) {
+        assertThat(Files.readString(index))
+            .withFailMessage("%s does not link to %s", index, page)
+            .containsPattern("[(/]" + page.getFileName() + "\\)");
+      }
+    }
+  }
+
   private static List<Path> pages() throws IOException {
     try (Stream<Path> top = Files.list(ROOT);
         Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
