@@ -557,6 +557,8 @@
                 <sourceFileInclude>io/pacekeeper/core/policy/model/*.java</sourceFileInclude>
                 <sourceFileInclude>io/pacekeeper/core/policy/rule/*.java</sourceFileInclude>
                 <sourceFileInclude>io/pacekeeper/jdbc/*.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/jobs/*.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/jobs/status/*.java</sourceFileInclude>
                 <sourceFileInclude>io/pacekeeper/micrometer/*.java</sourceFileInclude>
                 <sourceFileInclude>io/pacekeeper/pacemaker/*.java</sourceFileInclude>
                 <!-- Javadoc 17 fails on a part of this package if a record in it has a nested type. -->
@@ -576,6 +578,7 @@
                 <sourceFileExclude>io/pacekeeper/api/fencing/FenceCall.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/process/*.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/core/policy/rule/Comparisons.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/jobs/JobMethod.java</sourceFileExclude>
               </sourceFileExcludes>
               <additionalOptions>
                 <!-- Where it finds the internal types that the API's code uses. -->

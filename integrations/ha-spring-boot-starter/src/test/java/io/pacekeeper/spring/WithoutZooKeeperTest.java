@@ -8,10 +8,12 @@ import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.api.annotation.HaResource;
 import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.Stop;
+import io.pacekeeper.jobs.HaJob;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.ObjectProvider;
@@ -49,8 +51,17 @@ class WithoutZooKeeperTest {
   @ImportAutoConfiguration(PacekeeperAutoConfiguration.class)
   static class Shop {}
 
+  static class Reports {
+    final CompletableFuture<Boolean> written = new CompletableFuture<>();
+
+    @HaJob(value = "report", fixedDelay = "1h")
+    public void write() {
+      written.complete(true);
+    }
+  }
+
   @SpringBootTest(
-      classes = {Shop.class, Till.class},
+      classes = {Shop.class, Till.class, Reports.class},
       webEnvironment = SpringBootTest.WebEnvironment.NONE,
       properties = {
         "pacekeeper.servers=127.0.0.1:1",
@@ -74,6 +85,7 @@ class WithoutZooKeeperTest {
     Path used = Path.of(test.context.getEnvironment().getProperty("pacekeeper.standalone-folder"));
     try {
       assertThat(test.node.awaitActive("till", WAIT)).isTrue();
+      assertThat(test.context.getBean(Reports.class).written).succeedsWithin(WAIT);
       assertThat(used).isNotEmptyDirectory();
       // Spring 7 pauses a cached context.
       test.context.stop();
