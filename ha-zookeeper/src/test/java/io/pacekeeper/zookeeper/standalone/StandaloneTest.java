@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
@@ -46,7 +47,7 @@ class StandaloneTest {
   @TempDir Path folder;
 
   private static Resource service(String id) {
-    return Resource.whileRunning(id, unused -> new CountDownLatch(1).await()).build();
+    return Resource.whileRunning(id, unused -> new CountDownLatch(1).await()).checkpoints().build();
   }
 
   private static ZooKeeperNode.Builder node(Path folder) {
@@ -58,13 +59,20 @@ class StandaloneTest {
     return node.activation("ledger").orElseThrow().fencingToken();
   }
 
+  private static Checkpoints checkpoints(HaNode node) {
+    return node.activation("ledger").orElseThrow().checkpoints();
+  }
+
   /** Prints its token or its refusal, and returns at the end of its input without closing. */
   static final class Application {
     private Application() {}
 
     public static void main(String[] args) throws Exception {
       try {
-        System.out.println("result " + token(node(Path.of(args[0])).join()));
+        HaNode node = node(Path.of(args[0])).join();
+        long token = token(node);
+        checkpoints(node).save("last", Long.toString(token));
+        System.out.println("result " + token);
         System.in.readAllBytes();
       } catch (HaException e) {
         System.out.println("result " + e.getMessage());
@@ -107,11 +115,13 @@ class StandaloneTest {
   }
 
   @Test
-  void tokensGrowOverRestartsAndOldFilesGo() throws Exception {
+  void tokensAndCheckpointsOutliveRestartsAndOldFilesGo() throws Exception {
     List<Long> tokens = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
       try (HaNode node = node(folder).resource(service("release" + i)).join()) {
         tokens.add(token(node));
+        assertThat(checkpoints(node).all()).hasSize(i);
+        checkpoints(node).save("start" + i, "done");
         node.leave().toCompletableFuture().join();
         node.join();
         tokens.add(token(node));
@@ -139,6 +149,7 @@ class StandaloneTest {
 
     try (HaNode node = node(folder).join()) {
       assertThat(token(node)).isGreaterThan(first);
+      assertThat(checkpoints(node).get("last")).contains(Long.toString(first));
       // This refusal must not cost the JVM its lock.
       assertThatThrownBy(() -> node(folder).join())
           .hasMessageContaining("another node of this JVM");
@@ -183,6 +194,7 @@ class StandaloneTest {
   }
 
   @Test
+  @Tag("slow")
   void theLockEndsNoLeaseOfAnotherJvm() {
     DocumentKey key = DocumentKey.lease("guest");
     LeaseDocument held = new LeaseDocument(LeaseDocument.State.HELD, "other", LEASE, Duration.ZERO);
@@ -201,6 +213,7 @@ class StandaloneTest {
   }
 
   @Test
+  @Tag("slow")
   void toolsAndChangesReachItOnlyWhileItRuns() throws Exception {
     ZooKeeperNode.Builder builder = node(folder);
     try (HaNode node = builder.join()) {
@@ -239,6 +252,7 @@ class StandaloneTest {
   }
 
   @Test
+  @Tag("slow")
   void fortyMegabytesOfWritesLeaveLittleAndLoseNothing() throws Exception {
     try (FolderServer server = FolderServer.start(folder, 0, () -> {});
         ZooKeeper client = client("127.0.0.1:" + server.address().getPort())) {
