@@ -1,6 +1,7 @@
 package io.pacekeeper.api;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -69,6 +70,14 @@ public interface Activation {
    * may not be active any more.
    */
   Duration remaining();
+
+  /**
+   * Returns the timeout of a {@linkplain Resource.Builder#longStop long stop} once it has begun.
+   * Another release or an administrator may have made it shorter than this code declares.
+   */
+  default Optional<Duration> longStopTimeout() {
+    return Optional.empty();
+  }
 
   /**
    * Returns the time until the node begins to stop everything if its lease is not renewed. Unlike

@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller;
 
 import io.pacekeeper.api.Notification;
+import java.time.Duration;
 
 /**
  * A method of an agent that is called in place of an operation's usual one. The rules of that
@@ -60,7 +61,7 @@ public sealed interface Callback {
   }
 
   /** A stop that may wait long, and so needs a thread beside those of the other operations. */
-  record LongStop() implements Callback {
+  record LongStop(Duration timeout) implements Callback {
     @Override
     public String name() {
       return "stop";

@@ -6,6 +6,7 @@ import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.protocol.InstanceName;
@@ -14,6 +15,7 @@ import io.pacekeeper.runtime.log.LogContext;
 import io.pacekeeper.runtime.log.SafeLog;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -36,6 +38,7 @@ final class LeasedActivation implements Activation {
   private final Queue<Runnable> actions = new ConcurrentLinkedQueue<>();
   private final PublishedTexts published;
   private final NodeCheckpoints.@Nullable Handle checkpoints;
+  private volatile @Nullable Duration longStopTimeout;
 
   /**
    * Creates an activation.
@@ -123,6 +126,18 @@ final class LeasedActivation implements Activation {
   @Override
   public Duration untilForcedStop() {
     return Duration.ofNanos(Math.max(0, guard.beginNanos()));
+  }
+
+  @Override
+  public Optional<Duration> longStopTimeout() {
+    return Optional.ofNullable(longStopTimeout);
+  }
+
+  void beginStop(Effect.RunOperation operation) {
+    if (operation.callback() instanceof Callback.LongStop stop) {
+      longStopTimeout = stop.timeout();
+    }
+    revoke();
   }
 
   @Override

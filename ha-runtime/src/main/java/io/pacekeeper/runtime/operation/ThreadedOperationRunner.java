@@ -367,7 +367,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
     String id = operation.resource();
     ActiveResource stopping = active.get(id);
     if (stopping != null) {
-      stopping.activation.revoke();
+      stopping.activation.beginStop(operation);
       LeasedActivation promotion = stopping.promotion;
       if (promotion != null) {
         promotion.revoke();

@@ -72,7 +72,7 @@ class SystemTimerTest {
             "job",
             new Effect.Right(Role.STARTED, 1, true),
             "",
-            new Callback.LongStop(),
+            new Callback.LongStop(Duration.ofMinutes(1)),
             null);
     CompletableFuture<Boolean> second = new CompletableFuture<>();
     try (OperationThreads one = new OperationThreads("shop", 1, Duration.ofMinutes(1))) {

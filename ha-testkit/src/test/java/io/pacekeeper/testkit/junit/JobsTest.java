@@ -304,6 +304,17 @@ class JobsTest {
   }
 
   @Test
+  void aShorterStopTimeoutOfTheNextReleaseHaltsNoJvm() {
+    running(minutely(taking(600)).stopTimeout(ofMinutes(5)));
+
+    cluster.rollOutWithNewNames(
+        node -> node.application("default", 2).resource(minutely(run -> {}).build()));
+
+    assertThat(cluster.advanceToNextRun("job").result()).isEqualTo(Result.SUCCEEDED);
+    assertThat(most).hasValue(1);
+  }
+
+  @Test
   void aRebalanceGivesJobsToANodeThatCameLater() {
     List<String> ids = List.of("a", "b", "c", "d");
     cluster.start(

@@ -64,7 +64,7 @@ final class JobAgent implements ResourceAgent {
     if (job != null) {
       // If the run never ends, the cluster ends this wait, and halts the JVM.
       do {
-        job.tell(() -> job.machine.stop(job.timer.nanoTime()));
+        job.tell(job::stop);
       } while (!job.timer.await(job.stopped, CONFIRMATION));
     }
   }
@@ -115,6 +115,13 @@ final class JobAgent implements ResourceAgent {
       begun = new CompletableFuture<>();
       tell(() -> {});
       return begun;
+    }
+
+    private void stop() {
+      long nanos = timer.nanoTime();
+      activation
+          .longStopTimeout()
+          .ifPresentOrElse(timeout -> machine.stop(nanos, timeout), () -> machine.stop(nanos));
     }
 
     /** Tells the machine what has happened, and does what follows. */

@@ -8,6 +8,7 @@ import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.jobs.status.JobStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -127,6 +128,11 @@ final class RunActivation implements JobRun, Activation {
   @Override
   public Duration untilForcedStop() {
     return job.untilForcedStop();
+  }
+
+  @Override
+  public Optional<Duration> longStopTimeout() {
+    return job.longStopTimeout();
   }
 
   @Override

@@ -209,7 +209,7 @@ final class OperationStarter {
     Duration timeout = definition.stop().timeout();
     Effect.Right right = right(service, given, false);
     if (definition.handling().longStop()) {
-      table.run(service, new Callback.LongStop(), timeout, right, reason, now);
+      table.run(service, new Callback.LongStop(timeout), timeout, right, reason, now);
     } else {
       table.run(service, Operation.STOP, null, timeout, right, reason, now);
     }

@@ -98,8 +98,14 @@ public final class JobMachine {
 
   /** The job is to stop. */
   public void stop(long nanos) {
+    stop(nanos, rules.stopTimeout().plus(STOP_MARGIN));
+  }
+
+  /** The job is to stop, and the cluster halts the JVM after this timeout. */
+  public void stop(long nanos, Duration timeout) {
     if (interruptAtNanos == null) {
-      interruptAtNanos = nanos + rules.stopTimeout().toNanos();
+      interruptAtNanos =
+          nanos + Math.min(rules.stopTimeout().toNanos(), timeout.minus(STOP_MARGIN).toNanos());
     }
   }
 
