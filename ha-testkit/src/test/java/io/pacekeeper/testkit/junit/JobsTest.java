@@ -314,6 +314,19 @@ class JobsTest {
     assertThat(most).hasValue(1);
   }
 
+  @ParameterizedTest
+  @CsvSource({"key, 1, has room for 9 keys", "key, 380, 2048 bytes", "job., 1, is reserved"})
+  void aRunCannotTakeTheRoomOfTheJobsStatus(String prefix, int size, String failure) {
+    start(
+        minutely(
+            run -> run.activation().checkpoints().save(prefix + runs.size(), "x".repeat(size))));
+
+    cluster.advance(ofMinutes(15).plusSeconds(10));
+
+    assertThat(runs).hasSize(15);
+    assertThat(stored().last().failure()).contains(failure);
+  }
+
   @Test
   void aRebalanceGivesJobsToANodeThatCameLater() {
     List<String> ids = List.of("a", "b", "c", "d");

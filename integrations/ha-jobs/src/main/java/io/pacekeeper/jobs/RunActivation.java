@@ -142,7 +142,7 @@ final class RunActivation implements JobRun, Activation {
 
   @Override
   public Checkpoints checkpoints() {
-    return job.checkpoints();
+    return new RunCheckpoints(this, job.checkpoints());
   }
 
   @Override

@@ -1,0 +1,72 @@
+package io.pacekeeper.jobs;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.pacekeeper.api.CheckpointRefusedException;
+import io.pacekeeper.api.CheckpointRefusedException.Reason;
+import io.pacekeeper.api.Checkpoints;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** The checkpoints as a run gets them. A job that has no room for its status never runs again. */
+final class RunCheckpoints implements Checkpoints {
+  private static final String RESERVED = "job.";
+  private static final int MAX_KEYS = 9;
+  private static final int MAX_BYTES = 2_048;
+
+  private final RunActivation run;
+  private final Checkpoints shared;
+
+  RunCheckpoints(RunActivation run, Checkpoints shared) {
+    this.run = run;
+    this.shared = shared;
+  }
+
+  @Override
+  public Map<String, String> all() {
+    return shared.all();
+  }
+
+  @Override
+  public void save(Map<String, String> values) {
+    if (!fit(values)) {
+      throw tooLarge();
+    }
+    shared.save(values);
+  }
+
+  @Override
+  public CompletionStage<Void> saveAsync(Map<String, String> values) {
+    return fit(values) ? shared.saveAsync(values) : CompletableFuture.failedFuture(tooLarge());
+  }
+
+  /** Saves that are not confirmed yet do not count. */
+  private boolean fit(Map<String, String> values) {
+    for (String key : values.keySet()) {
+      if (key.startsWith(RESERVED)) {
+        throw new IllegalArgumentException(
+            "the checkpoint "
+                + key
+                + " is reserved: take a key that does not begin with "
+                + RESERVED);
+      }
+    }
+    Map<String, String> own = new HashMap<>(all());
+    own.putAll(values);
+    own.entrySet().removeIf(one -> one.getKey().startsWith(RESERVED) || one.getValue().isEmpty());
+    long bytes =
+        own.entrySet().stream()
+            .mapToLong(one -> (one.getKey() + one.getValue()).getBytes(UTF_8).length)
+            .sum();
+    return own.size() <= MAX_KEYS && bytes <= MAX_BYTES;
+  }
+
+  private CheckpointRefusedException tooLarge() {
+    return new CheckpointRefusedException(
+        Reason.TOO_LARGE,
+        "the checkpoints of %s were not saved: a job has room for %s keys and %s bytes of yours; keep more in a database"
+            .formatted(run.resource(), MAX_KEYS, MAX_BYTES));
+  }
+}
