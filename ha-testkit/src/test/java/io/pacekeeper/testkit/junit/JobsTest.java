@@ -328,6 +328,23 @@ class JobsTest {
   }
 
   @Test
+  void runsThatCatchUpCanSaveTheirCheckpoints() {
+    AtomicInteger saved = new AtomicInteger();
+    Job.Body body =
+        run -> {
+          runs.add(run);
+          taking(runs.size() == 1 ? 100 : 0).run(run);
+          run.activation().checkpoints().save("day", run.dueTime().toString());
+          saved.incrementAndGet();
+        };
+    start(Job.fixedRate("job", ofSeconds(1), body).catchUp(200));
+
+    cluster.await(() -> runs.size() > 100);
+
+    assertThat(saved).hasValueGreaterThanOrEqualTo(100);
+  }
+
+  @Test
   void aRebalanceGivesJobsToANodeThatCameLater() {
     List<String> ids = List.of("a", "b", "c", "d");
     cluster.start(

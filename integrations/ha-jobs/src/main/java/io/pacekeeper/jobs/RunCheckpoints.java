@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.pacekeeper.api.CheckpointRefusedException;
 import io.pacekeeper.api.CheckpointRefusedException.Reason;
 import io.pacekeeper.api.Checkpoints;
+import io.pacekeeper.api.ServiceTimer;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +17,7 @@ final class RunCheckpoints implements Checkpoints {
   private static final String RESERVED = "job.";
   private static final int MAX_KEYS = 9;
   private static final int MAX_BYTES = 2_048;
+  private static final long TURN_NANOS = Duration.ofMillis(100).toNanos();
 
   private final RunActivation run;
   private final Checkpoints shared;
@@ -34,7 +37,33 @@ final class RunCheckpoints implements Checkpoints {
     if (!fit(values)) {
       throw tooLarge();
     }
-    shared.save(values);
+    // A job that catches up uses the whole rate for its status, which must not fail its runs.
+    try {
+      shared.save(values);
+    } catch (CheckpointRefusedException e) {
+      if (e.reason() != Reason.TOO_OFTEN) {
+        throw e;
+      }
+      awaitTurn();
+      shared.save(values);
+    }
+  }
+
+  /** As in any save, an interrupt does not end the wait. */
+  private void awaitTurn() {
+    ServiceTimer timer = run.timer();
+    long until = timer.nanoTime() + TURN_NANOS;
+    boolean interrupted = false;
+    for (long left = TURN_NANOS; left > 0; left = until - timer.nanoTime()) {
+      try {
+        timer.pause(Duration.ofNanos(left));
+      } catch (InterruptedException e) {
+        interrupted = true;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   @Override
