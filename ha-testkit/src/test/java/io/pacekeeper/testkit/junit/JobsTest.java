@@ -344,6 +344,26 @@ class JobsTest {
     assertThat(saved).hasValueGreaterThanOrEqualTo(100);
   }
 
+  private static final class BrokenException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    @Override
+    public String getMessage() {
+      throw new IllegalStateException("the response is closed");
+    }
+  }
+
+  @Test
+  void aRunEndsAlthoughItsExceptionCannotBePrinted() {
+    start(
+        minutely(
+            run -> {
+              throw new BrokenException();
+            }));
+
+    assertThat(cluster.advanceToNextRun("job").failure()).endsWith("BrokenException");
+  }
+
   @Test
   void aRebalanceGivesJobsToANodeThatCameLater() {
     List<String> ids = List.of("a", "b", "c", "d");

@@ -226,8 +226,16 @@ final class JobAgent implements ResourceAgent {
           () -> {
             current = null;
             run.revoke();
-            machine.ended(result, thrown == null ? "" : thrown.toString(), timer.now());
+            machine.ended(result, thrown == null ? "" : describe(thrown), timer.now());
           });
+    }
+  }
+
+  private static String describe(Throwable thrown) {
+    try {
+      return thrown.toString();
+    } catch (RuntimeException | StackOverflowError broken) {
+      return thrown.getClass().getName();
     }
   }
 }
