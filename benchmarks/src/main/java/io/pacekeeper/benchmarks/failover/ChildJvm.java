@@ -2,6 +2,7 @@ package io.pacekeeper.benchmarks.failover;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.pacekeeper.api.process.ProgramRun;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -10,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -17,7 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** A JVM that is told what to do by its standard input, and answers on its standard output. */
-final class ChildJvm implements AutoCloseable {
+public final class ChildJvm implements AutoCloseable {
   /** What every JVM of a measurement is started with. */
   static final List<String> FLAGS = List.of("-XX:+UseSerialGC", "-Xmx512m", "-XX:-UsePerfData");
 
@@ -42,7 +44,7 @@ final class ChildJvm implements AutoCloseable {
    *
    * @param log where its standard error goes
    */
-  static ChildJvm start(String name, Path log, Class<?> main, List<String> arguments)
+  public static ChildJvm start(String name, Path log, Class<?> main, List<String> arguments)
       throws IOException {
     return start(name, log, List.of(), main, arguments);
   }
@@ -77,7 +79,7 @@ final class ChildJvm implements AutoCloseable {
     }
   }
 
-  void say(String line) {
+  public void say(String line) {
     try {
       input.write(line + "\n");
       input.flush();
@@ -97,7 +99,7 @@ final class ChildJvm implements AutoCloseable {
   }
 
   /** Returns the words of the next line, which has to begin with this one. */
-  List<String> hear(String first) throws InterruptedException {
+  public List<String> hear(String first) throws InterruptedException {
     String line = hear();
     List<String> words = List.of(line.split(" "));
     if (!words.get(0).equals(first)) {
@@ -117,6 +119,21 @@ final class ChildJvm implements AutoCloseable {
       }
     }
     return sum;
+  }
+
+  public boolean isAlive() {
+    return process.isAlive();
+  }
+
+  /** Sends a signal such as STOP, unless it has ended. */
+  public void signal(String signal) throws IOException, InterruptedException {
+    if (process.isAlive()) {
+      ProcessBuilder kill = new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid()));
+      if (ProgramRun.of(kill, "", Duration.ofSeconds(TIMEOUT_SECONDS)).status() != 0
+          && process.isAlive()) {
+        throw new IOException(name + " did not get SIG" + signal);
+      }
+    }
   }
 
   /** Ends it with SIGKILL. */

@@ -52,7 +52,7 @@ final class CrashSeries {
         }
       }
     }
-    List<String> all = new ArrayList<>(machine.describe(args));
+    List<String> all = new ArrayList<>(machine.describe("failover", args));
     all.add("");
     all.addAll(lines);
     return all;

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * ZooKeeper servers as they are, each in a JVM of its own, with its log on disk and every write
  * forced to it.
  */
-final class Ensemble implements AutoCloseable {
+public final class Ensemble implements AutoCloseable {
   private static final int PORTS_OF_A_SERVER = 3;
 
   private final List<ChildJvm> servers = new ArrayList<>();
@@ -26,7 +26,7 @@ final class Ensemble implements AutoCloseable {
   }
 
   /** Starts so many servers, and waits until they serve. */
-  static Ensemble start(int count, Path folder) throws Exception {
+  public static Ensemble start(int count, Path folder) throws Exception {
     List<Integer> ports = freePorts(count * PORTS_OF_A_SERVER);
     Ensemble ensemble =
         new Ensemble(
@@ -84,7 +84,7 @@ final class Ensemble implements AutoCloseable {
     }
   }
 
-  String connectString() {
+  public String connectString() {
     return connectString;
   }
 

@@ -43,7 +43,7 @@ import java.util.Locale;
  */
 public final class FailoverBenchmark {
   /** The logging configuration of every JVM. */
-  static final String LOGGING = "io/pacekeeper/benchmarks/failover/logback.xml";
+  public static final String LOGGING = "io/pacekeeper/benchmarks/failover/logback.xml";
 
   private FailoverBenchmark() {}
 
@@ -72,7 +72,7 @@ public final class FailoverBenchmark {
       }
     }
     machine.sample();
-    machine.describe(args).forEach(System.out::println);
+    machine.describe("failover", args).forEach(System.out::println);
     outcome.tables(options).forEach(System.out::println);
   }
 

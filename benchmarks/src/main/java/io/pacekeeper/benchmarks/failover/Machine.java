@@ -8,15 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The machine that measured, and how busy it was, for whoever reads the figures. */
-final class Machine {
+public final class Machine {
   private final List<Double> loads = new ArrayList<>();
 
   /** Notes how busy it is. */
-  void sample() {
+  public void sample() {
     loads.add(ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
   }
 
-  List<String> describe(String[] args) throws IOException, InterruptedException {
+  public List<String> describe(String script, String[] args)
+      throws IOException, InterruptedException {
     return List.of(
         "Machine: "
             + Runtime.getRuntime().availableProcessors()
@@ -33,7 +34,7 @@ final class Machine {
         "Load average of the last minute, before each repetition and at the end: "
             + Summary.of(loads),
         "Commit: " + commit(),
-        "Command: benchmarks/failover " + String.join(" ", args));
+        "Command: benchmarks/" + script + " " + String.join(" ", args));
   }
 
   private static String commit() throws IOException, InterruptedException {

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Locale;
 
 /** The median of some figures, and how far they spread. */
-record Summary(double median, double lowest, double highest, int count) {
+public record Summary(double median, double lowest, double highest, int count) {
 
-  static Summary of(Collection<Double> figures) {
+  public static Summary of(Collection<Double> figures) {
     if (figures.isEmpty()) {
       throw new IllegalArgumentException("there is nothing to sum up");
     }
@@ -22,7 +22,9 @@ record Summary(double median, double lowest, double highest, int count) {
   /** Returns it as {@code median (lowest..highest)}, as precisely as figures of its size need. */
   @Override
   public String toString() {
-    return text(median) + " (" + text(lowest) + ".." + text(highest) + ")";
+    return count == 1
+        ? text(median)
+        : text(median) + " (" + text(lowest) + ".." + text(highest) + ")";
   }
 
   static String text(double figure) {

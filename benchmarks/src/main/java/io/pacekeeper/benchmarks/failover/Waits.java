@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /** Waiting for something that has to come. */
-final class Waits {
+public final class Waits {
   private static final Duration MAX_WAIT = Duration.ofSeconds(90);
   private static final long LOOK_EVERY_MILLIS = 20;
 
@@ -25,7 +25,7 @@ final class Waits {
    *
    * @param what what is waited for, to be named if it does not come
    */
-  static void await(String what, Callable<Boolean> condition) throws Exception {
+  public static void await(String what, Callable<Boolean> condition) throws Exception {
     long end = System.nanoTime() + MAX_WAIT.toNanos();
     while (!condition.call()) {
       if (System.nanoTime() - end >= 0) {
@@ -42,7 +42,7 @@ final class Waits {
   }
 
   /** Waits until the JVMs have warmed up and compiled their code, which takes both processors. */
-  static void awaitIdleJvms() throws Exception {
+  public static void awaitIdleJvms() throws Exception {
     Deque<Long> used = new ArrayDeque<>();
     long end = System.nanoTime() + MAX_WARM_UP.toNanos();
     await(

@@ -1,0 +1,72 @@
+package io.pacekeeper.benchmarks.jobs;
+
+import io.pacekeeper.benchmarks.failover.Ensemble;
+import io.pacekeeper.benchmarks.failover.FailoverBenchmark;
+import io.pacekeeper.benchmarks.failover.Machine;
+import io.pacekeeper.benchmarks.jobs.JobNode.Setup;
+import io.pacekeeper.benchmarks.jobs.Journal.Run;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Runs the setups that its arguments name, or all of them, and prints two tables. */
+public final class JobsBenchmark {
+  private static final long WINDOW_MILLIS = 60_000;
+
+  private JobsBenchmark() {}
+
+  public static void main(String[] args) throws Exception {
+    System.setProperty("logback.configurationFile", FailoverBenchmark.LOGGING);
+    List<String> known = Stream.of(Setup.values()).map(Setup::name).toList();
+    if (!known.containsAll(List.of(args))) {
+      System.err.println("usage: benchmarks/jobs [SETUP...], with any of " + known);
+      System.exit(2);
+    }
+    Path folder = Files.createTempDirectory(Path.of("benchmarks", "target"), "jobs");
+    List<String> faults = new ArrayList<>(List.of(Faults.HEADER));
+    List<String> load = new ArrayList<>(List.of("| | runs | median | 99th percentile | latest |"));
+    Machine machine = new Machine();
+    Peers.createTables();
+    try (Ensemble ensemble = Ensemble.start(1, folder)) {
+      for (String name : args.length == 0 ? known : List.of(args)) {
+        Setup setup = Setup.valueOf(name);
+        boolean many = setup == Setup.SPREAD || setup == Setup.AT_ONCE;
+        machine.sample();
+        try (Fleet fleet = new Fleet(setup, folder, ensemble.connectString())) {
+          String row =
+              "| %s | %s |".formatted(setup, many ? lateness(fleet) : new Faults(fleet).measure());
+          System.err.println(row);
+          (many ? load : faults).add(row);
+        }
+      }
+    }
+    machine.sample();
+    Stream.of(machine.describe("jobs", args), faults, load)
+        .forEach(lines -> System.out.println(String.join("\n", lines) + "\n"));
+  }
+
+  /** Returns by how many milliseconds the runs of one minute began late. */
+  private static String lateness(Fleet fleet) throws Exception {
+    fleet.complete();
+    long from = System.currentTimeMillis();
+    TimeUnit.MILLISECONDS.sleep(WINDOW_MILLIS + 5_000);
+    long[] late =
+        fleet.journal.runs().stream()
+            .filter(run -> run.due() >= from && run.due() < from + WINDOW_MILLIS)
+            .mapToLong(Run::lateness)
+            .sorted()
+            .toArray();
+    if (late.length != JobNode.MANY) {
+      throw new IllegalStateException(late.length + " runs have begun instead of " + JobNode.MANY);
+    }
+    return "%s | %s | %s | %s"
+        .formatted(
+            late.length,
+            late[late.length / 2],
+            late[late.length * 99 / 100 - 1],
+            late[late.length - 1]);
+  }
+}

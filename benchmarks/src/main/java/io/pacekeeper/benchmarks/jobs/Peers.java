@@ -1,0 +1,101 @@
+package io.pacekeeper.benchmarks.jobs;
+
+import com.github.kagkarlsson.scheduler.Scheduler;
+import com.github.kagkarlsson.scheduler.task.helper.Tasks;
+import com.github.kagkarlsson.scheduler.task.schedule.Schedules;
+import com.zaxxer.hikari.HikariDataSource;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.LockingTaskExecutor;
+import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
+
+/** A job every second with ShedLock or db-scheduler, on the PostgreSQL of the environment. */
+final class Peers {
+  /** The fewest heartbeats that db-scheduler allows a node to miss. */
+  private static final int HEARTBEATS = 4;
+
+  private Peers() {}
+
+  private static HikariDataSource database() {
+    HikariDataSource pool = new HikariDataSource();
+    pool.setJdbcUrl(
+        "jdbc:postgresql://localhost:"
+            + Objects.requireNonNull(
+                System.getenv("PGPORT"), "PGPORT is not set: run benchmarks/jobs")
+            + "/postgres");
+    pool.setUsername(System.getenv("PGUSER"));
+    pool.setPassword(System.getenv("PGPASSWORD"));
+    pool.setMaximumPoolSize(3);
+    return pool;
+  }
+
+  static void createTables() throws SQLException {
+    try (HikariDataSource pool = database();
+        Connection connection = pool.getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          """
+          create table shedlock (name text primary key, locked_by text, locked_at timestamp, lock_until timestamp);
+          create table scheduled_tasks (
+            task_name text, task_instance text, primary key (task_name, task_instance),
+            version bigint, picked boolean, picked_by text, priority smallint, state text, task_data bytea, consecutive_failures int,
+            execution_time timestamptz, last_heartbeat timestamptz, last_success timestamptz, last_failure timestamptz)
+          """);
+    }
+  }
+
+  /**
+   * ShedLock has no timer. This one chooses its next time after each run, as Spring's cron does.
+   */
+  static AutoCloseable shedLock(Consumer<Instant> body) {
+    LockingTaskExecutor locks =
+        new DefaultLockingTaskExecutor(new JdbcTemplateLockProvider(database()));
+    Semaphore ended = new Semaphore(0);
+    FutureTask<Boolean> timer =
+        new FutureTask<>(
+            () -> {
+              while (true) {
+                Instant due = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+                if (ended.tryAcquire(
+                    Duration.between(Instant.now(), due).toMillis() + 1, TimeUnit.MILLISECONDS)) {
+                  return true;
+                }
+                Runnable run = () -> body.accept(due);
+                locks.executeWithLock(
+                    run,
+                    new LockConfiguration(
+                        Instant.now(), "tick", JobNode.PATIENCE, Duration.ofMillis(500)));
+              }
+            });
+    new Thread(timer, "timer").start();
+    return () -> {
+      ended.release();
+      timer.get(1, TimeUnit.MINUTES);
+    };
+  }
+
+  static AutoCloseable dbScheduler(Consumer<Instant> body) {
+    Scheduler scheduler =
+        Scheduler.create(database())
+            .startTasks(
+                Tasks.recurring("tick", Schedules.cron(JobNode.EVERY_SECOND))
+                    .execute((task, context) -> body.accept(context.getExecution().executionTime)))
+            .pollingInterval(Duration.ofMillis(100))
+            .heartbeatInterval(JobNode.PATIENCE.dividedBy(HEARTBEATS))
+            .missedHeartbeatsLimit(HEARTBEATS)
+            .build();
+    scheduler.start();
+    return scheduler::stop;
+  }
+}
