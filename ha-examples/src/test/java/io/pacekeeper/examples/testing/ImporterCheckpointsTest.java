@@ -7,21 +7,24 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.testkit.junit.TestCluster;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.LongUnaryOperator;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
 /** The example of the page about checkpoints. */
 class ImporterCheckpointsTest {
-  static Resource importer(LongUnaryOperator importNextBatch) {
+  interface Feed {
+    long awaitAndImportBatch(long offset) throws InterruptedException;
+  }
+
+  static Resource importer(Feed feed) {
     return Resource.whileRunning(
             "importer",
             activation -> {
               Checkpoints checkpoints = activation.checkpoints();
               long offset = Long.parseLong(checkpoints.get("offset").orElse("0"));
               while (activation.isValid()) {
-                offset = importNextBatch.applyAsLong(offset);
+                offset = feed.awaitAndImportBatch(offset);
                 checkpoints.save("offset", Long.toString(offset));
-                Thread.sleep(1000);
               }
             })
         .checkpoints()
@@ -31,12 +34,14 @@ class ImporterCheckpointsTest {
   @Test
   void theSuccessorGoesOnAtTheSavedOffset() {
     List<Long> imported = new CopyOnWriteArrayList<>();
+    Semaphore batches = new Semaphore(1);
     try (TestCluster cluster = TestCluster.inMemory(2)) {
       cluster.start(
           node ->
               node.resource(
                   importer(
                       offset -> {
+                        batches.acquire();
                         imported.add(offset);
                         return offset + 100;
                       })));
@@ -45,11 +50,11 @@ class ImporterCheckpointsTest {
       cluster.await(() -> saved.get("offset").isPresent());
 
       cluster.crash(first);
-      imported.clear();
       cluster.awaitMove("importer", first);
-      cluster.await(() -> !imported.isEmpty());
+      batches.release(2); // The thread of the crashed node may still take one.
+      cluster.await(() -> imported.size() > 2);
 
-      assertThat(imported).doesNotContain(0L);
+      assertThat(imported).startsWith(0L, 100L).containsOnlyOnce(0L);
     }
   }
 }
