@@ -365,6 +365,21 @@ class JobsTest {
   }
 
   @Test
+  void aJobThatReplacesAServiceStopsWithinTheTimeoutOfThatService() {
+    cluster.start(node -> node.resource(Resource.whileOpen("job", activation -> () -> {}).build()));
+    cluster.awaitActive("job");
+    String next = cluster.addNode(node -> node.resource(minutely(taking(600)).build()));
+    cluster.admin().move("job", next).apply();
+    cluster.await(() -> inside.get() == 1);
+
+    cluster.admin().move("job", "node1").apply();
+
+    assertThat(cluster.node("node1").status().failures()).isEmpty();
+    assertThat(inside).hasValue(0);
+    assertThat(cluster.admin().move("job", next).apply().changed()).isTrue();
+  }
+
+  @Test
   void aRebalanceGivesJobsToANodeThatCameLater() {
     List<String> ids = List.of("a", "b", "c", "d");
     cluster.start(

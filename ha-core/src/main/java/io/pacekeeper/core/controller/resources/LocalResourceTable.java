@@ -47,6 +47,9 @@ final class LocalResourceTable {
   /** The kind in force of each resource. */
   Map<String, ResourceKind> kinds = Map.of();
 
+  /** What the code of this node declares, which may not be in force yet. */
+  Map<String, ResourceDefinition> declared = Map.of();
+
   final MonitorQueue monitors = new MonitorQueue();
   final CheckpointTable checkpoints = new CheckpointTable();
   final RunRecorder runs;

@@ -133,6 +133,7 @@ public final class LocalResources {
     if (documents.effective() != effective || profile.declarations() != declarations) {
       effective = documents.effective();
       table.kinds = effective.kinds().kinds();
+      table.declared = profile.declared();
       declarations = profile.declarations();
       definitionsChanged();
     }

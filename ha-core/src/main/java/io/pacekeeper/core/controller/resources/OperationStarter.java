@@ -208,7 +208,7 @@ final class OperationStarter {
     ResourceDefinition definition = given.definition(service);
     Duration timeout = definition.stop().timeout();
     Effect.Right right = right(service, given, false);
-    if (definition.handling().longStop()) {
+    if (table.declared.getOrDefault(service.resource, definition).handling().longStop()) {
       table.run(service, new Callback.LongStop(timeout), timeout, right, reason, now);
     } else {
       table.run(service, Operation.STOP, null, timeout, right, reason, now);
