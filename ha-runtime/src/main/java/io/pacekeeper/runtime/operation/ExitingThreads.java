@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
  * have ended, and never returns from that call.
  */
 final class ExitingThreads {
-  /** The beginning of the name of a thread that runs the body of {@code Resource.whileRunning}. */
+  /**
+   * The beginning of the name of a thread that runs the body of a job or of {@code
+   * Resource.whileRunning}.
+   */
   private static final String BODY = "ha-resource-";
 
   private ExitingThreads() {}

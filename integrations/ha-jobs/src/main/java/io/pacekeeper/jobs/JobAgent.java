@@ -204,7 +204,7 @@ final class JobAgent implements ResourceAgent {
         return;
       }
       try {
-        body.run(run);
+        runNamed(run);
       } catch (Throwable e) {
         boolean cutShort =
             !run.isValid() || (e instanceof InterruptedException && run.isAskedToEnd());
@@ -219,6 +219,18 @@ final class JobAgent implements ResourceAgent {
         return;
       }
       end(run, Result.SUCCEEDED, null);
+    }
+
+    /** By this name the node finds a run that has called {@code System.exit}. */
+    private void runNamed(RunActivation run) throws Exception {
+      Thread thread = Thread.currentThread();
+      String pooled = thread.getName();
+      thread.setName("ha-resource-" + id);
+      try {
+        body.run(run);
+      } finally {
+        thread.setName(pooled);
+      }
     }
 
     private void end(RunActivation run, Result result, @Nullable Throwable thrown) {
