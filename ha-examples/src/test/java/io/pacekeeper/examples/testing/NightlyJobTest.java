@@ -1,6 +1,7 @@
 package io.pacekeeper.examples.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.jobs.Job;
@@ -8,6 +9,7 @@ import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.testkit.junit.HaCluster;
 import io.pacekeeper.testkit.junit.TestCluster;
+import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +39,12 @@ class NightlyJobTest {
 
     assertThat(run.dueTime()).isEqualTo("2026-01-01T02:00:00Z");
     assertThat(run.result()).isEqualTo(JobStatus.Result.SUCCEEDED);
+  }
+
+  @Test
+  void anObjectWithJobsIsNoResource() {
+    assertThatThrownBy(() -> ZooKeeperNode.builder("localhost:2181").resource(new Reports()))
+        .hasMessageContaining("add them with Job.annotated");
   }
 
   @Test

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,7 +67,20 @@ public final class AnnotatedResource {
               + type.getSimpleName()
               + "()");
     }
+    if (hasJobs(resource.getClass())) {
+      throw new IllegalArgumentException(
+          resource.getClass().getName()
+              + " has methods with @HaJob: keep them in a class without @HaResource, and add them with Job.annotated");
+    }
     return read(resource.getClass()).calledThrough(() -> MethodCalls.to(resource));
+  }
+
+  /** Goes by the name, because the module of jobs is optional. */
+  private static boolean hasJobs(Class<?> type) {
+    return Hierarchy.withoutInterfaces(type).types().stream()
+        .flatMap(owner -> Stream.of(owner.getDeclaredMethods()))
+        .flatMap(method -> Stream.of(method.getAnnotations()))
+        .anyMatch(one -> one.annotationType().getName().equals("io.pacekeeper.jobs.HaJob"));
   }
 
   /** Reads the annotations of a class, and logs those that have no effect. */

@@ -3,6 +3,8 @@ package io.pacekeeper.jobs;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.annotation.HaResource;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -117,6 +119,7 @@ public final class JobMethod {
   public Optional<Resource> resource(UnaryOperator<String> texts, Call call) {
     try {
       requireCallable();
+      requireNoConstraints();
       HaJob set = method.getAnnotation(HaJob.class);
       return scheduled(set, text -> texts.apply(text).strip(), run -> run(call, run))
           .map(
@@ -130,6 +133,21 @@ public final class JobMethod {
                       .build());
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(this + ": @HaJob: " + e.getMessage(), e);
+    }
+  }
+
+  /** On a class that is a resource itself, such annotations are for that resource. */
+  private void requireNoConstraints() {
+    Class<?> type = method.getDeclaringClass();
+    for (Annotation other : type.getAnnotations()) {
+      Class<?> kind = other.annotationType();
+      if (kind.getPackageName().equals(HaResource.class.getPackageName())
+          && !type.isAnnotationPresent(HaResource.class)) {
+        throw new IllegalArgumentException(
+            "@"
+                + kind.getSimpleName()
+                + " on its class has no effect: build the job with Job, and use its resource(...)");
+      }
     }
   }
 

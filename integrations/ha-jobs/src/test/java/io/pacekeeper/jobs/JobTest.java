@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.annotation.Location;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -62,6 +63,12 @@ class JobTest {
     public void mail() {}
   }
 
+  @Location(node = "node1", score = 1)
+  static class Placed {
+    @HaJob(value = "job", cron = "@daily")
+    public void run() {}
+  }
+
   private static void refused(Object object, String problem) {
     assertThatThrownBy(() -> Job.annotated(object))
         .hasMessageContainingAll(object.getClass().getName(), problem);
@@ -76,6 +83,7 @@ class JobTest {
     refused(new Missed(), "leave catchUp out");
     refused(new Later(), "return void");
     refused(new Takes(), "take nothing, or a JobRun");
+    refused(new Placed(), "@Location on its class has no effect");
     refused("text", "no method with @HaJob");
   }
 
