@@ -103,19 +103,21 @@ public final class JobCommand extends CommandGroup {
       }
       JobStatus.Run last = status.last();
       out.println("  schedule: " + status.schedule());
-      out.println("  last run: " + (last == null ? "none" : text(last)));
+      out.println("  last run: " + (last == null ? "none" : text(last, job.node() != null)));
       out.println(
           "  next run: "
               + DisplayText.time(status.nextRun())
               + (status.retryAt() == null ? "" : ", a retry"));
     }
 
-    private static String text(JobStatus.Run run) {
+    private static String text(JobStatus.Run run, boolean active) {
       Instant ended = run.ended();
       return DisplayText.time(run.began())
           + (run.attempt() == 1 ? "" : ", attempt " + run.attempt())
           + ", "
-          + (ended == null ? "no result yet" : DisplayText.word(run.result()))
+          + (ended != null
+              ? DisplayText.word(run.result())
+              : active ? "no result yet" : "interrupted")
           + (ended == null || run.result() == JobStatus.Result.INTERRUPTED
               ? ""
               : " after " + Durations.format(Duration.between(run.began(), ended)))
@@ -160,7 +162,8 @@ public final class JobCommand extends CommandGroup {
   @Command(
       name = "pause",
       sortOptions = false,
-      description = "Stops a job until it is resumed. A run may go on for its stop timeout.")
+      description =
+          "Stops a job until it is resumed. A run is interrupted after its stop timeout; if it ignores that, its JVM may be halted.")
   static final class Pause extends OfOneJob {
     @Mixin private ClaimOptions options;
 

@@ -209,7 +209,9 @@ final class ClusterChecks {
   }
 
   private static Finding monitor(ResourceDefinition resource) {
-    if (resource.monitors().stream().noneMatch(monitor -> monitor.isFor(false))) {
+    if (resource.monitors().isEmpty() && resource.handling().longStop()) {
+      return ok("monitors", "not needed for a job, which has alerts of its own");
+    } else if (resource.monitors().stream().noneMatch(monitor -> monitor.isFor(false))) {
       return problem(
           "monitors",
           "no monitor notices if it hangs or breaks",
