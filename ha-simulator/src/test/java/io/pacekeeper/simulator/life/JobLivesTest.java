@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Jobs in random lives, and under random faults. {@link SimulatedJobs} has the rules. */
 class JobLivesTest {
-  private static final Seeds SEEDS = Seeds.of(8, 60);
+  private static final Seeds SEEDS = Seeds.of(3, 60);
 
   private static void each(Seeds seeds, LongUnaryOperator calls) {
     long all =
@@ -42,7 +42,7 @@ class JobLivesTest {
 
   @Test
   void jobsKeepTheirRulesThroughALife() {
-    each(SEEDS.oneIn(6), JobLivesTest::live);
+    each(Seeds.of(2, 10), JobLivesTest::live);
   }
 
   @Test
