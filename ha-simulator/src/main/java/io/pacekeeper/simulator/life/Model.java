@@ -3,6 +3,7 @@ package io.pacekeeper.simulator.life;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.DefinitionChanges;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -215,7 +216,18 @@ final class Model {
 
   /** Returns the definitions of which one is in force. */
   Set<ResourceDefinition> definitions(String id) {
-    return inForce.getOrDefault(id, Set.of());
+    Set<ResourceDefinition> declared = inForce.getOrDefault(id, Set.of());
+    Set<ResourceDefinition> all = new LinkedHashSet<>(declared);
+    if (renumbers(declared)) {
+      // Under the same version the number stays, and the rest of a declaration takes effect.
+      for (ResourceDefinition former : declared) {
+        ClonePolicy number = Objects.requireNonNull(former.cloning());
+        declared.stream()
+            .filter(this::isDeclared)
+            .forEach(one -> all.add(DefinitionChanges.withNumbers(one, number)));
+      }
+    }
+    return all;
   }
 
   /** Returns whether a higher version has dropped a service that an older node still declares. */
