@@ -6,6 +6,7 @@ import io.pacekeeper.core.document.ResourceState;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,66 +115,32 @@ public record NodeState(
 
   /** Returns a copy with another membership and other resource states. */
   public NodeState with(Membership other, SortedMap<String, ResourceState> states) {
-    return new NodeState(
-        name,
-        other,
-        standby,
-        maintenance,
-        leaving,
-        attributes,
-        agents,
-        states,
-        obstacle,
-        capacity,
-        released);
+    return changed(
+        copy -> {
+          copy.membership = other;
+          copy.resources = states;
+        });
   }
 
   /** Returns a copy on which nothing may run. */
   public NodeState inStandby() {
-    return new NodeState(
-        name,
-        membership,
-        true,
-        maintenance,
-        leaving,
-        attributes,
-        agents,
-        resources,
-        obstacle,
-        capacity,
-        released);
+    return changed(copy -> copy.standby = true);
   }
 
   /** Returns a copy that is a member, has the code of these resources and no restrictions. */
   public NodeState ready(SortedSet<String> code) {
-    return new NodeState(
-        name,
-        Membership.ONLINE,
-        standby,
-        maintenance,
-        false,
-        attributes,
-        code,
-        resources,
-        null,
-        capacity,
-        released);
+    return changed(
+        copy -> {
+          copy.membership = Membership.ONLINE;
+          copy.leaving = false;
+          copy.agents = code;
+          copy.obstacle = null;
+        });
   }
 
   /** Returns a copy with other resource states. */
   public NodeState withResources(SortedMap<String, ResourceState> others) {
-    return new NodeState(
-        name,
-        membership,
-        standby,
-        maintenance,
-        leaving,
-        attributes,
-        agents,
-        others,
-        obstacle,
-        capacity,
-        released);
+    return changed(copy -> copy.resources = others);
   }
 
   /** Returns a copy that has got back a resource, if its application had given it up. */
@@ -188,17 +155,37 @@ public record NodeState(
 
   /** Returns a copy whose application has given up these resources. */
   public NodeState withReleased(SortedMap<String, Long> others) {
+    return changed(copy -> copy.released = others);
+  }
+
+  private NodeState changed(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
     return new NodeState(
-        name,
-        membership,
-        standby,
-        maintenance,
-        leaving,
-        attributes,
-        agents,
-        resources,
-        obstacle,
-        capacity,
-        others);
+        copy.name,
+        copy.membership,
+        copy.standby,
+        copy.maintenance,
+        copy.leaving,
+        copy.attributes,
+        copy.agents,
+        copy.resources,
+        copy.obstacle,
+        copy.capacity,
+        copy.released);
+  }
+
+  private final class Copy {
+    String name = name();
+    Membership membership = membership();
+    boolean standby = standby();
+    boolean maintenance = maintenance();
+    boolean leaving = leaving();
+    SortedMap<String, String> attributes = attributes();
+    SortedSet<String> agents = agents();
+    SortedMap<String, ResourceState> resources = resources();
+    @Nullable String obstacle = obstacle();
+    SortedMap<String, Integer> capacity = capacity();
+    SortedMap<String, Long> released = released();
   }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -241,32 +242,12 @@ public record ConfigDocument(
 
   /** Returns a copy with one more note of who changed it. */
   public ConfigDocument with(ChangeNote note) {
-    return new ConfigDocument(
-        featureSet,
-        options,
-        nodes,
-        participation,
-        applications,
-        overrides,
-        constraints,
-        ChangeNote.with(changes, note),
-        tickets,
-        properties);
+    return changed(copy -> copy.changes = ChangeNote.with(changes, note));
   }
 
   /** Returns the same at another feature set. */
   public ConfigDocument withFeatureSet(int raised) {
-    return new ConfigDocument(
-        raised,
-        options,
-        nodes,
-        participation,
-        applications,
-        overrides,
-        constraints,
-        changes,
-        tickets,
-        properties);
+    return changed(copy -> copy.featureSet = raised);
   }
 
   /** Returns the same with other options. */
@@ -276,92 +257,36 @@ public record ConfigDocument(
 
   /** Returns the same with other options, of which an administrator has set these. */
   public ConfigDocument withOptions(ClusterOptions others, SortedMap<String, String> set) {
-    return new ConfigDocument(
-        featureSet,
-        others,
-        nodes,
-        participation,
-        applications,
-        overrides,
-        constraints,
-        changes,
-        tickets,
-        set);
+    return changed(
+        copy -> {
+          copy.options = others;
+          copy.properties = set;
+        });
   }
 
   /** Returns the same for other nodes; null for every node. */
   public ConfigDocument withNodes(@Nullable SortedMap<String, Integer> others) {
-    return new ConfigDocument(
-        featureSet,
-        options,
-        others,
-        participation,
-        applications,
-        overrides,
-        constraints,
-        changes,
-        tickets,
-        properties);
+    return changed(copy -> copy.nodes = others);
   }
 
-  /** Returns the same with something else said of who is to take part. */
+  /** Returns a copy with these participation settings. */
   public ConfigDocument withParticipation(SortedMap<String, Participation> others) {
-    return new ConfigDocument(
-        featureSet,
-        options,
-        nodes,
-        others,
-        applications,
-        overrides,
-        constraints,
-        changes,
-        tickets,
-        properties);
+    return changed(copy -> copy.participation = others);
   }
 
   /** Returns the same with other declarations. */
   public ConfigDocument withApplications(SortedMap<String, Application> others) {
-    return new ConfigDocument(
-        featureSet,
-        options,
-        nodes,
-        participation,
-        others,
-        overrides,
-        constraints,
-        changes,
-        tickets,
-        properties);
+    return changed(copy -> copy.applications = others);
   }
 
   /** Returns the same with other overrides. */
   public ConfigDocument withOverrides(SortedMap<String, SortedMap<String, String>> others) {
-    return new ConfigDocument(
-        featureSet,
-        options,
-        nodes,
-        participation,
-        applications,
-        others,
-        constraints,
-        changes,
-        tickets,
-        properties);
+    return changed(copy -> copy.overrides = others);
   }
 
   /** Returns the same with other constraints. */
   public ConfigDocument withConstraints(List<ResourceLocation> others) {
-    return new ConfigDocument(
-        featureSet,
-        options,
-        nodes,
-        participation,
-        applications,
-        overrides,
-        others,
-        changes,
-        tickets,
-        properties);
+    return changed(copy -> copy.constraints = others);
   }
 
   /** Returns the same without a resource, and without what administrators have set for it. */
@@ -370,38 +295,53 @@ public record ConfigDocument(
     declared.replaceAll((name, application) -> application.without(Set.of(resource)));
     SortedMap<String, SortedMap<String, String>> others = new TreeMap<>(overrides);
     others.remove(resource);
-    return new ConfigDocument(
-        featureSet,
-        options,
-        nodes,
-        participation,
-        declared,
-        others,
-        constraints.stream().filter(one -> !one.resource().equals(resource)).toList(),
-        changes,
-        tickets,
-        properties);
+    return changed(
+        copy -> {
+          copy.applications = declared;
+          copy.overrides = others;
+          copy.constraints =
+              constraints.stream().filter(one -> !one.resource().equals(resource)).toList();
+        });
   }
 
   /** Returns the same with another status of a ticket. */
   public ConfigDocument withTicket(String name, TicketStatus status) {
     SortedMap<String, TicketStatus> all = new TreeMap<>(tickets);
     all.put(name, status);
-    return new ConfigDocument(
-        featureSet,
-        options,
-        nodes,
-        participation,
-        applications,
-        overrides,
-        constraints,
-        changes,
-        all,
-        properties);
+    return changed(copy -> copy.tickets = all);
   }
 
   /** Returns the resources and devices that administrators made. */
   public Application administered() {
     return applications.getOrDefault(ADMINISTRATOR, new Application(1, ImmutableSortedMap.of()));
+  }
+
+  private ConfigDocument changed(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
+    return new ConfigDocument(
+        copy.featureSet,
+        copy.options,
+        copy.nodes,
+        copy.participation,
+        copy.applications,
+        copy.overrides,
+        copy.constraints,
+        copy.changes,
+        copy.tickets,
+        copy.properties);
+  }
+
+  private final class Copy {
+    int featureSet = featureSet();
+    ClusterOptions options = options();
+    @Nullable SortedMap<String, Integer> nodes = nodes();
+    SortedMap<String, Participation> participation = participation();
+    SortedMap<String, Application> applications = applications();
+    SortedMap<String, SortedMap<String, String>> overrides = overrides();
+    List<ResourceLocation> constraints = constraints();
+    List<ChangeNote> changes = changes();
+    SortedMap<String, TicketStatus> tickets = tickets();
+    SortedMap<String, String> properties = properties();
   }
 }

@@ -7,6 +7,7 @@ import io.pacekeeper.core.runs.RunLog;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -336,55 +337,55 @@ public record ReportDocument(
 
   /** Returns a copy with other probes. */
   public ReportDocument with(Probes others) {
-    return new ReportDocument(
-        incarnation,
-        consumed,
-        leaving,
-        resources,
-        released,
-        handovers,
-        notifying,
-        others,
-        confirmed,
-        publishing,
-        log,
-        noQuorumPolicy,
-        spared);
+    return changed(copy -> copy.probes = others);
   }
 
   /** Returns a copy with another log. */
   public ReportDocument withLog(RunLog other) {
-    return new ReportDocument(
-        incarnation,
-        consumed,
-        leaving,
-        resources,
-        released,
-        handovers,
-        notifying,
-        probes,
-        confirmed,
-        publishing,
-        other,
-        noQuorumPolicy,
-        spared);
+    return changed(copy -> copy.log = other);
   }
 
   /** Returns a copy that says what may outlive this lease, and what has outlived earlier ones. */
   public ReportDocument sparing(NoQuorumPolicy policy, @Nullable Spared earlier) {
+    return changed(
+        copy -> {
+          copy.noQuorumPolicy = policy;
+          copy.spared = earlier;
+        });
+  }
+
+  private ReportDocument changed(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
     return new ReportDocument(
-        incarnation,
-        consumed,
-        leaving,
-        resources,
-        released,
-        handovers,
-        notifying,
-        probes,
-        confirmed,
-        publishing,
-        log,
-        policy,
-        earlier);
+        copy.incarnation,
+        copy.consumed,
+        copy.leaving,
+        copy.resources,
+        copy.released,
+        copy.handovers,
+        copy.notifying,
+        copy.probes,
+        copy.confirmed,
+        copy.publishing,
+        copy.log,
+        copy.noQuorumPolicy,
+        copy.spared);
+  }
+
+  private final class Copy {
+    String incarnation = incarnation();
+    OrderNumber consumed = consumed();
+    boolean leaving = leaving();
+    SortedMap<String, ResourceState> resources = resources();
+    SortedMap<String, Long> released = released();
+    SortedMap<String, Handover> handovers = handovers();
+    SortedSet<String> notifying = notifying();
+    Probes probes = probes();
+    @Nullable Confirmed confirmed = confirmed();
+    SortedSet<String> publishing = publishing();
+    @Nullable RunLog log = log();
+    NoQuorumPolicy noQuorumPolicy = noQuorumPolicy();
+    @Nullable Spared spared = spared();
   }
 }

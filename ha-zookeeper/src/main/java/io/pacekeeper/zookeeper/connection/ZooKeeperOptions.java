@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import javax.security.auth.login.Configuration;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.ZKClientConfig;
@@ -89,137 +90,47 @@ public record ZooKeeperOptions(
   }
 
   public ZooKeeperOptions withServers(String servers) {
-    return new ZooKeeperOptions(
-        servers,
-        chroot,
-        cluster,
-        sessionTimeout,
-        serverTimeout,
-        credentials,
-        identities,
-        properties,
-        creating);
+    return changed(copy -> copy.connectString = servers);
   }
 
   public ZooKeeperOptions withChroot(String path) {
-    return new ZooKeeperOptions(
-        connectString,
-        path,
-        cluster,
-        sessionTimeout,
-        serverTimeout,
-        credentials,
-        identities,
-        properties,
-        creating);
+    return changed(copy -> copy.chroot = path);
   }
 
   public ZooKeeperOptions withCluster(String name) {
-    return new ZooKeeperOptions(
-        connectString,
-        chroot,
-        name,
-        sessionTimeout,
-        serverTimeout,
-        credentials,
-        identities,
-        properties,
-        creating);
+    return changed(copy -> copy.cluster = name);
   }
 
   public ZooKeeperOptions withSessionTimeout(Duration timeout) {
-    return new ZooKeeperOptions(
-        connectString,
-        chroot,
-        cluster,
-        timeout,
-        serverTimeout,
-        credentials,
-        identities,
-        properties,
-        creating);
+    return changed(copy -> copy.sessionTimeout = timeout);
   }
 
   public ZooKeeperOptions withServerTimeout(Duration time) {
-    return new ZooKeeperOptions(
-        connectString,
-        chroot,
-        cluster,
-        sessionTimeout,
-        time,
-        credentials,
-        identities,
-        properties,
-        creating);
+    return changed(copy -> copy.serverTimeout = time);
   }
 
   public ZooKeeperOptions withCredentials(Credentials who) {
-    return new ZooKeeperOptions(
-        connectString,
-        chroot,
-        cluster,
-        sessionTimeout,
-        serverTimeout,
-        who,
-        identities,
-        properties,
-        creating);
+    return changed(copy -> copy.credentials = who);
   }
 
   public ZooKeeperOptions withIdentities(Collection<String> nodes) {
-    return new ZooKeeperOptions(
-        connectString,
-        chroot,
-        cluster,
-        sessionTimeout,
-        serverTimeout,
-        credentials,
-        new TreeSet<>(nodes),
-        properties,
-        creating);
+    return changed(copy -> copy.identities = new TreeSet<>(nodes));
   }
 
   public ZooKeeperOptions withProperty(String name, String value) {
     Map<String, String> more = new HashMap<>(properties);
     more.put(name, value);
-    return new ZooKeeperOptions(
-        connectString,
-        chroot,
-        cluster,
-        sessionTimeout,
-        serverTimeout,
-        credentials,
-        identities,
-        more,
-        creating);
+    return changed(copy -> copy.properties = more);
   }
 
   /** Returns a copy that does not create missing znodes. */
   public ZooKeeperOptions withoutCreating() {
-    return new ZooKeeperOptions(
-        connectString,
-        chroot,
-        cluster,
-        sessionTimeout,
-        serverTimeout,
-        credentials,
-        identities,
-        properties,
-        false);
+    return changed(copy -> copy.creating = false);
   }
 
   /** Returns a copy that creates the cluster's znodes if they are absent. */
   public ZooKeeperOptions withCreating() {
-    return new ZooKeeperOptions(
-        connectString,
-        chroot,
-        cluster,
-        sessionTimeout,
-        serverTimeout,
-        credentials,
-        identities,
-        properties,
-        true);
+    return changed(copy -> copy.creating = true);
   }
 
   public ZnodePaths paths() {
@@ -337,5 +248,32 @@ public record ZooKeeperOptions(
       throw new IllegalArgumentException(
           "the chroot is a path of names such as /pacekeeper, but it is '" + chroot + "'");
     }
+  }
+
+  private ZooKeeperOptions changed(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
+    return new ZooKeeperOptions(
+        copy.connectString,
+        copy.chroot,
+        copy.cluster,
+        copy.sessionTimeout,
+        copy.serverTimeout,
+        copy.credentials,
+        copy.identities,
+        copy.properties,
+        copy.creating);
+  }
+
+  private final class Copy {
+    String connectString = connectString();
+    String chroot = chroot();
+    String cluster = cluster();
+    Duration sessionTimeout = sessionTimeout();
+    Duration serverTimeout = serverTimeout();
+    @Nullable Credentials credentials = credentials();
+    SortedSet<String> identities = identities();
+    Map<String, String> properties = properties();
+    boolean creating = creating();
   }
 }

@@ -2,6 +2,7 @@ package io.pacekeeper.core.policy.model;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * Everything that the policy engine decides from, except the time.
@@ -46,65 +47,56 @@ public record PolicyInput(
 
   /** Returns the same cluster with another status. */
   public PolicyInput withStatus(List<NodeState> newStatus) {
-    return new PolicyInput(
-        header,
-        options,
-        nodes,
-        resources,
-        constraints,
-        tags,
-        resourceDefaults,
-        resourceParameterDefaults,
-        operationDefaults,
-        tickets,
-        newStatus);
+    return changed(copy -> copy.status = newStatus);
   }
 
   /** Returns the same cluster with other options and other nodes. */
   public PolicyInput with(List<AttributeSet> newOptions, List<NodeDefinition> newNodes) {
-    return new PolicyInput(
-        header,
-        newOptions,
-        newNodes,
-        resources,
-        constraints,
-        tags,
-        resourceDefaults,
-        resourceParameterDefaults,
-        operationDefaults,
-        tickets,
-        status);
+    return changed(
+        copy -> {
+          copy.options = newOptions;
+          copy.nodes = newNodes;
+        });
   }
 
   /** Returns the same cluster with other tickets. */
   public PolicyInput withTickets(List<TicketState> newTickets) {
-    return new PolicyInput(
-        header,
-        options,
-        nodes,
-        resources,
-        constraints,
-        tags,
-        resourceDefaults,
-        resourceParameterDefaults,
-        operationDefaults,
-        newTickets,
-        status);
+    return changed(copy -> copy.tickets = newTickets);
   }
 
   /** Returns the same cluster with another header. */
   public PolicyInput withHeader(ClusterHeader newHeader) {
+    return changed(copy -> copy.header = newHeader);
+  }
+
+  private PolicyInput changed(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
     return new PolicyInput(
-        newHeader,
-        options,
-        nodes,
-        resources,
-        constraints,
-        tags,
-        resourceDefaults,
-        resourceParameterDefaults,
-        operationDefaults,
-        tickets,
-        status);
+        copy.header,
+        copy.options,
+        copy.nodes,
+        copy.resources,
+        copy.constraints,
+        copy.tags,
+        copy.resourceDefaults,
+        copy.resourceParameterDefaults,
+        copy.operationDefaults,
+        copy.tickets,
+        copy.status);
+  }
+
+  private final class Copy {
+    ClusterHeader header = header();
+    List<AttributeSet> options = options();
+    List<NodeDefinition> nodes = nodes();
+    List<ResourceDefinition> resources = resources();
+    List<ConstraintDefinition> constraints = constraints();
+    List<Tag> tags = tags();
+    List<AttributeSet> resourceDefaults = resourceDefaults();
+    List<AttributeSet> resourceParameterDefaults = resourceParameterDefaults();
+    List<AttributeSet> operationDefaults = operationDefaults();
+    List<TicketState> tickets = tickets();
+    List<NodeState> status = status();
   }
 }
