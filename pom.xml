@@ -410,7 +410,7 @@
                   <version>[17,)</version>
                 </requireJavaVersion>
                 <requirePluginVersions/>
-                <!-- Weak here, where management settles conflicts; ci/consumer checks it without. -->
+                <!-- Weak here, where management settles conflicts; ci/consumers/maven checks it without. -->
                 <dependencyConvergence/>
               </rules>
             </configuration>

@@ -44,14 +44,14 @@
         <artifactId>maven-invoker-plugin</artifactId>
         <version>3.9.1</version>
         <configuration>
-          <projectsDirectory>${project.basedir}/consumer</projectsDirectory>
+          <projectsDirectory>${project.basedir}/consumers/maven</projectsDirectory>
           <pomIncludes>
             <pomInclude>pom.xml</pomInclude>
           </pomIncludes>
           <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
           <!-- A repository of its own, which takes what it lacks from the one of this build. -->
           <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
-          <settingsFile>${project.basedir}/consumer-settings.xml</settingsFile>
+          <settingsFile>${project.basedir}/consumers/settings.xml</settingsFile>
           <mergeUserSettings>true</mergeUserSettings>
           <streamLogsOnFailures>true</streamLogsOnFailures>
           <timeoutInSeconds>600</timeoutInSeconds>
