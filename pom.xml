@@ -27,6 +27,7 @@
   <modules>
     <module>ha-bom</module>
     <module>ha-api</module>
+    <module>lab/programs</module>
     <module>ha-policy</module>
     <module>ha-core</module>
     <module>ha-runtime</module>

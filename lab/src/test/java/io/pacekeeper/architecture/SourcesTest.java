@@ -37,6 +37,7 @@ class SourcesTest {
           "ha-cli",
           "ha-examples",
           "lab",
+          "lab/programs",
           "benchmarks");
 
   private static final int MAX_LINES = 500;

@@ -1,6 +1,7 @@
 package io.pacekeeper.benchmarks.policy;
 
 import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.programs.CrmSimulate;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -51,7 +52,7 @@ public final class DecisionReport {
         "| resources | nodes | | ms | processor, ms | \u00b5s a resource | allocated, MB"
             + " | crm_simulate, ms | times ours |");
     print("|---|---|---|---|---|---|---|---|---|");
-    CrmSimulate peer = CrmSimulate.installed() ? new CrmSimulate(LIMIT_SECONDS) : null;
+    PacemakerTime peer = CrmSimulate.installed() ? new PacemakerTime(LIMIT_SECONDS) : null;
     Map<Boolean, Integer> tooLarge = new TreeMap<>();
     for (String text : cases) {
       Case each = Case.parse(text);

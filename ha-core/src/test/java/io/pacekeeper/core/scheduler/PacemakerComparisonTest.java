@@ -9,6 +9,8 @@ import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
+import io.pacekeeper.programs.CrmSimulate;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -126,7 +128,15 @@ class PacemakerComparisonTest {
   }
 
   private SortedMap<String, String> asked(Cib cib) throws Exception {
-    PacemakerDecision decision = CrmSimulate.decide(PacemakerCib.write(cib, Scenario.NOW), folder);
+    Path input =
+        Files.writeString(folder.resolve("cib.xml"), PacemakerCib.write(cib, Scenario.NOW));
+    CrmSimulate.Answer answer =
+        CrmSimulate.run(List.of("--xml-file", input.toString(), "--show-scores"), folder)
+            .orElseThrow();
+    assertThat(answer.status())
+        .as("exit status of crm_simulate, which said%n%s", answer.text())
+        .isZero();
+    PacemakerDecision decision = PacemakerDecision.read(answer.text());
     SortedMap<String, String> asked = living(cib, decision.placed());
     DecisionIndex decisionIndex = DecisionIndex.of(cib);
     History history = History.of(decisionIndex, Scenario.NOW);

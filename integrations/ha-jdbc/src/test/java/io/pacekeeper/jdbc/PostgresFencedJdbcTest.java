@@ -20,7 +20,7 @@ class PostgresFencedJdbcTest extends FencedJdbcContract {
 
   @Override
   Database database() {
-    return POSTGRES.server();
+    return POSTGRES;
   }
 
   /** What docs/fencing-tokens.md advises for a zombie that is paused inside its transaction. */

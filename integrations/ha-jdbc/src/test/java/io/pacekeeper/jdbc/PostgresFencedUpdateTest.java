@@ -7,6 +7,6 @@ class PostgresFencedUpdateTest extends FencedUpdateContract {
 
   @Override
   Database database() {
-    return POSTGRES.server();
+    return POSTGRES;
   }
 }

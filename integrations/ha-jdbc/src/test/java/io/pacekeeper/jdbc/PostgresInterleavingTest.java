@@ -7,6 +7,6 @@ class PostgresInterleavingTest extends InterleavingContract {
 
   @Override
   Database database() {
-    return POSTGRES.server();
+    return POSTGRES;
   }
 }

@@ -7,6 +7,6 @@ class PostgresNumberedInstancesTest extends NumberedInstancesContract {
 
   @Override
   Database database() {
-    return POSTGRES.server();
+    return POSTGRES;
   }
 }

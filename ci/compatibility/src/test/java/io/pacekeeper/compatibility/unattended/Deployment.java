@@ -3,6 +3,7 @@ package io.pacekeeper.compatibility.unattended;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pacekeeper.programs.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,11 @@ final class Deployment implements AutoCloseable {
   private int names;
 
   Deployment(
-      Path folder, String zooKeeper, Postgres database, Journal journal, Prometheus prometheus) {
+      Path folder,
+      String zooKeeper,
+      PostgresServer database,
+      Journal journal,
+      Prometheus prometheus) {
     this.folder = folder;
     this.prometheus = prometheus;
     this.settings =

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.io.CleanupMode.ON_SUCCESS;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.compatibility.unattended.Journal.Entry;
+import io.pacekeeper.programs.PostgresServer;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -53,11 +55,9 @@ class UnattendedClusterTest {
   @TempDir(cleanup = ON_SUCCESS)
   Path folder;
 
-  @TempDir Path databaseFolder;
-
   private final long began = System.nanoTime();
   private Journal journal;
-  private Postgres database;
+  private PostgresServer database;
   private Prometheus prometheus;
   private Deployment deployment;
   private String servers;
@@ -65,16 +65,17 @@ class UnattendedClusterTest {
   @Test
   void servicesOutliveScalingReleasesAndAnOutageOfTheDatabaseAndOnlyThatRaisesAlerts()
       throws Exception {
+    Assumptions.assumeTrue(
+        PostgresServer.installed(), "PostgreSQL is not installed: apt-get install postgresql");
     tell("the logs are in " + folder);
     journal = new Journal(folder.resolve("journal"));
     try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"));
-        Postgres postgres = new Postgres(databaseFolder);
+        PostgresServer postgres = new PostgresServer();
         Prometheus monitoring = new Prometheus(folder.resolve("prometheus"))) {
       database = postgres;
       prometheus = monitoring;
       zooKeeper.start();
       servers = zooKeeper.connectString();
-      database.start();
       database.query(Bookshop.TABLE);
       prometheus.awaitRules();
       try (Deployment jvms = new Deployment(folder, servers, database, journal, prometheus)) {

@@ -34,7 +34,7 @@ final class RoundTrip {
   public static void main(String[] args) throws IOException {
     Oracle oracle = Oracle.customary();
     Path folder = Files.createTempDirectory("roundtrip");
-    Decider pacemaker = new CrmSimulate(folder);
+    Decider pacemaker = new PacemakerDecider(folder);
     List<String> names = List.of(args);
     int same = 0;
     int taken = 0;

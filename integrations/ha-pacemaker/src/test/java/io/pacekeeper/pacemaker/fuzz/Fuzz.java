@@ -2,11 +2,11 @@ package io.pacekeeper.pacemaker.fuzz;
 
 import io.pacekeeper.pacemaker.conformance.Comparison;
 import io.pacekeeper.pacemaker.conformance.Comparison.Aspect;
-import io.pacekeeper.pacemaker.conformance.CrmSimulate;
 import io.pacekeeper.pacemaker.conformance.Decider;
 import io.pacekeeper.pacemaker.conformance.Decision;
 import io.pacekeeper.pacemaker.conformance.Oracles;
 import io.pacekeeper.pacemaker.conformance.OurEngine;
+import io.pacekeeper.pacemaker.conformance.PacemakerDecider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ final class Fuzz {
 
   /** Makes one that asks Pacemaker in a folder of its own; without scores it is twice as fast. */
   Fuzz(Path folder, boolean scores) {
-    this.pacemaker = new CrmSimulate(folder, scores);
+    this.pacemaker = new PacemakerDecider(folder, scores);
     this.scores = scores;
   }
 

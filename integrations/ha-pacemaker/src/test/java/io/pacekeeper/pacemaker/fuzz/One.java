@@ -2,9 +2,9 @@ package io.pacekeeper.pacemaker.fuzz;
 
 import io.pacekeeper.pacemaker.conformance.Comparison;
 import io.pacekeeper.pacemaker.conformance.Comparison.Aspect;
-import io.pacekeeper.pacemaker.conformance.CrmSimulate;
 import io.pacekeeper.pacemaker.conformance.Decision;
 import io.pacekeeper.pacemaker.conformance.OurEngine;
+import io.pacekeeper.pacemaker.conformance.PacemakerDecider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ final class One {
     Path folder = Files.createTempDirectory("one");
     for (String arg : args) {
       String cib = Files.readString(Path.of(arg));
-      Decision expected = new CrmSimulate(folder).decide(cib, List.of());
+      Decision expected = new PacemakerDecider(folder).decide(cib, List.of());
       System.out.println("== " + arg);
       System.out.print(expected.summary());
       System.out.print(expected.dot());

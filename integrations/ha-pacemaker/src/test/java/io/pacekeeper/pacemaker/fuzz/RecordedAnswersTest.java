@@ -5,9 +5,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pacekeeper.pacemaker.conformance.Comparison;
 import io.pacekeeper.pacemaker.conformance.Comparison.Aspect;
-import io.pacekeeper.pacemaker.conformance.CrmSimulate;
 import io.pacekeeper.pacemaker.conformance.Decision;
 import io.pacekeeper.pacemaker.conformance.OurEngine;
+import io.pacekeeper.pacemaker.conformance.PacemakerDecider;
+import io.pacekeeper.programs.CrmSimulate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -73,7 +74,7 @@ class RecordedAnswersTest {
 
   private void rewrite() throws IOException {
     assumeTrue(CrmSimulate.installed(), CrmSimulate::absence);
-    CrmSimulate pacemaker = new CrmSimulate(folder);
+    PacemakerDecider pacemaker = new PacemakerDecider(folder);
     List<String> lines = new ArrayList<>();
     for (String maker : List.of("a", "b")) {
       for (int seed = 0, found = 0; found < CLUSTERS_OF_EACH; seed++) {

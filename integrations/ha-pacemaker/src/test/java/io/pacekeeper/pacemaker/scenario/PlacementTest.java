@@ -14,8 +14,9 @@ import io.pacekeeper.core.policy.working.Role;
 import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.pacemaker.CibReader;
-import io.pacekeeper.pacemaker.conformance.CrmSimulate;
 import io.pacekeeper.pacemaker.conformance.Decision;
+import io.pacekeeper.pacemaker.conformance.PacemakerDecider;
+import io.pacekeeper.programs.CrmSimulate;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ class PlacementTest {
     Unpacked unpacked = unpack(text);
     PolicyDecision decision = PolicyEngine.decide(unpacked, true);
     if (CrmSimulate.installed()) {
-      Decision expected = new CrmSimulate(folder).decide(ClusterText.toCib(text), List.of());
+      Decision expected = new PacemakerDecider(folder).decide(ClusterText.toCib(text), List.of());
       assertThat(lines(decision.scores())).isEqualTo(lines(expected.scores()));
     }
     return decision;

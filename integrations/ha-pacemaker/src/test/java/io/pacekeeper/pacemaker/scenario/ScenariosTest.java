@@ -6,9 +6,10 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.pacekeeper.pacemaker.conformance.Comparison;
 import io.pacekeeper.pacemaker.conformance.Comparison.Aspect;
-import io.pacekeeper.pacemaker.conformance.CrmSimulate;
 import io.pacekeeper.pacemaker.conformance.Decision;
 import io.pacekeeper.pacemaker.conformance.OurEngine;
+import io.pacekeeper.pacemaker.conformance.PacemakerDecider;
+import io.pacekeeper.programs.CrmSimulate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -73,7 +74,7 @@ class ScenariosTest {
 
   private void compare(Path file) throws IOException {
     String cib = ClusterText.toCib(Files.readString(file).split(SEPARATOR, 2)[0]);
-    Decision expected = new CrmSimulate(folder).decide(cib, List.of());
+    Decision expected = new PacemakerDecider(folder).decide(cib, List.of());
     assertThat(expected.summary()).contains("Revised Cluster Status:");
     Comparison comparison = Comparison.of(expected, new OurEngine().decide(cib, List.of()));
     for (Aspect aspect : Aspect.values()) {

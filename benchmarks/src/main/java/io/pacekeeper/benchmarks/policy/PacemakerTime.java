@@ -4,6 +4,7 @@ import com.google.common.math.Quantiles;
 import io.pacekeeper.api.process.ProgramRun;
 import io.pacekeeper.core.policy.model.PolicyInput;
 import io.pacekeeper.pacemaker.CibWriter;
+import io.pacekeeper.programs.CrmSimulate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,35 +15,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The processor time that Pacemaker's own simulator takes to read a cluster, to decide about it and
- * to list what it would do ({@code crm_simulate --run}); it does not play that through. {@code
- * ci/crm-simulate} installs it; the system property {@code crm_simulate} names another one.
+ * to list what it would do ({@code crm_simulate --run}); it does not play that through.
  */
-final class CrmSimulate {
-  private static final Path PROGRAM = program();
+final class PacemakerTime {
+
   private static final int TRIALS = 5;
 
   private final int limitSeconds;
 
   /** Lets each decision take so long. */
-  CrmSimulate(int limitSeconds) {
+  PacemakerTime(int limitSeconds) {
     this.limitSeconds = limitSeconds;
-  }
-
-  private static Path program() {
-    String named = System.getProperty("crm_simulate");
-    if (named != null) {
-      return Path.of(named);
-    }
-    String cache = System.getenv("XDG_CACHE_HOME");
-    Path caches =
-        cache == null || cache.isEmpty()
-            ? Path.of(System.getenv().getOrDefault("HOME", ""), ".cache")
-            : Path.of(cache);
-    return caches.resolve("pacekeeper/pacemaker-3.0.3/crm_simulate");
-  }
-
-  static boolean installed() {
-    return Files.isExecutable(PROGRAM);
   }
 
   /** Returns the median user time in milliseconds, or null if a trial took too long. */
@@ -68,7 +51,7 @@ final class CrmSimulate {
               "-c",
               "TIMEFORMAT=%3U; time \"$1\" --run -x \"$2\" > /dev/null 2>&1",
               "time",
-              PROGRAM.toString(),
+              CrmSimulate.program().toString(),
               cib.toString());
       builder.environment().put("LC_ALL", "C");
       ProgramRun run = ProgramRun.of(builder, "", Duration.ofSeconds(limitSeconds));

@@ -1,53 +1,70 @@
-package io.pacekeeper.core.scheduler;
-
-import static org.assertj.core.api.Assertions.assertThat;
+package io.pacekeeper.programs;
 
 import io.pacekeeper.api.process.ProgramRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Pacemaker's own simulator, which {@code ci/crm-simulate} installs; the system property {@code
  * crm_simulate} names another one.
  */
-final class CrmSimulate {
+public final class CrmSimulate {
+  /** The version whose decisions our engine follows: another one decides differently in places. */
   private static final String VERSION = "3.0.3";
+
+  private static final long LIMIT_SECONDS = Integer.getInteger("crm_simulate.limit", 60);
   private static final Path PROGRAM = program();
   private static final String ABSENCE = findAbsence();
 
   private CrmSimulate() {}
 
   /** Returns a sentence that says why it cannot be asked; empty: it can. */
-  static String absence() {
+  public static String absence() {
     return ABSENCE;
   }
 
-  /** Asks about a cluster, with files in a folder. */
-  static PacemakerDecision decide(String cib, Path folder)
-      throws IOException, InterruptedException {
-    Path input = Files.writeString(folder.resolve("cib.xml"), cib);
+  public static boolean installed() {
+    return ABSENCE.isEmpty();
+  }
+
+  /** What the program has printed, and its exit status. */
+  public record Answer(int status, String text) {}
+
+  /** Runs the program with its files in a folder. Returns nothing if that takes too long. */
+  public static Optional<Answer> run(List<String> arguments, Path folder) throws IOException {
+    List<String> command = new ArrayList<>(arguments);
+    command.add(0, PROGRAM.toString());
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder
+        .environment()
+        .putAll(Map.of("LC_ALL", "C", "TZ", "UTC", "CIB_shadow_dir", folder.toString()));
     Path output = folder.resolve("output.txt");
-    ProcessBuilder builder =
-        new ProcessBuilder(PROGRAM.toString(), "--xml-file", input.toString(), "--show-scores");
-    builder.environment().put("LC_ALL", "C");
-    builder.environment().put("TZ", "UTC");
-    builder.environment().put("CIB_shadow_dir", folder.toString());
-    Process process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+    Process process =
+        builder
+            .redirectOutput(output.toFile())
+            .redirectError(ProcessBuilder.Redirect.DISCARD)
+            .start();
     try {
-      assertThat(process.waitFor(2, TimeUnit.MINUTES)).as("crm_simulate ends").isTrue();
+      return process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)
+          ? Optional.of(new Answer(process.exitValue(), Files.readString(output)))
+          : Optional.empty();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while crm_simulate ran", e);
     } finally {
       process.destroyForcibly();
     }
-    int exit = process.exitValue();
-    String text = Files.readString(output);
-    assertThat(exit).as("exit status of crm_simulate, which said%n%s", text).isZero();
-    return PacemakerDecision.read(text);
   }
 
-  private static Path program() {
+  /** Returns where the program is expected. */
+  public static Path program() {
     String named = System.getProperty("crm_simulate");
     if (named != null) {
       return Path.of(named);

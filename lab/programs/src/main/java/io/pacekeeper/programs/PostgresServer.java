@@ -1,4 +1,4 @@
-package io.pacekeeper.jdbc;
+package io.pacekeeper.programs;
 
 import io.pacekeeper.api.process.ProgramRun;
 import java.io.IOException;
@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,16 +19,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A PostgreSQL server of this JVM's own, in a temporary folder and on a free port, made of the
  * binaries that Debian's package {@code postgresql} installs. It ends with this JVM, however that
  * ends: its shell waits for the end of its input, which is a pipe from here.
  */
-final class PostgresServer implements Database, AutoCloseable {
+public final class PostgresServer implements AutoCloseable {
   private static final Path INSTALLATIONS = Path.of("/usr/lib/postgresql");
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -42,53 +42,77 @@ final class PostgresServer implements Database, AutoCloseable {
       kill -KILL %1 2>/dev/null
       wait $!""";
 
-  private final Path folder;
-  private final int port;
-  private final Process process;
+  private final Path binaries = newestBinaries().orElseThrow();
+  private final int port = freePort();
+  private final Path folder = Files.createTempDirectory("pacekeeper-postgres");
+  private @Nullable Process running;
 
-  private PostgresServer(Path folder, int port, Process process) {
-    this.folder = folder;
-    this.port = port;
-    this.process = process;
-  }
-
-  /** Returns the one server of all tests, or has the test skipped where none is installed. */
-  static PostgresServer of(ExtensionContext context) {
-    Optional<Path> binaries = newestBinaries();
-    if (binaries.isEmpty()) {
-      String skipped = "skipped: no PostgreSQL below " + INSTALLATIONS;
-      System.out.println(context.getRequiredTestClass().getSimpleName() + " is " + skipped);
-      Assumptions.abort(skipped);
+  /** Makes an empty database and starts its server. */
+  public PostgresServer() throws IOException, InterruptedException {
+    if (isRoot()) {
+      // The server refuses to be root.
+      Files.setOwner(
+          folder,
+          folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
     }
-    return context
-        .getRoot()
-        .getStore(Namespace.create(PostgresServer.class))
-        .getOrComputeIfAbsent(
-            PostgresServer.class, key -> start(binaries.get()), PostgresServer.class);
+    initialize();
+    start();
+  }
+
+  public static boolean installed() {
+    return newestBinaries().isPresent();
+  }
+
+  public String url() {
+    return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres";
+  }
+
+  /** Runs a statement, and returns the first column of its result if it has one. */
+  public List<String> query(String sql) throws SQLException {
+    List<String> values = new ArrayList<>();
+    try (Connection connection = DriverManager.getConnection(url());
+        Statement statement = connection.createStatement()) {
+      if (statement.execute(sql)) {
+        try (ResultSet rows = statement.getResultSet()) {
+          while (rows.next()) {
+            values.add(rows.getString(1));
+          }
+        }
+      }
+    }
+    return values;
+  }
+
+  /** Starts a stopped server, and waits until it answers. */
+  public void start() throws IOException {
+    Process process = serve();
+    running = process;
+    Awaitility.await()
+        .atMost(TIMEOUT)
+        .ignoreExceptionsInstanceOf(SQLException.class)
+        .failFast("the server has ended, see " + folder, () -> !process.isAlive())
+        .until(() -> !query("select 1").isEmpty());
+  }
+
+  /** Ends all sessions and the server, and keeps the data. */
+  public void stop() throws IOException, InterruptedException {
+    if (running != null) {
+      running.getOutputStream().close();
+      if (!running.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+        running.descendants().forEach(ProcessHandle::destroyForcibly);
+        running.destroyForcibly();
+      }
+      running = null;
+    }
   }
 
   @Override
-  public Connection connect() throws SQLException {
-    return DriverManager.getConnection(
-        "jdbc:postgresql://127.0.0.1:" + port + "/postgres", "postgres", "");
-  }
-
-  @Override
-  public String sessionQuery() {
-    return "select pg_backend_pid()";
-  }
-
-  @Override
-  public String waitingQuery() {
-    return "select count(*) from pg_stat_activity where wait_event_type = 'Lock' and pid = ?";
-  }
-
-  @Override
-  public void close() throws Exception {
-    process.getOutputStream().close();
-    if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly();
+  public void close() throws IOException {
+    try {
+      stop();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted while PostgreSQL stopped", e);
     }
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -113,45 +137,21 @@ final class PostgresServer implements Database, AutoCloseable {
 
   /** Returns the version, by which the folder around is called: 15, or 9.6. */
   private static double version(Path binaries) {
-    return Double.parseDouble(binaries.getParent().getFileName().toString());
+    return Double.parseDouble(INSTALLATIONS.relativize(binaries).getName(0).toString());
   }
 
-  private static PostgresServer start(Path binaries) {
-    try {
-      Path folder = Files.createTempDirectory("pacekeeper-postgres");
-      if (isRoot()) {
-        // The server refuses to be root.
-        Files.setOwner(
-            folder,
-            folder
-                .getFileSystem()
-                .getUserPrincipalLookupService()
-                .lookupPrincipalByName("postgres"));
-      }
-      Path data = folder.resolve("data");
-      initialize(binaries, data);
-      int port = freePort();
-      PostgresServer server =
-          new PostgresServer(folder, port, serve(binaries, data, port, folder.resolve("log")));
-      server.awaitReady();
-      return server;
-    } catch (Exception e) {
-      throw new AssertionError("PostgreSQL of " + binaries + " could not be started", e);
-    }
-  }
-
-  private static void initialize(Path binaries, Path data) throws Exception {
+  private void initialize() throws IOException, InterruptedException {
     ProcessBuilder initdb =
         new ProcessBuilder(
                 asItsUser(
                     binaries.resolve("initdb").toString(),
-                    "--pgdata=" + data,
+                    "--pgdata=data",
                     "--username=postgres",
                     "--auth=trust",
                     "--encoding=UTF8",
                     "--locale=C",
                     "--no-sync"))
-            .directory(data.getParent().toFile())
+            .directory(folder.toFile())
             .redirectErrorStream(true);
     ProgramRun run = ProgramRun.of(initdb, "", TIMEOUT);
     if (run.status() != 0) {
@@ -159,14 +159,14 @@ final class PostgresServer implements Database, AutoCloseable {
     }
   }
 
-  private static Process serve(Path binaries, Path data, int port, Path log) throws IOException {
+  private Process serve() throws IOException {
     List<String> command =
         new ArrayList<>(List.of("bash", "-c", UNTIL_THE_END_OF_INPUT, "postgres"));
     command.addAll(
         asItsUser(
             binaries.resolve("postgres").toString(),
             "-D",
-            data.toString(),
+            "data",
             "-p",
             Integer.toString(port),
             "-c",
@@ -180,9 +180,9 @@ final class PostgresServer implements Database, AutoCloseable {
             "-c",
             "deadlock_timeout=100ms"));
     return new ProcessBuilder(command)
-        .directory(data.getParent().toFile())
+        .directory(folder.toFile())
         .redirectErrorStream(true)
-        .redirectOutput(log.toFile())
+        .redirectOutput(folder.resolve("log").toFile())
         .start();
   }
 
@@ -204,18 +204,5 @@ final class PostgresServer implements Database, AutoCloseable {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();
     }
-  }
-
-  private void awaitReady() {
-    Awaitility.await()
-        .atMost(TIMEOUT)
-        .ignoreExceptionsInstanceOf(SQLException.class)
-        .failFast("the server has ended, see " + folder, () -> !process.isAlive())
-        .until(
-            () -> {
-              try (Connection connection = connect()) {
-                return Database.longs(connection, "select 1").equals(List.of(1L));
-              }
-            });
   }
 }

@@ -1,0 +1,5 @@
+/** Runs the installed programs that the tests of several modules need. */
+@NullMarked
+package io.pacekeeper.programs;
+
+import org.jspecify.annotations.NullMarked;
