@@ -269,7 +269,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void dependenciesPointFromTheHandsToTheMind() {
+  void modulesDependOnlyOnLowerLayers() {
     layeredArchitecture()
         .consideringOnlyDependenciesInLayers()
         .layer("api")

@@ -137,7 +137,7 @@ final class EngineInput {
         new Attribute(
             "symmetric-cluster", Boolean.toString(decisionIndex.options.symmetricCluster())));
     options.add(new Attribute("stop-all-resources", Boolean.toString(stopsAll())));
-    // The lease fences, and whoever is started waits for that by what is added here.
+    // The lease does the fencing. The scheduler, not the engine, makes starts wait for it.
     options.add(new Attribute("stonith-enabled", "false"));
     options.add(new Attribute("enable-startup-probes", "false"));
     TransitionOptions transition = decisionIndex.options.transition();

@@ -95,7 +95,7 @@ final class RandomAdministrator {
             cluster.options().cluster(), config.applications(), new TreeMap<>(), null));
   }
 
-  /** Returns who says what of which JVMs are to take part. */
+  /** Returns the generator of membership changes. */
   MembershipChanges life() {
     return new MembershipChanges(cluster, () -> config);
   }

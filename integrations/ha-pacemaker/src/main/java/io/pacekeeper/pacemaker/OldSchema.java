@@ -8,9 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a CIB of a schema before 3.0 has under names that have changed since: it gets the new ones.
- */
+/** Replaces the outdated names in a CIB whose schema is older than 3.0. */
 final class OldSchema {
   private static final Map<String, String> OPTIONS =
       Map.ofEntries(
@@ -103,7 +101,7 @@ final class OldSchema {
     return false;
   }
 
-  /** Adds a default; what is said to be one already wins. */
+  /** Adds a default, unless the section already has one of that name. */
   private void makeDefault(String section, String name, String value) {
     Element defaults = configuration.first(section);
     if (defaults == null) {

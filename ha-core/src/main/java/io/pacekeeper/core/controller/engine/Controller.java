@@ -55,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  * which news arrives does not matter.
  */
 public final class Controller {
-  /** After what has failed, or has no answer, how long it takes to try again. */
+  /** The delay before a retry. */
   private static final long RETRY = Duration.ofMillis(100).toNanos();
 
   /** How long to wait after a request that was refused and will be refused again. */

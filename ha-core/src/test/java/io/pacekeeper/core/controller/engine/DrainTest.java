@@ -80,7 +80,7 @@ class DrainTest {
     node.tell(new Input.LeaveRequested("test"));
   }
 
-  private void hasLeft(Node node) {
+  private void assertHasLeft(Node node) {
     assertThat(node.finished).isEqualTo("test");
     assertThat(node.halted).isNull();
     assertThat(node.active).isEmpty();
@@ -103,7 +103,7 @@ class DrainTest {
     pass(500);
     leave(node);
     pass(500);
-    hasLeft(node);
+    assertHasLeft(node);
     assertThat(stops).as("in the order that is declared").containsExactly("app", "db");
     assertThat(cluster.node("n2").active).isEmpty();
     assertThat(plans(node))
@@ -126,7 +126,7 @@ class DrainTest {
         };
     leave(node);
     pass(500);
-    hasLeft(node);
+    assertHasLeft(node);
     assertThat(stops).containsExactly("app", "db");
   }
 
@@ -138,7 +138,7 @@ class DrainTest {
     pass(500);
     leave(node);
     pass(500);
-    hasLeft(node);
+    assertHasLeft(node);
   }
 
   @ParameterizedTest
@@ -148,7 +148,7 @@ class DrainTest {
     override("db", option.split("=")[0], option.split("=")[1]);
     leave(node);
     pass(500);
-    hasLeft(node);
+    assertHasLeft(node);
     assertThat(cluster.node("n2").active).containsOnlyKeys("mail");
     assertThat(plans(node))
         .containsExactly(
@@ -165,7 +165,7 @@ class DrainTest {
     override(member, "is-managed", "false");
     leave(node);
     pass(1000);
-    hasLeft(node);
+    assertHasLeft(node);
     assertThat(stops).containsExactly("c", "b", "a");
   }
 
@@ -203,7 +203,7 @@ class DrainTest {
     pass(500);
     leave(node);
     pass(500);
-    hasLeft(node);
+    assertHasLeft(node);
   }
 
   @Test
@@ -217,7 +217,7 @@ class DrainTest {
         .containsExactly("n1 is leaving: it waits until the cluster has moved db");
     node.finish(node.held.remove(0));
     pass(500);
-    hasLeft(node);
+    assertHasLeft(node);
   }
 
   @Test
@@ -249,7 +249,7 @@ class DrainTest {
     assertThat(successor.active).isEmpty();
     node.finish(node.held.remove(0));
     pass(500);
-    hasLeft(node);
+    assertHasLeft(node);
     assertThat(successor.active).containsOnlyKeys("db");
   }
 

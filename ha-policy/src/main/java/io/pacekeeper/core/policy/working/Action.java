@@ -209,7 +209,7 @@ public final class Action {
     return meta;
   }
 
-  /** Returns one thing that is said of it in the graph; null: it is not said. */
+  /** Returns a meta attribute of this action, or null if it is not set. */
   public @Nullable String meta(String name) {
     return meta == null ? null : meta.get(name);
   }
