@@ -12,9 +12,6 @@ public final class JobNode {
   /** How long each library waits for a silent node. */
   static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** With a star for the seconds, db-scheduler counts from the end of the last run. */
-  static final String EVERY_SECOND = "0-59 * * * * *";
-
   static final int MANY = 1000;
   private static final int WORK_MILLIS = 300;
 
@@ -43,7 +40,7 @@ public final class JobNode {
           case DB_SCHEDULER -> Peers.dbScheduler(tick);
           case PACEKEEPER ->
               node.resource(
-                      Job.cron("tick", EVERY_SECOND, run -> tick.accept(run.dueTime()))
+                      Job.cron("tick", "* * * * * *", run -> tick.accept(run.dueTime()))
                           .catchUp(1000)
                           .build())
                   .join();

@@ -1,8 +1,9 @@
 package io.pacekeeper.benchmarks.jobs;
 
 import com.github.kagkarlsson.scheduler.Scheduler;
+import com.github.kagkarlsson.scheduler.task.ExecutionComplete;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
-import com.github.kagkarlsson.scheduler.task.schedule.Schedules;
+import com.github.kagkarlsson.scheduler.task.schedule.Schedule;
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -61,6 +62,11 @@ final class Peers {
   static AutoCloseable shedLock(Consumer<Instant> body) {
     LockingTaskExecutor locks =
         new DefaultLockingTaskExecutor(new JdbcTemplateLockProvider(database()));
+    // A cold JVM takes longer for its first lock than the last run holds it, and would repeat that
+    // run.
+    locks.executeWithLock(
+        (Runnable) () -> {},
+        new LockConfiguration(Instant.now(), "warm-up", JobNode.PATIENCE, Duration.ZERO));
     Semaphore ended = new Semaphore(0);
     FutureTask<Boolean> timer =
         new FutureTask<>(
@@ -89,7 +95,7 @@ final class Peers {
     Scheduler scheduler =
         Scheduler.create(database())
             .startTasks(
-                Tasks.recurring("tick", Schedules.cron(JobNode.EVERY_SECOND))
+                Tasks.recurring("tick", new WholeSeconds())
                     .execute((task, context) -> body.accept(context.getExecution().executionTime)))
             .pollingInterval(Duration.ofMillis(100))
             .heartbeatInterval(JobNode.PATIENCE.dividedBy(HEARTBEATS))
@@ -97,5 +103,20 @@ final class Peers {
             .build();
     scheduler.start();
     return scheduler::stop;
+  }
+
+  /**
+   * The cron of db-scheduler waits a full second after each run, which would count as lost runs.
+   */
+  private static final class WholeSeconds implements Schedule {
+    @Override
+    public Instant getNextExecutionTime(ExecutionComplete last) {
+      return last.getTimeDone().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+    }
+
+    @Override
+    public boolean isDeterministic() {
+      return true;
+    }
   }
 }
