@@ -19,6 +19,8 @@
     <module.program>true</module.program>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.source.skip>true</maven.source.skip>
+    <!-- The tests of other modules run this code. -->
+    <skipTests>true</skipTests>
   </properties>
 
   <dependencies>
