@@ -20,7 +20,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.source.skip>true</maven.source.skip>
     <!-- The tests of other modules run this code. -->
-    <skipTests>true</skipTests>
+    <module.tested>false</module.tested>
   </properties>
 
   <dependencies>

@@ -1,5 +1,6 @@
 package io.pacekeeper.programs;
 
+import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.api.process.ProgramRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.concurrent.TimeUnit;
  * Pacemaker's own simulator, which {@code ci/crm-simulate} installs; the system property {@code
  * crm_simulate} names another one.
  */
+@ToolApi
 public final class CrmSimulate {
   /** The version whose decisions our engine follows: another one decides differently in places. */
   private static final String VERSION = "3.0.3";

@@ -1,5 +1,6 @@
 package io.pacekeeper.programs;
 
+import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.api.process.ProgramRun;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * binaries that Debian's package {@code postgresql} installs. It ends with this JVM, however that
  * ends: its shell waits for the end of its input, which is a pipe from here.
  */
+@ToolApi
 public final class PostgresServer implements AutoCloseable {
   private static final Path INSTALLATIONS = Path.of("/usr/lib/postgresql");
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
