@@ -10,11 +10,12 @@ import org.jspecify.annotations.Nullable;
  * version.
  *
  * <p>The lease can be revoked if it has kept that version for its length and margin, counted from
- * the answer that showed it. The right that the version gave has ended by then.
+ * an answer that showed it or a later transaction. The right that the version gave has ended by
+ * then.
  *
  * @param created the store's transaction that created the lease, 0 if it is absent
  * @param version its version, -1 if it is absent
- * @param sinceNanos when the first answer with this version was handled
+ * @param sinceNanos when the first such answer was handled
  * @param waitNanos how long the version must stay the same before the lease can be revoked
  */
 public record LeaseObservation(long created, int version, long sinceNanos, long waitNanos) {
@@ -29,7 +30,8 @@ public record LeaseObservation(long created, int version, long sinceNanos, long 
    * @param before the observation of the reading before, or null
    * @param stored how the lease reads, or null if it is absent
    * @param maxLease how long a lease is taken to last that is absent or unreadable
-   * @param nowNanos when the reading is handled, which is after its reply arrived
+   * @param nowNanos when the reading is handled, or an earlier moment by which its version was
+   *     committed
    */
   public static LeaseObservation of(
       @Nullable LeaseObservation before,

@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * former DC's lease; it stays DC for as long as the term names its incarnation.
  *
  * <p>Candidates are the members, in the order in which they joined. The order only staggers their
- * attempts. The DC and the first two candidates read all documents; the others check now and then
- * whether the DC's lease is renewed.
+ * attempts. The DC and the first two candidates read all documents; the others read the DC's lease
+ * with each renewal of their own, and everything only when their turn has come.
  */
 public final class Election {
   /** How much later each candidate tries than the one before it. */
@@ -71,7 +71,12 @@ public final class Election {
   private boolean tracesRead;
 
   private @Nullable Long vacantSince;
-  private @Nullable LeaseObservation looked;
+
+  /** How often this node has renewed in this term, up to two. */
+  private int looks;
+
+  private @Nullable Long goneSince;
+  private long turnAtNanos = Long.MAX_VALUE;
   private long highestTerm;
   private @Nullable TermDocument announced;
 
@@ -127,7 +132,8 @@ public final class Election {
       planTried = false;
       suspicious = false;
       tracesRead = false;
-      looked = null;
+      looks = 0;
+      goneSince = null;
       vacantSince = null;
       out.publish(new ClusterEvent.DcElected(term.node(), term.term()));
     }
@@ -138,26 +144,41 @@ public final class Election {
     return lifecycle.isDc() || suspicious || rank() < OBSERVERS;
   }
 
-  /**
-   * Checks, on a node that does not read all documents, whether the DC's lease is renewed.
-   *
-   * @return whether the DC's lease is to be read
-   */
-  public boolean look(Moment now) {
-    if (observes()) {
-      return false;
-    }
+  /** Takes in a committed write of this node's own lease. */
+  public void renewed(Stored own, Moment now) {
+    observations.renewed(own, now);
     TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
-    if (term == null) {
-      suspicious = true;
-      return false;
+    if (term != null && !reads.observes()) {
+      out.refresh(DocumentKey.lease(term.node()));
     }
+    looks = Math.min(2, looks + 1);
+  }
+
+  /** Decides whether the first candidates have failed to replace a lost DC. */
+  public void look(Moment now) {
+    turnAtNanos = Long.MAX_VALUE;
+    // Until the first look is answered, the known lease may be older than the term.
+    if (looks < 2 || !lifecycle.mayAct(now) || (reads.observes() && !suspicious)) {
+      return;
+    }
+    long turn = lostAtNanos(now) + stagger();
+    suspicious = now.nanos() - turn >= 0;
+    turnAtNanos = suspicious ? Long.MAX_VALUE : turn;
+  }
+
+  /** Returns from when the DC counts as lost, unless it renews its lease. */
+  private long lostAtNanos(Moment now) {
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
+    if (term == null || isGone(term, documents.get(DocumentKey.lease(term.node())))) {
+      goneSince = goneSince == null ? now.nanos() : goneSince;
+      return goneSince;
+    }
+    goneSince = null;
     LeaseObservation seen = observations.observe(term.node(), now);
-    suspicious =
-        isGone(term, documents.get(DocumentKey.lease(term.node())))
-            || (seen.equals(looked) && now.nanos() - seen.dueAtNanos() >= 0);
-    looked = seen;
-    return true;
+    // A much shorter lease than this node's would seem to end between two looks.
+    return seen.sinceNanos()
+        + Math.max(
+            seen.dueAtNanos() - seen.sinceNanos(), self.options.lease().length().toNanos() / 2);
   }
 
   /** Returns whether the lease shows that the DC of this term is not DC any more. */
@@ -373,7 +394,7 @@ public final class Election {
         || !reads.observes()
         || !lifecycle.mayAct(now)
         || ownTerm() != null) {
-      return Long.MAX_VALUE;
+      return turnAtNanos;
     }
     if (vacantSince != null) {
       return vacantSince + stagger();

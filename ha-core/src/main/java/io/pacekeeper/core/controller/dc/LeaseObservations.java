@@ -5,7 +5,9 @@ import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.lease.LeaseObservation;
+import io.pacekeeper.core.lease.RenewalTimes;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class LeaseObservations {
   private final ClusterDocuments documents;
   private final SortedMap<String, LeaseObservation> leases = new TreeMap<>();
+  private final RenewalTimes renewals = new RenewalTimes();
 
   /**
    * The size at which forgotten nodes are looked for next. Looking each time would be quadratic.
@@ -29,11 +32,22 @@ public final class LeaseObservations {
     this.documents = documents;
   }
 
+  /** Takes in a committed write of this node's own lease. */
+  void renewed(Stored own, Moment now) {
+    renewals.add(own.modified(), now.nanos());
+  }
+
+  /** A store that was set up anew has other transaction numbers, and no session outlives that. */
+  public void sessionChanged() {
+    renewals.clear();
+  }
+
   /** Takes in the lease of a node as it was read last. */
   public LeaseObservation observe(String node, Moment now) {
-    LeaseObservation seen =
-        LeaseObservation.of(
-            leases.get(node), documents.get(DocumentKey.lease(node)), maxLease(), now.nanos());
+    Stored stored = documents.get(DocumentKey.lease(node));
+    long since =
+        stored == null ? now.nanos() : renewals.committedBy(stored.modified(), now.nanos());
+    LeaseObservation seen = LeaseObservation.of(leases.get(node), stored, maxLease(), since);
     if (leases.put(node, seen) == null && leases.size() >= pruneAt) {
       leases.keySet().removeIf(other -> !other.equals(node) && isForgotten(other));
       pruneAt = 2 * leases.size();
@@ -52,6 +66,7 @@ public final class LeaseObservations {
 
   /** Starts all observations again. */
   public void restart(Moment now) {
+    renewals.clear();
     leases.replaceAll((node, seen) -> seen.afresh(now.nanos()));
   }
 

@@ -175,7 +175,7 @@ public final class Controller {
     } else if (input instanceof Input.Removed gone) {
       news(gone.key(), cache.remove(gone.key()) ? News.CONTENT : News.NONE, now);
     } else if (input instanceof Input.Committed committed) {
-      committed(committed);
+      committed(committed, now);
     } else if (input instanceof Input.Conflicted conflicted) {
       out.answered(
           conflicted.request(),
@@ -260,6 +260,9 @@ public final class Controller {
 
   private void connected(Input.Connected connected, Moment now) {
     boolean again = lifecycle.lease() != null && !reads.isConnected();
+    if (connected.session() != reads.session()) {
+      observations.sessionChanged();
+    }
     reads.connect(connected.session());
     reader.connected(now);
     keeper.renewAt(now.nanos());
@@ -289,11 +292,14 @@ public final class Controller {
     }
   }
 
-  private void committed(Input.Committed committed) {
+  private void committed(Input.Committed committed, Moment now) {
     for (Stored stored : committed.written()) {
       News news = cache.put(stored);
       directory.read(stored.key());
       knowledge.read(stored.key());
+      if (stored.key().equals(self.leaseKey)) {
+        election.renewed(stored, now);
+      }
       if (news == News.CONTENT && duties != null && stored.key().kind() != Kind.PLAN) {
         duties.changed();
       }
@@ -357,6 +363,7 @@ public final class Controller {
     if (before != lifecycle.phase() && lifecycle.phase() == NodeLifecycle.Phase.JOINING) {
       reporter.reset();
     }
+    election.look(now);
     settleInterest();
     String notice = notices.notice();
     requests.take(now, conditions(now));
@@ -384,7 +391,7 @@ public final class Controller {
     requests.answer(now);
     directory.advance();
     knowledge.advance();
-    resync(now);
+    reader.resync(now);
     if (lifecycle.phase() != NodeLifecycle.Phase.FINISHED) {
       reader.read(now);
     }
@@ -440,16 +447,6 @@ public final class Controller {
               decisions,
               plans);
       reads.reread();
-    }
-  }
-
-  private void resync(Moment now) {
-    if (reader.resync(now)) {
-      boolean looks = election.look(now);
-      TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
-      if (looks && term != null) {
-        out.refresh(DocumentKey.lease(term.node()));
-      }
     }
   }
 

@@ -86,14 +86,12 @@ final class DocumentReader {
     }
   }
 
-  /** Wants a read now and then, because news may be missing. Returns whether it is time for one. */
-  boolean resync(Moment now) {
-    if (!reads.hasRead() || now.nanos() - resyncAtNanos < 0) {
-      return false;
+  /** Wants a read now and then, because news may be missing. */
+  void resync(Moment now) {
+    if (reads.hasRead() && now.nanos() - resyncAtNanos >= 0) {
+      resyncAtNanos = now.nanos() + resyncNanos;
+      reads.requestRead();
     }
-    resyncAtNanos = now.nanos() + resyncNanos;
-    reads.requestRead();
-    return true;
   }
 
   void read(Moment now) {
