@@ -67,6 +67,13 @@ spec:
             preStop:
               sleep:
                 seconds: 5
+          # Outlives a killed container, so that the next one can prove its death.
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+      volumes:
+        - name: tmp
+          emptyDir: {}
 ---
 apiVersion: v1
 kind: Service

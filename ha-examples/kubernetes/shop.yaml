@@ -65,6 +65,13 @@ spec:
             preStop:
               sleep:
                 seconds: 5
+          # Outlives a killed container, so that the next one can prove its death.
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+      volumes:
+        - name: tmp
+          emptyDir: {}
 ---
 # Every pod.
 apiVersion: v1

@@ -5,9 +5,14 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.runtime.companion.CompanionLaunch;
 import io.pacekeeper.runtime.companion.CompanionProcess;
+import io.pacekeeper.runtime.companion.LifeSocket;
 import io.pacekeeper.runtime.companion.OuterGuard;
 import io.pacekeeper.runtime.external.AgentHost;
 import io.pacekeeper.runtime.log.SafeLog;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +29,7 @@ final class NodeCompanion {
   private final boolean required;
   private final @Nullable CompanionProcess process;
   private final String unguarded;
+  private volatile @Nullable LifeSocket socket;
 
   private NodeCompanion(boolean required, @Nullable CompanionProcess process, String unguarded) {
     this.required = required;
@@ -127,7 +133,35 @@ final class NodeCompanion {
     }
   }
 
+  /**
+   * Leaves a proof of this JVM's end for the next one, and returns the earlier JVMs that have left
+   * one.
+   */
+  Set<String> exchangeProofs(RuntimeSettings settings, String id) {
+    if (process == null) {
+      return Set.of();
+    }
+    String folder = System.getProperty("java.io.tmpdir");
+    try {
+      LifeSocket own = LifeSocket.open(Path.of(folder), id);
+      socket = own;
+      return own.endedProcesses(Instant.now());
+    } catch (IOException | RuntimeException e) {
+      LOG.info(
+          "cluster={} node={} can leave no proof of its death in {} ({}), so if its companion dies with it, services wait for the lease: set java.io.tmpdir to a short path on a local volume",
+          settings.cluster(),
+          settings.node(),
+          folder,
+          e.getMessage());
+      return Set.of();
+    }
+  }
+
   void end() {
+    LifeSocket own = socket;
+    if (own != null) {
+      own.close();
+    }
     if (process != null) {
       process.close();
     }

@@ -52,6 +52,7 @@ final class NodeRun {
   private final RuntimeSettings settings;
   private final Callbacks callbacks;
   private final NodeCompanion companion;
+  private final String process;
   private final LeaseGuard guard;
   private final OperationThreads threads;
   private final ThreadedOperationRunner runner;
@@ -111,6 +112,7 @@ final class NodeRun {
     String cluster = settings.cluster();
     this.decisions = new DecisionThread(cluster, Scheduler::schedule);
     Controller controller = new Controller(options);
+    this.process = controller.process();
     this.settings = settings;
     this.callbacks = callbacks;
     this.warmup = new WarmupThread(cluster, options, layer);
@@ -177,6 +179,7 @@ final class NodeRun {
     }
     loop.post(new Input.GuardChanged(companion.unguarded()));
     companion.begin();
+    loop.post(new Input.ProcessesEnded(companion.exchangeProofs(settings, process)));
     thread.start(loop);
     deviceCalls.whenBroken(this::fencingBroke);
     deviceMonitors.begin();

@@ -8,6 +8,7 @@ import io.pacekeeper.core.fencing.FencingCall;
 import io.pacekeeper.core.scheduler.Transition;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -174,6 +175,16 @@ public sealed interface Input {
    * @param unguarded why it does not, as a sentence without its end; empty if it does
    */
   record GuardChanged(String unguarded) implements Input {}
+
+  /**
+   * The operating system has proved that these earlier JVMs, by their ids in the cluster, have
+   * ended.
+   */
+  record ProcessesEnded(Set<String> processes) implements Input {
+    public ProcessesEnded {
+      processes = Set.copyOf(processes);
+    }
+  }
 
   /** The application wants the node to leave. */
   record LeaveRequested(String reason) implements Input {}

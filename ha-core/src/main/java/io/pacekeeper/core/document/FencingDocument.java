@@ -123,6 +123,14 @@ public record FencingDocument(
    */
   public record Confirmation(
       String incarnation, Means means, String by, Instant at, String detail) {
+    /** Who confirms in place of a companion that has died with its JVM. */
+    public static final String SUCCESSOR = "the next JVM on its machine";
+
+    /** Returns whether the death was found afterwards, so that its time is unknown. */
+    public boolean isBySuccessor() {
+      return means == Means.COMPANION && by.equals(SUCCESSOR);
+    }
+
     /** Makes a confirmation that needs no detail. */
     public Confirmation(String incarnation, Means means, String by, Instant at) {
       this(incarnation, means, by, at, "");

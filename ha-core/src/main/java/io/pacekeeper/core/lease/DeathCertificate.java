@@ -28,6 +28,7 @@ public final class DeathCertificate {
   private final String incarnation;
   private final Host host;
   private final String detail;
+  private final String by;
 
   /** Creates a certificate for an incarnation whose process has ended. */
   public DeathCertificate(String node, String incarnation) {
@@ -45,6 +46,17 @@ public final class DeathCertificate {
    * @param killedFor why the companion has killed it, or empty if it has not
    */
   public DeathCertificate(String node, String incarnation, Host host, String killedFor) {
+    this(node, incarnation, host, killedFor, "the companion of " + node);
+  }
+
+  /** Returns the certificate that the next JVM on the same machine writes. */
+  public static DeathCertificate ofSuccessor(String node, String incarnation) {
+    return new DeathCertificate(node, incarnation, Host.UNKNOWN, "", Confirmation.SUCCESSOR);
+  }
+
+  private DeathCertificate(
+      String node, String incarnation, Host host, String killedFor, String by) {
+    this.by = by;
     String reason = killedFor.substring(0, Math.min(killedFor.length(), MAX_REASON));
     this.detail = reason.isEmpty() ? "" : "its companion has killed the JVM: ".concat(reason);
     this.host = host;
@@ -136,9 +148,7 @@ public final class DeathCertificate {
     FencingDocument read = fencing == null ? null : fencing.as(FencingDocument.class);
     FencingDocument next =
         (read == null ? FencingDocument.EMPTY : read)
-            .with(
-                new Confirmation(
-                    incarnation, Means.COMPANION, "the companion of " + node, now, detail));
+            .with(new Confirmation(incarnation, Means.COMPANION, by, now, detail));
     return fencing == null
         ? new Transaction.Create(DocumentKey.fencing(node), next)
         : new Transaction.Set(fencing.key(), fencing.version(), next);

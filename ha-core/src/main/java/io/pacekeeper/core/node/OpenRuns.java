@@ -111,6 +111,7 @@ public final class OpenRuns {
         lease != null
             && process != null
             && process.means() == Means.COMPANION
+            && !process.isBySuccessor()
             && dead.isBefore(alive.plus(lease.length().dividedBy(2)));
     Instant until = ranUntilDeath ? dead : alive;
     Confirmation host = confirmation(Scope.HOST);

@@ -181,7 +181,11 @@ public record ClusterHistory(List<Event> events, List<String> problems) {
             killed || confirmation.detail().isEmpty() ? "" : " (" + confirmation.detail() + ")";
         String text =
             "%s is confirmed dead by %s%s, incarnation %s"
-                .formatted(node, word(confirmation.means()), detail, confirmation.incarnation());
+                .formatted(
+                    node,
+                    confirmation.isBySuccessor() ? confirmation.by() : word(confirmation.means()),
+                    detail,
+                    confirmation.incarnation());
         events.add(fencing(confirmation.at(), confirmation.by(), node, text));
       }
     }

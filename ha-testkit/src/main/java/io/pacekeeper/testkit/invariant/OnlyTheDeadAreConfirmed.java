@@ -37,7 +37,7 @@ public final class OnlyTheDeadAreConfirmed implements Invariant {
                     require(
                         written.process(),
                         one.incarnation(),
-                        one.means() == Means.COMPANION,
+                        one.means() == Means.COMPANION && !one.isBySuccessor(),
                         world));
       }
     }

@@ -238,6 +238,7 @@ public final class SimulatedCluster implements World {
 
   /** Switches the host of a node off, so that its companion reports nothing either. */
   public void powerOff(String node, String by) {
+    node(node).poweredOff();
     hosts.switchOff(node);
     for (SimulatedProcess process : processes()) {
       if (nodeOf(process.name()).equals(node)) {

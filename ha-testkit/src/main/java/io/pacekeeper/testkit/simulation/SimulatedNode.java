@@ -1,19 +1,30 @@
 package io.pacekeeper.testkit.simulation;
 
+import io.pacekeeper.api.Companion;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.time.SkewedClock;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One node: a host with its clock, and whatever process it runs now. */
 public final class SimulatedNode {
+  private static final int KEPT_PROOFS = 3;
+
   private final SimulatedCluster cluster;
   private final String name;
   private final SkewedClock clock;
   private final List<SimulatedProcess> twins = new ArrayList<>();
   private @Nullable SimulatedProcess process;
+
+  /** The last processes since the host has started, whose ends the next one can prove. */
+  private final Deque<SimulatedProcess> sinceBoot = new ArrayDeque<>();
+
   private int processes;
   private int heap;
 
@@ -51,8 +62,30 @@ public final class SimulatedNode {
     if (process() == null) {
       SimulatedProcess next = cluster.newProcess(this, ++processes);
       process = next;
-      next.start();
+      start(next);
     }
+  }
+
+  private void start(SimulatedProcess next) {
+    if (cluster.options().companion() != Companion.OFF) {
+      Set<String> ended =
+          sinceBoot.stream()
+              .filter(one -> !one.isAlive())
+              .map(SimulatedProcess::id)
+              .collect(Collectors.toSet());
+      if (!ended.isEmpty()) {
+        next.loop().post(new Input.ProcessesEnded(ended));
+      }
+      sinceBoot.add(next);
+      if (sinceBoot.size() > KEPT_PROOFS) {
+        sinceBoot.remove();
+      }
+    }
+    next.start();
+  }
+
+  void poweredOff() {
+    sinceBoot.clear();
   }
 
   /** Starts a second process with the same name, by mistake. */
@@ -60,7 +93,7 @@ public final class SimulatedNode {
     SimulatedProcess twin = cluster.newProcess(this, ++processes);
     twins.add(twin);
     cluster.happen(new Happening.Fault("a second process of " + name));
-    twin.start();
+    start(twin);
   }
 
   public void endTwins() {

@@ -109,6 +109,11 @@ public final class SimulatedProcess {
     return name;
   }
 
+  /** Returns its id in the cluster, which is that of its first incarnation. */
+  String id() {
+    return name + ".1";
+  }
+
   String incarnation() {
     return incarnation;
   }

@@ -300,6 +300,39 @@ class CompanionTest {
     }
   }
 
+  /**
+   * The container has its own processes and mounts, and shares the temporary folder with the next
+   * one.
+   */
+  @Test
+  void aContainerThatWasKilledAsAWholeIsConfirmedDeadByTheNext() throws Exception {
+    List<String> container = List.of("unshare", "--pid", "--fork", "--mount-proc");
+    assumeThat(succeeds(container)).as("a pid namespace can be made here").isTrue();
+    try (EvidenceCluster cluster = EvidenceCluster.start(folder, PATIENT, "node1")) {
+      cluster.joinBy(container, "node2");
+      cluster.awaitSpread();
+      cluster.awaitActiveOn("node2");
+      cluster.process("node2").children().forEach(ProcessHandle::destroyForcibly);
+      assertThat(cluster.process("node2").waitFor(30, TimeUnit.SECONDS)).isTrue();
+      long killed = System.nanoTime();
+      cluster.note("node2", killed);
+
+      cluster.joinBy(container, "node2");
+      long joined = System.nanoTime();
+      cluster.awaitEverythingActiveOnce();
+
+      assertThat(document(cluster, "fencing/node2")).contains("the next JVM on its machine");
+      assertThat(cluster.check().violations()).isEmpty();
+      LongRun.result(
+          "killed container: joined_after_ms=%d gaps_ms=%s",
+          (joined - killed) / 1_000_000,
+          cluster.check().gaps().stream()
+              .filter(gap -> gap.since() - killed >= 0)
+              .map(gap -> gap.nanos() / 1_000_000)
+              .toList());
+    }
+  }
+
   private static boolean isJava(ProcessHandle process) {
     return process.info().command().orElse("").endsWith("/java");
   }

@@ -440,7 +440,8 @@ public final class DesignatedController {
         facts.stream()
             .flatMap(node -> node.resources().values().stream())
             .noneMatch(state -> state.phase().isPossiblyActive());
-    if (!idle || now.nanos() - until >= 0) {
+    boolean crashedAlone = facts.size() == 1 && documents.has(DocumentKey.fencing(self.node()));
+    if (!idle || crashedAlone || now.nanos() - until >= 0) {
       return false;
     }
     dueAtNanos = WakeTimes.earlier(dueAtNanos, until);

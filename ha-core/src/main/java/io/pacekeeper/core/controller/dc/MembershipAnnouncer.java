@@ -184,7 +184,10 @@ final class MembershipAnnouncer {
   /** Describes how a death was confirmed. */
   static String describe(Confirmation confirmation) {
     return switch (confirmation.means()) {
-      case COMPANION -> "its companion, which saw its process gone";
+      case COMPANION ->
+          confirmation.isBySuccessor()
+              ? confirmation.by()
+              : "its companion, which saw its process gone";
       case LEASE -> "its lease, which ended";
       case DEVICE -> confirmation.detail().isEmpty() ? "a device" : confirmation.detail();
       case HAND -> "the administrator " + confirmation.by();

@@ -15,6 +15,7 @@ import io.pacekeeper.core.controller.membership.Joining;
 import io.pacekeeper.core.controller.membership.KnowledgeAnnouncer;
 import io.pacekeeper.core.controller.membership.LeaseKeeper;
 import io.pacekeeper.core.controller.membership.Leaving;
+import io.pacekeeper.core.controller.membership.Predecessors;
 import io.pacekeeper.core.controller.membership.Reporter;
 import io.pacekeeper.core.controller.membership.ServiceDirectory;
 import io.pacekeeper.core.controller.resources.AdministratorRequests;
@@ -75,6 +76,7 @@ public final class Controller {
   private final RemovedResources removed;
   private final CheckpointKeeper checkpoints;
   private final LeaseKeeper keeper;
+  private final Predecessors predecessors;
   private final Joining joining;
   private final Reporter reporter;
   private final ServiceDirectory directory;
@@ -111,6 +113,7 @@ public final class Controller {
     removed = new RemovedResources(documents, profile, services);
     checkpoints = new CheckpointKeeper(self, out, reads, lifecycle, services);
     keeper = new LeaseKeeper(self, documents, out, reads, lifecycle, profile, services);
+    predecessors = new Predecessors(self, documents, out, reads);
     joining =
         new Joining(self, documents, out, reads, lifecycle, profile, notices, services, keeper);
     reporter =
@@ -128,6 +131,11 @@ public final class Controller {
     plans = new DecisionRequests(out, options.lease(), true);
     healthMonitor = new HealthMonitor(documents, out, profile);
     agentDevices = new AgentDevices(self, documents, out, profile);
+  }
+
+  /** Returns the id of this JVM in the cluster. */
+  public String process() {
+    return self.process;
   }
 
   /** Takes in one input, and returns what is to be done. */
@@ -154,7 +162,7 @@ public final class Controller {
   }
 
   private void take(Input input, Moment now) {
-    if (checkpoints.take(input, now)) {
+    if (checkpoints.take(input, now) || predecessors.take(input, now)) {
       return;
     }
     if (input instanceof Input.Connected connected) {
@@ -359,7 +367,9 @@ public final class Controller {
     }
     boolean deciding = duties != null && duties.awaitsDecision();
     leaving.advance(now, conditions(now), deciding);
-    joining.advance(now);
+    if (predecessors.settle()) {
+      joining.advance(now);
+    }
     if (before != lifecycle.phase() && lifecycle.phase() == NodeLifecycle.Phase.JOINING) {
       reporter.reset();
     }

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +61,7 @@ class EveryInputTest {
           new Input.ResourceRemoved("mail"),
           new Input.EligibilityChanged(null),
           new Input.GuardChanged(""),
+          new Input.ProcessesEnded(Set.of("earlier")),
           new Input.LeaveRequested("the application ends"),
           new Input.Measured(1, 2),
           new Input.AttributeSet("zone", "west"),

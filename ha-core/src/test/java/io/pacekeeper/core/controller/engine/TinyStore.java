@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.engine;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
@@ -132,7 +133,9 @@ final class TinyStore {
     return after;
   }
 
-  /** Whoever orders, or ends another's lease, does so as the DC of the newest term. */
+  /**
+   * Whoever orders, or ends another's lease without a proof, does so as the DC of the newest term.
+   */
   private static void checkFence(Write write) {
     boolean fenced = write.keys().contains(DocumentKey.TERM);
 
@@ -142,7 +145,15 @@ final class TinyStore {
                 key ->
                     key.kind() == Kind.ORDERS
                         || (key.kind() == Kind.LEASE && !key.node().equals(write.node())));
-    if (others && !fenced) {
+    boolean provesDeath =
+        write.transaction().steps().stream()
+            .anyMatch(
+                step ->
+                    step instanceof Transaction.Create create
+                        && create.document() instanceof FencingDocument evidence
+                        && evidence.confirmations().stream()
+                            .anyMatch(FencingDocument.Confirmation::isBySuccessor));
+    if (others && !fenced && !provesDeath) {
       throw new AssertionError("not fenced by the term: " + write);
     }
   }

@@ -1,0 +1,177 @@
+package io.pacekeeper.runtime.companion;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * A Unix socket on which a JVM listens as long as it lives. Once Linux refuses a connection to it,
+ * that JVM has ended.
+ *
+ * <p>The name of the file has the id of the process, and a stamp of the boot, the device and the
+ * inode. So a copy proves nothing. Nobody accepts on the socket, so no interrupt closes it.
+ */
+public final class LifeSocket implements AutoCloseable {
+  /** Elsewhere, two mounts of one file may not lead to the same socket. */
+  private static final Set<String> LOCAL_FILE_SYSTEMS =
+      Set.of("btrfs", "ext2", "ext3", "ext4", "f2fs", "tmpfs", "xfs", "zfs");
+
+  /** With the sticky bit, which keeps systemd from deleting an old file. */
+  private static final int IN_USE = 01600;
+
+  private static final int UNUSED = 0600;
+  private static final int PRIVATE_FOLDER = 0040700;
+  private static final int TYPE_AND_ACCESS = 0170777;
+
+  /** The JVM that needs a proof may be of another cluster than the first that finds it. */
+  static final Duration KEEP_UNUSED = Duration.ofHours(1);
+
+  private final ServerSocketChannel channel;
+  private final String process;
+  private final Path file;
+
+  private LifeSocket(ServerSocketChannel channel, String process, Path file) {
+    this.process = process;
+    this.channel = channel;
+    this.file = file;
+  }
+
+  /** Listens in this user's folder below a parent, or throws why no proof can be left there. */
+  public static LifeSocket open(Path parent, String process) throws IOException {
+    Path folder = folder(parent);
+    // As long as the final name, since the path of a socket is limited.
+    Path fresh = folder.resolve(process + ".not-stamped-yet0");
+    ServerSocketChannel channel = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+    try {
+      channel.bind(UnixDomainSocketAddress.of(fresh), 1);
+      Files.setAttribute(fresh, "unix:mode", IN_USE);
+      return new LifeSocket(
+          channel, process, Files.move(fresh, folder.resolve(name(process, fresh))));
+    } catch (IOException e) {
+      channel.close();
+      throw e;
+    }
+  }
+
+  private static Path folder(Path parent) throws IOException {
+    String type = Files.getFileStore(parent).type();
+    if (!LOCAL_FILE_SYSTEMS.contains(type)) {
+      throw new IOException("its file system is " + type);
+    }
+    // Unlike most files in /proc/self, this folder keeps its owner when java has capabilities.
+    Object user = Files.getAttribute(Path.of("/proc/self"), "unix:uid");
+    Path folder = parent.resolve("pacekeeper-" + user);
+    if (!Files.exists(folder, NOFOLLOW_LINKS)) {
+      Files.createDirectories(
+          folder,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+    if (!user.equals(Files.getAttribute(folder, "unix:uid", NOFOLLOW_LINKS))
+        || (mode(folder) & TYPE_AND_ACCESS) != PRIVATE_FOLDER) {
+      throw new IOException(folder + " is not a private folder of this user");
+    }
+    return folder;
+  }
+
+  private static int mode(Path file) throws IOException {
+    return (Integer) Files.getAttribute(file, "unix:mode", NOFOLLOW_LINKS);
+  }
+
+  /**
+   * A listening socket keeps its inode even when it is deleted, so no other file gets this name.
+   */
+  private static String name(String process, Path file) throws IOException {
+    Map<String, Object> stat = Files.readAttributes(file, "unix:dev,ino", NOFOLLOW_LINKS);
+    String boot = Files.readString(Path.of("/proc/sys/kernel/random/boot_id"));
+    String identity = process + " " + boot + " " + stat.get("dev") + " " + stat.get("ino");
+    return process
+        + "."
+        + Long.toHexString(
+            UUID.nameUUIDFromBytes(identity.getBytes(UTF_8)).getLeastSignificantBits());
+  }
+
+  Path file() {
+    return file;
+  }
+
+  /**
+   * Returns the processes of this folder that have ended, and deletes files that are long unused.
+   */
+  public Set<String> endedProcesses(Instant now) throws IOException {
+    Set<String> ended = new HashSet<>();
+    try (DirectoryStream<Path> files =
+        Files.newDirectoryStream(file.resolveSibling(""), "*.????????????????")) {
+      for (Path other : files) {
+        String name = String.valueOf(other.getFileName());
+        String process = name.substring(0, name.lastIndexOf('.'));
+        try {
+          String stamped = name(process, other);
+          if (refuses(other)) {
+            // Compared again, in case the file was replaced meanwhile.
+            if (name.equals(stamped) && name.equals(name(process, other))) {
+              ended.add(process);
+            }
+            retire(other, now);
+          }
+        } catch (IOException e) {
+          // The file is gone, or the queue of a living socket is full. Neither is a proof.
+        }
+      }
+    } catch (DirectoryIteratorException e) {
+      throw new IOException(e);
+    }
+    return ended;
+  }
+
+  private static boolean refuses(Path socket) throws IOException {
+    try (SocketChannel probe = SocketChannel.open(StandardProtocolFamily.UNIX)) {
+      probe.configureBlocking(false);
+      probe.connect(UnixDomainSocketAddress.of(socket));
+      return false;
+    } catch (ConnectException refused) {
+      return true;
+    }
+  }
+
+  private static void retire(Path file, Instant now) throws IOException {
+    FileTime changed = (FileTime) Files.getAttribute(file, "unix:ctime", NOFOLLOW_LINKS);
+    if ((mode(file) & IN_USE) == IN_USE) {
+      Files.setAttribute(file, "unix:mode", UNUSED);
+    } else if (changed.toInstant().plus(KEEP_UNUSED).isBefore(now)) {
+      Files.delete(file);
+    }
+  }
+
+  /** Leaves no proof, because the JVM goes on. */
+  @Override
+  public void close() {
+    try {
+      boolean onlyName =
+          Files.getAttribute(file, "unix:nlink").equals(1) && file.endsWith(name(process, file));
+      Files.delete(file);
+      if (onlyName) {
+        channel.close();
+      }
+    } catch (IOException e) {
+      // The file may have been moved, and may come back. So the socket stays open.
+    }
+  }
+}
