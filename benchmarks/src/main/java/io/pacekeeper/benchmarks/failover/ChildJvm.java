@@ -53,7 +53,19 @@ public final class ChildJvm implements AutoCloseable {
   static ChildJvm start(
       String name, Path log, List<String> flags, Class<?> main, List<String> arguments)
       throws IOException {
-    List<String> command = new ArrayList<>();
+    return startBy(List.of(), name, log, flags, main, arguments);
+  }
+
+  /** Starts a JVM through a command that replaces itself with it, such as nsenter. */
+  public static ChildJvm startBy(
+      List<String> launcher,
+      String name,
+      Path log,
+      List<String> flags,
+      Class<?> main,
+      List<String> arguments)
+      throws IOException {
+    List<String> command = new ArrayList<>(launcher);
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(FLAGS);
     command.addAll(flags);
@@ -142,7 +154,7 @@ public final class ChildJvm implements AutoCloseable {
   }
 
   /** Ends it with SIGKILL, and before it whatever it has started, so that nobody sees it die. */
-  void killWithChildren() throws InterruptedException {
+  public void killWithChildren() throws InterruptedException {
     List<ProcessHandle> children = process.descendants().toList();
     children.forEach(ProcessHandle::destroyForcibly);
     close();

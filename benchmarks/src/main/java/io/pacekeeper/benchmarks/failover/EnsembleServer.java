@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /** The JVM of a server of an {@link Ensemble}: ends when whoever started it does. */
-final class EnsembleServer {
+public final class EnsembleServer {
   private EnsembleServer() {}
 
   /** Takes the server's configuration file. */
