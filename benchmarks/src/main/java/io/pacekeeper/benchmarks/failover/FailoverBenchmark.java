@@ -36,6 +36,9 @@ import java.util.Locale;
  *   <li>{@code --rounds}: if it is not 0, something else is measured: see {@link CrashSeries},
  *       which takes {@code --servers} (3), {@code --ballast} (0), {@code --kill} (jvm, or host: its
  *       companion, too) and {@code --flag} (one more flag for the JVMs that take part) as well
+ *   <li>{@code --warm}: measure a {@link WarmSeries} instead, after so many rounds that do not
+ *       count
+ *   <li>{@code --starts}: measure a {@link StartSeries} of this length instead
  *   <li>{@code --folder}: where the data and the logs go, on a disk (a temporary folder)
  * </ul>
  *
@@ -56,6 +59,14 @@ public final class FailoverBenchmark {
     } catch (IllegalArgumentException e) {
       System.err.println("FailoverBenchmark: " + e.getMessage());
       System.exit(2);
+      return;
+    }
+    if (options.warm() > 0) {
+      WarmSeries.run(options, args);
+      return;
+    }
+    if (options.starts() > 0) {
+      StartSeries.run(options, args);
       return;
     }
     if (options.rounds() > 0) {

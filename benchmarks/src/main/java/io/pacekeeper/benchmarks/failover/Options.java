@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** What the benchmark is told on its command line; see {@link FailoverBenchmark}. */
 record Options(
@@ -23,6 +24,8 @@ record Options(
     Duration sessionTimeout,
     Duration idle,
     Companion companion,
+    int warm,
+    int starts,
     int rounds,
     int servers,
     int ballast,
@@ -40,6 +43,8 @@ record Options(
           Map.entry("--session-timeout", "2s"),
           Map.entry("--idle", "35s"),
           Map.entry("--companion", "preferred"),
+          Map.entry("--warm", "0"),
+          Map.entry("--starts", "0"),
           Map.entry("--rounds", "0"),
           Map.entry("--servers", "3"),
           Map.entry("--ballast", "0"),
@@ -62,6 +67,13 @@ record Options(
       }
       values.put(args[i], args[i + 1]);
     }
+    if (Stream.of("--warm", "--starts", "--rounds")
+            .filter(mode -> number(value(values, mode), 0) > 0)
+            .count()
+        > 1) {
+      throw new IllegalArgumentException(
+          "--warm, --starts and --rounds measure different things: give one of them");
+    }
     String folder = value(values, "--folder");
     String flag = value(values, "--flag");
     return new Options(
@@ -73,6 +85,8 @@ record Options(
         Durations.parse(value(values, "--session-timeout")),
         Durations.parse(value(values, "--idle")),
         companion(value(values, "--companion")),
+        number(value(values, "--warm"), 0),
+        number(value(values, "--starts"), 0),
         number(value(values, "--rounds"), 0),
         number(value(values, "--servers")),
         number(value(values, "--ballast"), 0),

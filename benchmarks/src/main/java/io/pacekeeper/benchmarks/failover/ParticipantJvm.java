@@ -29,6 +29,9 @@ final class ParticipantJvm {
   /** Has it leave; the JVM ends. */
   static final String LEAVE = "leave";
 
+  /** Has it leave, and get ready to connect again. */
+  static final String AGAIN = "again";
+
   /** Says that what was asked for is done. */
   static final String DONE = "DONE";
 
@@ -43,11 +46,18 @@ final class ParticipantJvm {
     try (EvidenceFile evidence = EvidenceFile.append(options.evidence());
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {
       Participant participant = participant(options, evidence);
+      boolean hasLeft = false;
       say(UP + " " + statistics());
       for (String line = input.readLine(); line != null; line = input.readLine()) {
         List<String> words = List.of(line.split(" "));
         switch (words.get(0)) {
+          case AGAIN -> {
+            participant.leave();
+            hasLeft = true;
+            say(DONE);
+          }
           case CONNECT -> {
+            participant = hasLeft ? participant(options, evidence) : participant;
             participant.connect();
             say(DONE);
           }

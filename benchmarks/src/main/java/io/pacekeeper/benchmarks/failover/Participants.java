@@ -46,6 +46,12 @@ final class Participants implements AutoCloseable {
     }
   }
 
+  /** Tells one JVM something, and waits until it is done. */
+  void tell(int index, String command) throws InterruptedException {
+    get(index).say(command);
+    get(index).hear(ParticipantJvm.DONE);
+  }
+
   /** Deploys the services. */
   void begin() throws InterruptedException {
     for (int phase = 0; phase < Participant.PHASES; phase++) {

@@ -1,0 +1,57 @@
+package io.pacekeeper.benchmarks.failover;
+
+import io.pacekeeper.benchmarks.outages.PlainNode;
+import io.pacekeeper.benchmarks.outages.PlainNode.Library;
+import io.pacekeeper.lab.evidence.EvidenceFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** The time from the start of a JVM to its first service, as the only node of a new cluster. */
+final class StartSeries {
+  private StartSeries() {}
+
+  /** Prints a row for each library. They take turns, and their first starts do not count. */
+  static void run(Options options, String... args) throws Exception {
+    Machine machine = new Machine();
+    Map<Library, List<Double>> millis = new EnumMap<>(Library.class);
+    try (Ensemble ensemble = Ensemble.start(1, options.folder())) {
+      for (int round = 0; round <= options.starts(); round++) {
+        machine.sample();
+        for (Library library : Library.values()) {
+          millis
+              .computeIfAbsent(library, key -> new ArrayList<>())
+              .add(start(library, library + "-" + round, ensemble, options));
+        }
+      }
+    }
+    System.out.println("| | start of the JVM to its first service, ms |");
+    millis.forEach(
+        (library, all) ->
+            System.out.printf("| %s | %s |%n", library, Summary.of(all.subList(1, all.size()))));
+    machine.describe("failover", args).forEach(System.out::println);
+  }
+
+  private static double start(Library library, String name, Ensemble ensemble, Options options)
+      throws Exception {
+    Path evidence = Files.createFile(options.folder().resolve(name));
+    Waits.keepStill();
+    long begun = System.nanoTime();
+    ChildJvm jvm =
+        ChildJvm.start(
+            name,
+            options.folder().resolve(name + ".log"),
+            options.flags(),
+            PlainNode.class,
+            List.of(library.name(), ensemble.connectString(), name, "n1", evidence.toString()));
+    try {
+      Waits.await("a service", () -> Files.size(evidence) > 0);
+    } finally {
+      jvm.killWithChildren();
+    }
+    return (EvidenceFile.read(evidence).get(0).nanos() - begun) / 1e6;
+  }
+}
