@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -72,9 +73,10 @@ public final class Election {
 
   private @Nullable Long vacantSince;
 
-  /** How often this node has renewed in this term, up to two. */
+  /** How often this node has renewed in a row in this term, up to two. */
   private int looks;
 
+  private @Nullable Long renewedAtNanos;
   private @Nullable Long goneSince;
   private long turnAtNanos = Long.MAX_VALUE;
   private long highestTerm;
@@ -146,6 +148,12 @@ public final class Election {
 
   /** Takes in a committed write of this node's own lease. */
   public void renewed(Stored own, Moment now) {
+    if (hasMissedARenewal(now)) {
+      looks = 0;
+      observations.afterOutage(
+          now.nanos() - Objects.requireNonNull(renewedAtNanos), self.options.lease(), now);
+    }
+    renewedAtNanos = now.nanos();
     observations.renewed(own, now);
     TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
     if (term != null && !reads.observes()) {
@@ -154,11 +162,19 @@ public final class Election {
     looks = Math.min(2, looks + 1);
   }
 
+  private boolean hasMissedARenewal(Moment now) {
+    return renewedAtNanos != null
+        && now.nanos() - renewedAtNanos > 3 * self.options.lease().renewEvery().toNanos();
+  }
+
   /** Decides whether the first candidates have failed to replace a lost DC. */
   public void look(Moment now) {
     turnAtNanos = Long.MAX_VALUE;
-    // Until the first look is answered, the known lease may be older than the term.
-    if (looks < 2 || !lifecycle.mayAct(now) || (reads.observes() && !suspicious)) {
+    // Until the first look is answered, the known lease may be older than the term or an outage.
+    if (looks < 2
+        || hasMissedARenewal(now)
+        || !lifecycle.mayAct(now)
+        || (reads.observes() && !suspicious)) {
       return;
     }
     long turn = lostAtNanos(now) + stagger();

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.dc;
 
+import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.document.ClusterOptions;
@@ -62,6 +63,14 @@ public final class LeaseObservations {
   /** Returns the last observation, or null. */
   @Nullable LeaseObservation get(String node) {
     return leases.get(node);
+  }
+
+  /** Starts again if an outage that this node has ridden out was too long for a shorter lease. */
+  void afterOutage(long nanos, LeaseOptions own, Moment now) {
+    long tooShort = Math.min(2 * nanos, own.length().toNanos());
+    if (leases.values().stream().anyMatch(seen -> seen.waitNanos() < tooShort)) {
+      restart(now);
+    }
   }
 
   /** Starts all observations again. */

@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.document.DocumentKey;
 import java.time.Duration;
@@ -94,6 +95,21 @@ class LostZoneTest {
     pass(5_000);
 
     assertThat(readersOfEverything()).doesNotContain("n9");
+    assertThat(cluster.nodes.keySet()).noneMatch(node -> cluster.lease(node).state().isOver());
+  }
+
+  @Test
+  void anOutageThatOnlyALongerLeaseRidesOutCostsNoLease() {
+    Node patient = cluster.add("patient", LeaseOptions.ofLength(Duration.ofSeconds(20)), SERVICES);
+    patient.connect();
+    pass(10_100);
+    cluster.nodes.values().forEach(Node::disconnect);
+    pass(13_000);
+
+    patient.connect();
+    pass(5_000);
+
+    assertThat(readersOfEverything()).doesNotContain("patient");
     assertThat(cluster.nodes.keySet()).noneMatch(node -> cluster.lease(node).state().isOver());
   }
 }
