@@ -22,6 +22,7 @@ import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.TermDocument;
@@ -440,7 +441,12 @@ public final class DesignatedController {
         facts.stream()
             .flatMap(node -> node.resources().values().stream())
             .noneMatch(state -> state.phase().isPossiblyActive());
-    boolean crashedAlone = facts.size() == 1 && documents.has(DocumentKey.fencing(self.node()));
+    FencingDocument deaths = documents.get(DocumentKey.fencing(self.node()), FencingDocument.class);
+    Instant recently = now.wall().minus(self.options.lease().length());
+    boolean crashedAlone =
+        facts.size() == 1
+            && deaths != null
+            && deaths.confirmations().stream().anyMatch(death -> death.at().isAfter(recently));
     if (!idle || crashedAlone || now.nanos() - until >= 0) {
       return false;
     }
