@@ -148,7 +148,7 @@ final class NodeCompanion {
       return own.endedProcesses(Instant.now());
     } catch (IOException | RuntimeException e) {
       LOG.info(
-          "cluster={} node={} can leave no proof of its death in {} ({}), so if its companion dies with it, services wait for the lease: set java.io.tmpdir to a short path on a local volume",
+          "cluster={} node={} can leave no proof of its death in {} ({}), so if its companion dies with it, services wait for the lease: set java.io.tmpdir to another folder with a short path on a local volume",
           settings.cluster(),
           settings.node(),
           folder,

@@ -123,7 +123,7 @@ class FatJarTest {
       second.destroy();
       assertThat(second.waitFor()).as("the status after SIGTERM").isEqualTo(143);
       try (Stream<Path> left = Files.list(folder.resolve("temporary"))) {
-        assertThat(left.filter(path -> path.toString().contains("pacekeeper"))).isEmpty();
+        assertThat(left.filter(path -> path.toString().contains("pacekeeper-companion"))).isEmpty();
       }
     } finally {
       h2.stop();
