@@ -45,6 +45,9 @@ final class PendingStepFilter {
   /** The nodes on which a resource is to be started. */
   private final Map<Integer, Set<Integer>> starts = new HashMap<>();
 
+  /** The number of instances to stop. */
+  private final Map<Integer, Integer> stops = new HashMap<>();
+
   /** The number of instances to promote. */
   private final Map<Integer, Integer> promotions = new HashMap<>();
 
@@ -68,6 +71,8 @@ final class PendingStepFilter {
     for (Step step : decision.steps()) {
       if (step.operation() == Operation.PROMOTE) {
         promotions.merge(step.resource(), 1, Integer::sum);
+      } else if (step.operation() == Operation.STOP) {
+        stops.merge(step.resource(), 1, Integer::sum);
       } else if (step.operation() == Operation.START) {
         starts.computeIfAbsent(step.resource(), r -> new HashSet<>()).add(step.node());
       }
@@ -334,7 +339,7 @@ final class PendingStepFilter {
   }
 
   /**
-   * Returns whether no instance of a resource has this role or is to get it. The engine, as
+   * Returns whether no instance of a resource keeps this role or is to get it. The engine, as
    * Pacemaker, lets others start all the same if only some members of a group can start, or if an
    * instance could still be promoted on a lost node.
    */
@@ -342,7 +347,8 @@ final class PendingStepFilter {
     return role == Role.PROMOTED
         ? !promotions.containsKey(first)
             && history.of(first).active().stream().noneMatch(Place::isPromoted)
-        : !starts.containsKey(first) && history.of(first).active().isEmpty();
+        : !starts.containsKey(first)
+            && history.of(first).active().size() <= stops.getOrDefault(first, 0);
   }
 
   /**
