@@ -28,6 +28,7 @@ final class Varying {
           part("(?<=<session>  host1) +\\d+", " <pid>"),
           part("\\b\\d+ access lists", "<n> access lists"),
           part("(?<=<time>  (transition|move|failure|fencing|node|election)) +node\\d", " <dc>"),
+          part("node\\d(  application .* via the DC on )node\\d", "<dc>$1<dc>"),
           part("/tmp/[^ :,]*", "<file>"));
 
   /** What is told of what goes on, for as long as it does: nobody can say whether it is seen. */
