@@ -6,6 +6,7 @@ import io.pacekeeper.benchmarks.jobs.Journal.Run;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
@@ -24,13 +25,14 @@ record Faults(Fleet fleet) {
   String measure() throws Exception {
     Iterator<String> next = Fleet.NAMES.iterator();
     String times =
-        "%s | %s | %s | %s | %,d"
-            .formatted(
-                repeat(3, node -> fleet.jvm(node).close()),
-                repeat(1, node -> pause(node, 3)),
-                repeat(1, node -> pause(node, 20)),
-                repeat(Fleet.NAMES.size(), node -> fleet.leave(next.next())),
-                allDown());
+        String.format(
+            Locale.ROOT,
+            "%s | %s | %s | %s | %,d",
+            repeat(3, node -> fleet.jvm(node).close()),
+            repeat(1, node -> pause(node, 3)),
+            repeat(1, node -> pause(node, 20)),
+            repeat(Fleet.NAMES.size(), node -> fleet.leave(next.next())),
+            allDown());
     awaitPunctualRun();
     Tally tally = Tally.of(fleet.journal.runs());
     return "%s | %s | %s | %s | %s"
