@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param ordered whether the instances start one after the other
  * @param globallyUnique whether the instances are numbered
  * @param promotion how many instances are promoted, or null if none is
+ * @param sharded whether the numbered instances are shards, which the cluster spreads evenly
  */
 public record ClonePolicy(
     int max,
@@ -26,11 +27,22 @@ public record ClonePolicy(
     boolean interleave,
     boolean ordered,
     boolean globallyUnique,
-    @Nullable PromotionPolicy promotion) {
+    @Nullable PromotionPolicy promotion,
+    boolean sharded) {
+  private static final int MAX_SHARDS = 10_000;
+
   /** One instance on every node, all identical. */
   public static final ClonePolicy DEFAULTS = new ClonePolicy(0, 1, 0, false, false, false, null);
 
   public ClonePolicy {
+    if (sharded && (max < 1 || max > MAX_SHARDS)) {
+      throw new IllegalArgumentException(
+          "the number of shards must be 1 to " + MAX_SHARDS + ", but it is " + max);
+    }
+    if (sharded && (!globallyUnique || interleave || ordered || promotion != null)) {
+      throw new IllegalArgumentException(
+          "shards cannot be anonymous, interleaved, ordered or promotable: use a clone for that");
+    }
     if (max < 0) {
       throw new IllegalArgumentException(
           "clone-max must be 0 (one on every node) or more, but it is " + max);
@@ -48,6 +60,23 @@ public record ClonePolicy(
     if (min < 0) {
       throw new IllegalArgumentException("clone-min must be 0 or more, but it is " + min);
     }
+  }
+
+  /** Creates the policy of a clone whose instances are not shards. */
+  public ClonePolicy(
+      int max,
+      int nodeMax,
+      int min,
+      boolean interleave,
+      boolean ordered,
+      boolean globallyUnique,
+      @Nullable PromotionPolicy promotion) {
+    this(max, nodeMax, min, interleave, ordered, globallyUnique, promotion, false);
+  }
+
+  /** Returns the policy of 1 to 10,000 shards. One node may run all of them. */
+  public static ClonePolicy shards(int count) {
+    return new ClonePolicy(count, count, 0, false, false, true, null, true);
   }
 
   /** Returns whether the cluster promotes instances. */

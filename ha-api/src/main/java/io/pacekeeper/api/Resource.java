@@ -195,10 +195,7 @@ public final class Resource {
       return this;
     }
 
-    /**
-     * Sets whether the cluster keeps the resource active or stopped. Default {@link
-     * TargetRole#STARTED}.
-     */
+    /** Sets whether the resource is kept active or stopped. Default {@link TargetRole#STARTED}. */
     public Builder targetRole(TargetRole value) {
       targetRole = value;
       return this;
@@ -210,10 +207,7 @@ public final class Resource {
       return this;
     }
 
-    /**
-     * Sets whether the resource is in maintenance: the cluster does not start, stop or monitor it.
-     * Default false.
-     */
+    /** Sets whether it is in maintenance: not started, stopped or monitored. Default false. */
     public Builder maintenance(boolean value) {
       maintenance = value;
       return this;
@@ -315,6 +309,12 @@ public final class Resource {
      */
     public Builder promotable(Consumer<? super ClonePolicy.Builder> settings) {
       return cloned("promotable", settings, true);
+    }
+
+    /** Runs the resource as so many {@linkplain io.pacekeeper.api.annotation.Shards shards}. */
+    public Builder shards(int count) {
+      clone = named("shards", () -> ClonePolicy.shards(count));
+      return this;
     }
 
     private Builder cloned(

@@ -254,6 +254,11 @@ public record ResourceDefinition(
     return cloning != null && cloning.globallyUnique();
   }
 
+  /** Returns whether the resource is a numbered clone whose instances are shards. */
+  public boolean isSharded() {
+    return cloning != null && cloning.sharded();
+  }
+
   /** Returns a definition with every default: stickiness 1, started, managed, no monitor. */
   public static ResourceDefinition ofDefaults(String id) {
     return new ResourceDefinition(

@@ -117,7 +117,7 @@ record DeclaredSettings(List<Setting> attributes, List<Operation> operations) {
   }
 
   private static void addCloning(Map<String, String> all, ClonePolicy clone) {
-    all.put("clone-max", String.valueOf(clone.max()));
+    all.put(clone.sharded() ? "shards" : "clone-max", String.valueOf(clone.max()));
     all.put("clone-node-max", String.valueOf(clone.nodeMax()));
     all.put("clone-min", String.valueOf(clone.min()));
     all.put("interleave", String.valueOf(clone.interleave()));

@@ -50,7 +50,8 @@ public final class DefinitionChanges {
             clone.interleave(),
             clone.ordered(),
             clone.globallyUnique(),
-            clone.promotion());
+            clone.promotion(),
+            clone.sharded() && other.max() > 0 && other.max() <= InstanceLimit.MAX_INSTANCES);
     return edited.build();
   }
 

@@ -134,7 +134,8 @@ final class EditedDefinition {
             name.equals("interleave") ? AttributeValue.flag(value) : clone.interleave(),
             name.equals("ordered") ? AttributeValue.flag(value) : clone.ordered(),
             clone.globallyUnique(),
-            clone.promotion());
+            clone.promotion(),
+            clone.sharded());
     if (cloning.globallyUnique() && cloning.max() > InstanceLimit.MAX_INSTANCES) {
       throw new IllegalArgumentException(
           "a cluster has at most " + InstanceLimit.MAX_INSTANCES + " numbered instances");

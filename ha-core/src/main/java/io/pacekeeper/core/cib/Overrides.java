@@ -56,6 +56,10 @@ public final class Overrides {
    *     with what it must be
    */
   public static ResourceDefinition apply(ResourceDefinition definition, String name, String value) {
+    if (definition.isSharded() && name.equals("clone-max")) {
+      throw new IllegalArgumentException(
+          "another number of shards gives keys to other shards, so declare it in the code, with a higher version of the application");
+    }
     EditedDefinition edited = new EditedDefinition(definition);
     switch (name) {
       case "target-role" -> edited.targetRole = role(value);

@@ -22,6 +22,7 @@ import io.pacekeeper.api.annotation.MigrateTo;
 import io.pacekeeper.api.annotation.Notify;
 import io.pacekeeper.api.annotation.Promotable;
 import io.pacekeeper.api.annotation.Promote;
+import io.pacekeeper.api.annotation.Shards;
 import io.pacekeeper.api.annotation.StartAfter;
 import io.pacekeeper.api.annotation.Ticket;
 import io.pacekeeper.api.annotation.Utilization;
@@ -41,6 +42,16 @@ record AnnotatedComposition(Hierarchy types, AnnotatedMethods methods) {
   @Nullable ClonePolicy cloning() {
     Clone clone = types.one(Clone.class);
     PromotionPolicy promotion = promotion();
+    Shards shards = types.one(Shards.class);
+    if (shards != null) {
+      String where = types.type().getName() + ": @Shards";
+      if (clone != null || promotion != null) {
+        throw new IllegalArgumentException(
+            where + " cannot be combined with @Clone or @Promotable: remove one of them");
+      }
+      methods.requireInstances();
+      return AnnotatedResource.at(where, () -> ClonePolicy.shards(shards.value()));
+    }
     if (clone == null) {
       ClonePolicy usual = ClonePolicy.DEFAULTS;
       return promotion == null

@@ -48,7 +48,8 @@ final class CompositionFormats {
             .number("min", clone.min(), absent.min())
             .flag("interleave", clone.interleave(), absent.interleave())
             .flag("ordered", clone.ordered(), absent.ordered())
-            .flag("globallyUnique", clone.globallyUnique(), absent.globallyUnique());
+            .flag("globallyUnique", clone.globallyUnique(), absent.globallyUnique())
+            .flag("sharded", clone.sharded(), absent.sharded());
     PromotionPolicy promotion = clone.promotion();
     if (promotion != null) {
       PromotionPolicy usual = PromotionPolicy.DEFAULTS;
@@ -82,7 +83,8 @@ final class CompositionFormats {
             fields.flag("interleave", absent.interleave()),
             fields.flag("ordered", absent.ordered()),
             fields.flag("globallyUnique", absent.globallyUnique()),
-            promotion(fields.objectOrNull("promotion")));
+            promotion(fields.objectOrNull("promotion")),
+            fields.flag("sharded", absent.sharded()));
   }
 
   private static @Nullable PromotionPolicy promotion(@Nullable JsonReader fields) {
