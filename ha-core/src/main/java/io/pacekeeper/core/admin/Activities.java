@@ -13,7 +13,6 @@ import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +31,7 @@ public final class Activities {
 
   private static Stream<ResourceStatus> instances(ClusterView view, String resource) {
     return view.status().resources().stream()
-        .filter(status -> InstanceName.resource(status.id()).equals(resource));
+        .filter(status -> InstanceName.isOf(status.id(), resource));
   }
 
   /** Returns the resources that are or could be active on these nodes. */
@@ -49,7 +48,11 @@ public final class Activities {
     return view.status().nodes().stream()
         .filter(NodeStatus::maintenance)
         .map(NodeStatus::name)
-        .filter(node -> !Collections.disjoint(resources, on(view, List.of(node))))
+        .filter(
+            node ->
+                resources.stream()
+                    .flatMap(id -> of(view, id).stream())
+                    .anyMatch(at -> at.node().equals(node)))
         .findFirst()
         .orElse(null);
   }
@@ -80,12 +83,13 @@ public final class Activities {
 
   /** Returns whether a living node has yet to say if it runs this resource or its group. */
   static boolean isUnreported(ClusterView view, String name) {
-    ResourceTarget target = ResourceTarget.orNull(view, name);
+    String number = name.substring(InstanceName.resource(name).length());
+    ResourceTarget target = ResourceTarget.orNull(view, InstanceName.resource(name));
     return target != null
         && (hasPendingNode(view)
             || target.whole(view).members().stream()
                 .filter(view.cib()::manages)
-                .anyMatch(member -> isUnanswered(view, member.id())));
+                .anyMatch(member -> isUnanswered(view, member.id() + number)));
   }
 
   static boolean hasPendingNode(ClusterView view) {
@@ -123,7 +127,7 @@ public final class Activities {
 
   static List<FailedOperation> failures(ClusterView view, String resource) {
     return view.status().failures().stream()
-        .filter(failure -> InstanceName.resource(failure.resource()).equals(resource))
+        .filter(failure -> InstanceName.isOf(failure.resource(), resource))
         .toList();
   }
 

@@ -100,7 +100,7 @@ public record AskNodes(
     states.replaceAll(
         (name, state) -> {
           if (state.failure() == null
-              || !(resources.isEmpty() || resources.contains(InstanceName.resource(name)))) {
+              || !(resources.isEmpty() || InstanceName.isOfAny(name, resources))) {
             return state;
           }
           ResourceState.Phase phase =
@@ -114,7 +114,7 @@ public record AskNodes(
 
   /** Returns the resource or the members of the group; none for all. */
   private List<String> resources(ClusterView view) {
-    return resource == null ? List.of() : ResourceTarget.of(view, resource).ids();
+    return resource == null ? List.of() : ResourceTarget.orShard(view, resource).ids();
   }
 
   private List<String> online(ClusterView view) {
@@ -270,7 +270,7 @@ public record AskNodes(
 
     private boolean forgives(CrashedStart crash) {
       return asked.kind == NodeRequest.Kind.CLEANUP
-          && (resources.isEmpty() || resources.contains(InstanceName.resource(crash.name())));
+          && (resources.isEmpty() || InstanceName.isOfAny(crash.name(), resources));
     }
 
     private String deed() {

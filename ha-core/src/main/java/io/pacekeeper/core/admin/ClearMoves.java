@@ -2,6 +2,7 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +27,7 @@ public record ClearMoves(String resource, @Nullable String node) implements Verb
     Set<String> names = names(view);
     Predicate<ResourceLocation> which =
         location ->
-            (names.contains(location.resource())
+            (InstanceName.isOfAny(location.resource(), names)
                     || names.stream().anyMatch(name -> MoveConstraints.isOfGroup(location, name)))
                 && (node == null || node.equals(location.location().node()));
     List<String> cleared =
@@ -36,7 +37,7 @@ public record ClearMoves(String resource, @Nullable String node) implements Verb
             .toList();
     if (cleared.isEmpty()) {
       // Only now, because a constraint may name a resource or node that is gone.
-      ResourceTarget.of(view, resource);
+      ResourceTarget.orShard(view, resource);
       if (node != null) {
         ClusterLookup.requireNode(view, node);
       }
@@ -54,8 +55,10 @@ public record ClearMoves(String resource, @Nullable String node) implements Verb
   /** Returns the names under which it may be held: its own, and those of its group or members. */
   private Set<String> names(ClusterView view) {
     Set<String> names = new HashSet<>(Set.of(resource));
-    ResourceTarget target = ResourceTarget.orNull(view, resource);
-    if (target != null) {
+    ResourceTarget target = ResourceTarget.orNull(view, InstanceName.resource(resource));
+    if (target != null && InstanceName.isNumbered(resource)) {
+      names.add(target.whole(view).firstId() + resource.substring(resource.indexOf(':')));
+    } else if (target != null) {
       names.addAll(target.ids());
       names.add(target.whole(view).name());
     }

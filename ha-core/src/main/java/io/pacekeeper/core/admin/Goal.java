@@ -2,6 +2,7 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
 import java.util.Collection;
@@ -54,7 +55,7 @@ public record Goal(
           return reached.test(view);
         },
         late,
-        resources::contains);
+        id -> resources.stream().anyMatch(name -> InstanceName.isOf(name, id)));
   }
 
   /**

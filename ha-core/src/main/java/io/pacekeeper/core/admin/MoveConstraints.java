@@ -11,6 +11,7 @@ import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Inspection;
 import io.pacekeeper.core.scheduler.Scheduler;
@@ -36,7 +37,7 @@ public final class MoveConstraints {
   static ResourceLocation move(
       ClusterView view, ResourceTarget target, String node, @Nullable Instant until) {
     return new ResourceLocation(
-        Moves.moveId(target.name()),
+        Moves.moveId(target.isShard() ? target.holder(view) : target.name()),
         target.holder(view),
         LocationConstraint.onNode(node, Score.INFINITY),
         until);
@@ -105,7 +106,17 @@ public final class MoveConstraints {
     if (target.first().targetRole() == TargetRole.STOPPED) {
       throw Refusals.notPossible(
           "%s is disabled; run pk resource enable %s first"
-              .formatted(target.name(), target.name()));
+              .formatted(target.name(), InstanceName.resource(target.name())));
+    }
+  }
+
+  /** Throws if a name is that of a shard, and some node could not read it in the directives. */
+  static void requireStorable(ClusterView view, String name) {
+    if (InstanceName.isNumbered(name)
+        && ClusterLookup.config(view).featureSet() < FeatureSet.SHARDS) {
+      throw Refusals.notPossible(
+          "nothing changed: %s is one shard, which older nodes cannot move or restart: bring every node to a version that knows feature set %s"
+              .formatted(name, FeatureSet.SHARDS));
     }
   }
 
@@ -113,7 +124,10 @@ public final class MoveConstraints {
   static void requireManaged(ClusterView view, ResourceTarget target, String verb) {
     Inspection.Held held =
         Scheduler.inspect(view.cib(), view.now()).held().entrySet().stream()
-            .filter(one -> target.ids().contains(InstanceName.resource(one.getKey())))
+            .filter(
+                one ->
+                    target.members().stream()
+                        .anyMatch(member -> InstanceName.isOf(one.getKey(), member.id())))
             .map(Map.Entry::getValue)
             .findFirst()
             .orElse(null);
@@ -126,6 +140,14 @@ public final class MoveConstraints {
 
   /** Throws if a resource is a clone, whose instances run on many nodes. */
   static void requireSingle(ResourceTarget target) {
+    if (target.isShard()) {
+      return;
+    }
+    if (target.first().isSharded()) {
+      throw Refusals.notPossible(
+          "%s has shards, which move one by one: name one, such as %1$s:0, or run pk rebalance"
+              .formatted(target.name()));
+    }
     if (target.first().cloning() != null) {
       throw Refusals.notPossible(
           "%s is a clone, and its instances do not move; to keep them away from a node, run pk resource ban %s NODE"
@@ -135,6 +157,7 @@ public final class MoveConstraints {
 
   /** Returns what a move would do; complains if the resource would not go where it is to go. */
   static Forecast requirePossible(ClusterView view, ResourceLocation location, ChangeNote note) {
+    requireStorable(view, location.resource());
     GroupSettings groups = view.groups();
     String resource = groups.first(location.resource());
     String node = String.valueOf(location.location().node());
@@ -145,7 +168,8 @@ public final class MoveConstraints {
       Explanation why =
           Scheduler.explain(
               moved.cib(), resource, view.now(), groups.placing(directives.locations()));
-      Inspection.Held held = Scheduler.inspect(moved.cib(), view.now()).held().get(resource);
+      Inspection.Held held =
+          Scheduler.inspect(moved.cib(), view.now()).held().get(InstanceName.resource(resource));
       throw Refusals.notPossible(
           "nothing changed: %s cannot move to %s: %s"
               .formatted(
@@ -183,7 +207,7 @@ public final class MoveConstraints {
     requireManaged(view, target, "move");
     ResourceLocation ban = ban(view, target, here, null);
     ClusterView banned = view.with(DocumentKey.DIRECTIVES, Moves.with(directives(view), ban, note));
-    String node = banned.forecast().nodeOf(target.first().id());
+    String node = banned.forecast().nodeOf(target.firstId());
     if (node == null || node.equals(here)) {
       throw Refusals.notPossible(
           "nothing changed: %s cannot run on any node but %s; to see why, run pk resource explain %s"

@@ -12,7 +12,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves a resource and its group to a node.
+ * Moves a resource or shard and its group to a node.
  *
  * @param node null for the best other node
  * @param sticky whether the constraint stays afterwards
@@ -37,7 +37,7 @@ public record MoveResource(
   @Override
   public Plan plan(ClusterView view, Requester caller) {
     ConfigChecks.requireDirectives(view);
-    ResourceTarget target = ResourceTarget.of(view, resource);
+    ResourceTarget target = ResourceTarget.orShard(view, resource);
     MoveConstraints.requireSingle(target);
     MoveConstraints.requireWanted(target);
     String to =
@@ -105,6 +105,6 @@ public record MoveResource(
       ClusterView view, ResourceTarget whole, ResourceTarget target) {
     List<String> active =
         whole.ids().stream().filter(id -> !Activities.isStopped(view, id)).toList();
-    return active.isEmpty() ? List.of(target.first().id()) : active;
+    return active.isEmpty() ? List.of(target.firstId()) : active;
   }
 }

@@ -28,10 +28,14 @@ public final class Moves {
     return shortened("cli-ban-" + name + "-on-" + node);
   }
 
-  /** Returns an id that is not too long. */
+  /** Returns an id that is valid, and not too long. */
   public static String shortened(String id) {
     String hash = UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8)).toString();
-    return id.length() <= MAX_ID ? id : id.substring(0, MAX_ID - hash.length() - 1) + "-" + hash;
+    // No id may have the colon of a shard. The hash tells a:1 from a resource that is named a.1.
+    String valid = id.contains(":") ? id.replace(':', '.') + "-" + hash.substring(0, 4) : id;
+    return valid.length() <= MAX_ID
+        ? valid
+        : valid.substring(0, MAX_ID - hash.length() - 1) + "-" + hash;
   }
 
   /** Returns the directives with a constraint, in place of one with the same id. */

@@ -3,10 +3,12 @@ package io.pacekeeper.core.admin;
 import io.pacekeeper.api.ChangeRefusedException;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.ShardPlacement;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +54,32 @@ public record ResourceTarget(String name, boolean isGroup, List<ResourceDefiniti
     return found;
   }
 
+  /** Like {@link #of}, for the commands that also take one shard, such as {@code tenant:7}. */
+  public static ResourceTarget orShard(ClusterView view, String name) {
+    ResourceTarget all = find(view, InstanceName.resource(name));
+    if (all == null || !all.first().isSharded() || !InstanceName.isNumbered(name)) {
+      return of(view, name);
+    }
+    ResourceTarget shard = new ResourceTarget(name, all.isGroup, all.members);
+    if (!ShardPlacement.isShard(shard.firstId(), view.cib().resources())) {
+      throw new ChangeRefusedException(
+          ChangeRefusedException.Reason.UNKNOWN_NAME,
+          "unknown shard %s: name one of %s:0 to %2$s:%3$s"
+              .formatted(name, all.name, Objects.requireNonNull(all.first().cloning()).max() - 1));
+    }
+    return shard;
+  }
+
+  /** Returns whether this is one shard of a resource or group. */
+  boolean isShard() {
+    return InstanceName.isNumbered(name);
+  }
+
+  /** Returns an id, with the number if this is a shard. */
+  private String numbered(String id) {
+    return id + name.substring(InstanceName.resource(name).length());
+  }
+
   /** Returns what has this name, or null. */
   public static @Nullable ResourceTarget orNull(ClusterView view, String name) {
     ResourceTarget found = find(view, name);
@@ -94,9 +122,14 @@ public record ResourceTarget(String name, boolean isGroup, List<ResourceDefiniti
     return members.get(0);
   }
 
-  /** Returns the ids of the resource or the members. */
+  /** Returns the first of the {@link #ids}. */
+  public String firstId() {
+    return numbered(first().id());
+  }
+
+  /** Returns the ids of the resource or the members; of a shard, with its number. */
   public List<String> ids() {
-    return members.stream().map(ResourceDefinition::id).toList();
+    return members.stream().map(member -> numbered(member.id())).toList();
   }
 
   /**
@@ -109,13 +142,15 @@ public record ResourceTarget(String name, boolean isGroup, List<ResourceDefiniti
 
   /** Returns the name under which a constraint is stored. See {@link #holders}. */
   public String holder(ClusterView view) {
-    return holders(view).get(0);
+    return isShard() ? whole(view).firstId() : holders(view).get(0);
   }
 
   /** Returns the group that this is or belongs to; itself if there is none. */
   public ResourceTarget whole(ClusterView view) {
     String group = groupOf(first());
-    return isGroup || group == null ? this : new ResourceTarget(group, true, members(view, group));
+    return isGroup || group == null
+        ? this
+        : new ResourceTarget(numbered(group), true, members(view, group));
   }
 
   /**

@@ -58,7 +58,7 @@ record RestartProgress(
           .forEach(
               (instance, state) -> {
                 if (earlier != null
-                    && active.contains(InstanceName.resource(instance))
+                    && InstanceName.isOfAny(instance, active)
                     && isSameRun(earlier.resource(instance), state)) {
                   throw new HaException(
                       "%s was not restarted on %s: it could not be stopped, or somebody has ended the request; see pk status"
@@ -82,7 +82,8 @@ record RestartProgress(
       return true;
     }
     List<Claim> claims = Claimable.DISABLED.holding(view, slot.resource());
-    if (claims.stream().anyMatch(Claim::isOfRestart)) {
+    if (claims.stream().anyMatch(Claim::isOfRestart)
+        || view.cib().shards().stopped().contains(slot.name())) {
       return false;
     } else if (!claims.isEmpty()) {
       throw new HaException(
@@ -114,7 +115,7 @@ record RestartProgress(
   }
 
   private static String failedStart(ClusterView view, RunningInstances.Slot slot) {
-    return Activities.failures(view, slot.resource()).stream()
+    return Activities.failures(view, slot.name()).stream()
         .filter(one -> one.operation() == Operation.START)
         .map(one -> " (its start failed on %s: %s)".formatted(one.node(), one.reason()))
         .findFirst()

@@ -7,6 +7,7 @@ import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.RestartRequests;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.protocol.FeatureSet;
+import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.whatif.ClusterSimulation;
 import java.time.Duration;
@@ -19,8 +20,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Stops a resource or group and starts it again, in order with what depends on it. The verb stores
- * one request, which the DC carries out, and then only watches.
+ * Stops a resource, group or shard and starts it again, in order with what depends on it. The verb
+ * stores one request, which the DC carries out, and then only watches.
  */
 public record RestartResource(String resource) implements Verb {
   public RestartResource {
@@ -35,7 +36,8 @@ public record RestartResource(String resource) implements Verb {
   @Override
   public Plan plan(ClusterView view, Requester caller) {
     ConfigChecks.requireDirectives(view);
-    ResourceTarget target = ResourceTarget.of(view, resource);
+    ResourceTarget target = ResourceTarget.orShard(view, resource);
+    MoveConstraints.requireStorable(view, resource);
     List<Claim> others =
         target.ids().stream()
             .flatMap(id -> holding(view, id).stream())
@@ -111,7 +113,8 @@ public record RestartResource(String resource) implements Verb {
     Cib undisturbed = ClusterSimulation.of(view.cib(), List.of(), view.now()).revised();
     RunningInstances affected =
         RunningInstances.of(view.cib()).alsoIn(undisturbed).lackingIn(stopped);
-    if (affected.counts().keySet().stream().noneMatch(slot -> active.contains(slot.resource()))) {
+    if (affected.counts().keySet().stream()
+        .noneMatch(slot -> InstanceName.isOfAny(slot.name(), active))) {
       throw Refusals.notPossible(
           "nothing changed: %s cannot restart: it cannot be stopped now, or is about to stop for good; see pk resource explain %s"
               .formatted(resource, active.get(0)));

@@ -68,7 +68,10 @@ record RunningInstances(Map<Slot, Integer> counts) {
   @Nullable Slot first(List<String> preferred) {
     return Stream.concat(
             preferred.stream()
-                .flatMap(id -> counts.keySet().stream().filter(slot -> slot.resource().equals(id))),
+                .flatMap(
+                    id ->
+                        counts.keySet().stream()
+                            .filter(slot -> InstanceName.isOf(slot.name(), id))),
             counts.keySet().stream())
         .findFirst()
         .orElse(null);

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param circles the resources that cannot start in any order, see {@link StartOrder#circles}
  * @param tickets the tickets that were granted at some time, by name
  * @param restless the resources whose running instances the DC keeps where they are
+ * @param shards what places shards, besides their definitions
  */
 public record Cib(
     ClusterOptions options,
@@ -28,13 +29,25 @@ public record Cib(
     SortedMap<String, NodeState> nodes,
     SortedMap<String, String> circles,
     SortedMap<String, TicketStatus> tickets,
-    Set<String> restless) {
+    Set<String> restless,
+    ShardPlacement shards) {
   public Cib {
     restless = ImmutableSortedSet.copyOf(restless);
     resources = ImmutableSortedMap.copyOfSorted(resources);
     nodes = ImmutableSortedMap.copyOfSorted(nodes);
     circles = ImmutableSortedMap.copyOfSorted(circles);
     tickets = ImmutableSortedMap.copyOfSorted(tickets);
+  }
+
+  /** Creates one in which only their definitions place shards. */
+  public Cib(
+      ClusterOptions options,
+      SortedMap<String, ResourceDefinition> resources,
+      SortedMap<String, NodeState> nodes,
+      SortedMap<String, String> circles,
+      SortedMap<String, TicketStatus> tickets,
+      Set<String> restless) {
+    this(options, resources, nodes, circles, tickets, restless, ShardPlacement.NONE);
   }
 
   /** Creates one in which nothing is restless. */
@@ -79,34 +92,39 @@ public record Cib(
             return edited.build();
           });
     }
-    return withResources(constrained);
+    return withResources(constrained).withShards(shards.with(more));
+  }
+
+  /** Returns a copy in which something else places the shards. */
+  public Cib withShards(ShardPlacement others) {
+    return new Cib(options, resources, nodes, circles, tickets, restless, others);
   }
 
   /** Returns a copy with other options. */
   public Cib withOptions(ClusterOptions others) {
-    return new Cib(others, resources, nodes, circles, tickets, restless);
+    return new Cib(others, resources, nodes, circles, tickets, restless, shards);
   }
 
   /** Returns a copy with other definitions, which have the same order constraints. */
   public Cib withResources(SortedMap<String, ResourceDefinition> others) {
-    return new Cib(options, others, nodes, circles, tickets, restless);
+    return new Cib(options, others, nodes, circles, tickets, restless, shards);
   }
 
   /** Returns a copy with other nodes. */
   public Cib withNodes(SortedMap<String, NodeState> others) {
-    return new Cib(options, resources, others, circles, tickets, restless);
+    return new Cib(options, resources, others, circles, tickets, restless, shards);
   }
 
   /** Returns a copy with another status of a ticket. */
   public Cib withTicket(String name, TicketStatus status) {
     SortedMap<String, TicketStatus> all = new TreeMap<>(tickets);
     all.put(name, status);
-    return new Cib(options, resources, nodes, circles, all, restless);
+    return new Cib(options, resources, nodes, circles, all, restless, shards);
   }
 
   /** Returns a copy with other restless resources. */
   public Cib withRestless(Set<String> others) {
-    return new Cib(options, resources, nodes, circles, tickets, others);
+    return new Cib(options, resources, nodes, circles, tickets, others, shards);
   }
 
   /** Returns whether the cluster may start and stop a resource. */

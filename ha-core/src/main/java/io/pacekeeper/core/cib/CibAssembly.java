@@ -15,6 +15,7 @@ import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +82,9 @@ public final class CibAssembly {
         effective.definitions(),
         states.build(),
         effective.circles(),
-        effective.tickets());
+        effective.tickets(),
+        Set.of(),
+        effective.shards().delayedBy(nodes.values(), effective.definitions().values(), now));
   }
 
   private static NodeState state(String name, NodeFacts facts, KindsInForce kinds, Instant now) {

@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param tickets the tickets that were granted at some time, by name
  * @param kinds whose code may run each resource
  * @param crashes the starts during which JVMs have died
+ * @param shards what administrators want of single shards
  */
 public record EffectiveResources(
     ClusterOptions options,
@@ -49,7 +50,8 @@ public record EffectiveResources(
     @Nullable Instant nextEnd,
     SortedMap<String, TicketStatus> tickets,
     KindsInForce kinds,
-    List<CrashedStart> crashes) {
+    List<CrashedStart> crashes,
+    ShardPlacement shards) {
 
   public EffectiveResources {
     definitions = ImmutableSortedMap.copyOfSorted(definitions);
@@ -111,7 +113,8 @@ public record EffectiveResources(
         null,
         config.tickets(),
         KindsInForce.of(config),
-        List.of());
+        List.of(),
+        ShardPlacement.NONE);
   }
 
   private static EffectiveResources assemble(
@@ -177,7 +180,8 @@ public record EffectiveResources(
         nextEnd,
         config.tickets(),
         KindsInForce.of(config),
-        directives.crashes());
+        directives.crashes(),
+        ShardPlacement.of(directives, now));
   }
 
   /** A node without support for clones could not carry out orders for them. */

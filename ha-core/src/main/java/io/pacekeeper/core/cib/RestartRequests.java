@@ -60,7 +60,7 @@ public final class RestartRequests {
     return nodes.stream()
         .flatMap(node -> node.resources().entrySet().stream())
         .filter(state -> state.getValue().phase().isPossiblyActive())
-        .noneMatch(state -> InstanceName.resource(state.getKey()).equals(id));
+        .noneMatch(state -> InstanceName.isOf(state.getKey(), id));
   }
 
   private static boolean isQuiet(Collection<CibAssembly.NodeFacts> nodes) {

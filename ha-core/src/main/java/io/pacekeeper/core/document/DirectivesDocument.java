@@ -1,6 +1,7 @@
 package io.pacekeeper.core.document;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,7 +146,7 @@ public record DirectivesDocument(
     SortedMap<String, List<Claim>> kept = new TreeMap<>(resourceMaintenance);
     SortedMap<String, List<Claim>> stops = new TreeMap<>(stopped);
     List<ResourceLocation> others =
-        locations.stream().filter(one -> !one.resource().equals(resource)).toList();
+        locations.stream().filter(one -> !InstanceName.isOf(one.resource(), resource)).toList();
     kept.remove(resource);
     stops.remove(resource);
     boolean any =

@@ -29,7 +29,7 @@ package io.pacekeeper.core.protocol;
  * <p>9: the leases of former nodes are deleted, and a revoked lease names its last renewal.
  *
  * <p>10: what administrators set for a group is stored under its name, the DC finishes restarts,
- * and starts that end JVMs are delayed.
+ * starts that end JVMs are delayed, and moves and restarts may name a shard.
  */
 public final class FeatureSet {
   /** The oldest feature set that this version supports. */
@@ -76,6 +76,9 @@ public final class FeatureSet {
 
   /** The first feature set that counts the deaths of JVMs during starts. */
   public static final int CRASHED_STARTS = 10;
+
+  /** The first feature set in which claims and constraints may name a shard. */
+  public static final int SHARDS = 10;
 
   private FeatureSet() {}
 }

@@ -1,5 +1,7 @@
 package io.pacekeeper.core.protocol;
 
+import java.util.Collection;
+
 /**
  * How orders and reports name an instance: by the id of its resource and, for a globally unique
  * clone, a colon and the number of the instance, as in {@code shard:2}. Instances of an anonymous
@@ -32,6 +34,16 @@ public final class InstanceName {
     } catch (NumberFormatException notOne) {
       return 0;
     }
+  }
+
+  /** Returns whether a name is this one, or that of one of its instances. */
+  public static boolean isOf(String name, String resourceOrInstance) {
+    return name.equals(resourceOrInstance) || resource(name).equals(resourceOrInstance);
+  }
+
+  /** Returns the same for any of several resources or instances. */
+  public static boolean isOfAny(String name, Collection<String> resourcesOrInstances) {
+    return resourcesOrInstances.contains(name) || resourcesOrInstances.contains(resource(name));
   }
 
   /** Returns whether it names a numbered instance. */

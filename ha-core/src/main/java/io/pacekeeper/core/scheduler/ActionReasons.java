@@ -89,7 +89,7 @@ final class ActionReasons {
   private String start(Step step) {
     int r = step.resource();
     ResourceStatus status = history.of(r);
-    for (Place place : status.active()) {
+    for (Place place : history.places(r, step.name())) {
       if (isMoved(r, place, step)) {
         return stopped(r, place, step.node(), step.cause());
       }
@@ -108,7 +108,7 @@ final class ActionReasons {
 
   private String stop(Step step) {
     int r = step.resource();
-    Place place = history.of(r).place(step.name(), step.node());
+    Place place = history.place(r, step.name(), step.node());
     if (place == null) {
       return "inactive";
     }
@@ -161,8 +161,8 @@ final class ActionReasons {
 
   private int target(int r, Place place) {
     boolean alike = decisionIndex.resources.get(r).isAnonymousClone();
-    for (Assigned assigned : decision.assigned(r)) {
-      if (assigned.name().equals(place.name()) && (!alike || assigned.node() == place.node())) {
+    for (Assigned assigned : decision.assigned(r, place.name())) {
+      if (!alike || assigned.node() == place.node()) {
         return assigned.node();
       }
     }
@@ -171,8 +171,7 @@ final class ActionReasons {
 
   private String stopped(int r, Place place, int target, @Nullable String cause) {
     ResourceDefinition definition = decisionIndex.resources.get(r);
-    long active =
-        history.of(r).active().stream().filter(one -> one.name().equals(place.name())).count();
+    int active = history.places(r, place.name()).size();
     if (active > 1 && !definition.isAnonymousClone()) {
       return "active on " + active + " nodes";
     }
@@ -186,23 +185,23 @@ final class ActionReasons {
   /** Returns why a resource has to stop on a node, or null if another resource is the cause. */
   private @Nullable String toStop(int r, Place place, int target) {
     if (target == Decision.NOWHERE) {
-      return forNowhere(r, place.node());
+      return forNowhere(r, place.name(), place.node());
     }
     if (place.phase() == Phase.FAILED) {
       boolean outdated = decisionIndex.nodes.get(place.node()).resource(place.name()).outdated();
       String failure = outdated ? "new parameters" : History.describe(place.failure());
       return target == place.node()
           ? failure
-          : failure + ", and " + toMove(r, place.node(), target);
+          : failure + ", and " + toMove(r, place.name(), place.node(), target);
     }
     if (target != place.node()) {
-      return toMove(r, place.node(), target);
+      return toMove(r, place.name(), place.node(), target);
     }
     return place.phase() == Phase.STOPPING ? RESTART : null;
   }
 
   private String promote(Step step) {
-    Place place = history.of(step.resource()).place(step.name(), step.node());
+    Place place = history.place(step.resource(), step.name(), step.node());
     Integer score = place == null ? null : place.promotion().score();
     return "to be promoted" + (score == null ? "" : ", with promotion score " + score);
   }
@@ -210,7 +209,7 @@ final class ActionReasons {
   private String demote(Step step) {
     int r = step.resource();
     for (Assigned assigned : decision.assigned(r)) {
-      Place other = history.of(r).place(assigned.name(), assigned.node());
+      Place other = history.place(r, assigned.name(), assigned.node());
       boolean isPromoted = other != null && other.promotion().stage() == Stage.PROMOTED;
       boolean here = assigned.name().equals(step.name()) && assigned.node() == step.node();
       if (assigned.promoted() && !here && !isPromoted) {
@@ -225,16 +224,16 @@ final class ActionReasons {
         return without(needed.ticket());
       }
     }
-    Place place = history.of(r).place(step.name(), step.node());
+    Place place = history.place(r, step.name(), step.node());
     return place == null ? "not to be promoted" : stopped(r, place, target(r, place), step.cause());
   }
 
   /** Returns why a resource was assigned to no node. */
-  String forNowhere(int r) {
-    return forNowhere(r, Decision.NOWHERE);
+  String forNowhere(int r, String name) {
+    return forNowhere(r, name, Decision.NOWHERE);
   }
 
-  private String forNowhere(int r, int current) {
+  private String forNowhere(int r, String name, int current) {
     if (decisionIndex.isOrphan(r)) {
       return decisionIndex.resource(decisionIndex.resources.get(r).id()) >= 0
           ? "the instance is not configured any more"
@@ -246,7 +245,10 @@ final class ActionReasons {
     if (decisionIndex.options.stopAllResources()) {
       return "stop-all-resources is on";
     }
-    NodeFailures stopped = history.of(r).stopped();
+    if (decisionIndex.shards.stopped().contains(name)) {
+      return "a restart was requested";
+    }
+    NodeFailures stopped = history.stopped(r, name);
     if (stopped != null) {
       return "on-fail=stop after "
           + History.describe(stopped.failure())
@@ -275,10 +277,10 @@ final class ActionReasons {
       // All other members of a group have to follow the first one.
       List<Integer> group = decisionIndex.groupOf(r);
       return effectiveScore(group == null ? r : group.get(0), current) < 0
-          ? whyNot(r, current)
+          ? whyNot(r, name, current)
           : "other nodes are preferred for the %s instances".formatted(others);
     }
-    return whyNot(r, current) + ", and no other node can run it";
+    return whyNot(r, name, current) + ", and no other node can run it";
   }
 
   private String without(String ticket) {
@@ -295,9 +297,12 @@ final class ActionReasons {
         && decisionIndex.resources.get(r).cloning() == null;
   }
 
-  private String toMove(int r, int current, int target) {
+  private String toMove(int r, String name, int current, int target) {
+    if (decisionIndex.resources.get(r).isSharded()) {
+      return toMoveShard(r, name, current, target);
+    }
     if (effectiveScore(r, current) < 0) {
-      return whyNot(r, current);
+      return whyNot(r, name, current);
     }
     if (decision.score(r, target) > decision.score(r, current)) {
       return decisionIndex.nodeName(target) + " has a higher score";
@@ -308,7 +313,17 @@ final class ActionReasons {
             : " has fewer resources");
   }
 
-  private String whyNot(int r, int node) {
+  private String toMoveShard(int r, String name, int current, int target) {
+    if (!nodes.isAvailable(current) || decision.score(name, current) < 0) {
+      return whyNot(r, name, current);
+    }
+    return decisionIndex.nodeName(target)
+        + (decision.score(name, target) >= Score.INFINITY
+            ? " has a higher score"
+            : " has fewer shards");
+  }
+
+  private String whyNot(int r, String name, int node) {
     Obstacle obstacle = nodes.obstacle(node);
     if (obstacle != null) {
       return decisionIndex.nodeName(node) + " is " + obstacle.state();
@@ -318,7 +333,7 @@ final class ActionReasons {
     }
     return decisionIndex.nodeName(node)
         + " "
-        + explained.cases(r).whyNot(decisionIndex.nodeName(node));
+        + explained.cases(r, name).whyNot(decisionIndex.nodeName(node));
   }
 
   /** Returns the score of a node for a resource; -INFINITY if the node takes no resources. */

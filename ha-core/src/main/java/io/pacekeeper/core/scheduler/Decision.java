@@ -1,5 +1,7 @@
 package io.pacekeeper.core.scheduler;
 
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Score;
@@ -77,6 +79,7 @@ final class Decision {
   private final List<List<Assigned>> assigned = new ArrayList<>();
   private final @Nullable WorkingResource[] tops;
   private final int[] nodes;
+  private final Map<Integer, ListMultimap<String, Assigned>> byName = new HashMap<>();
   private final List<Step> steps = new ArrayList<>();
 
   /** In a fixed order: where pseudo actions form a circle, it matters which step is asked first. */
@@ -171,6 +174,7 @@ final class Decision {
         Unpacking.unpack(
             input, KnownNodes.of(decisionIndex, nodes, history, independent), time(now));
     new EnginePins(decisionIndex, history).applyTo(unpacked.working());
+    new EngineShards(decisionIndex, history).applyTo(unpacked.working(), now, origins);
     history.pins().hindsight().applyTo(unpacked.working());
     return unpacked;
   }
@@ -323,6 +327,13 @@ final class Decision {
     return assigned.get(resource);
   }
 
+  /** Returns the assigned nodes of the instances with one name. */
+  List<Assigned> assigned(int resource, String name) {
+    return byName
+        .computeIfAbsent(resource, r -> Multimaps.index(assigned(r), Assigned::name))
+        .get(name);
+  }
+
   /** Returns how many instances of a resource are to be promoted, or to stay so. */
   int promoted(int resource) {
     return (int) assigned.get(resource).stream().filter(Assigned::promoted).count();
@@ -340,5 +351,11 @@ final class Decision {
   int score(int resource, int node) {
     WorkingResource top = tops[resource];
     return top == null ? -Score.INFINITY : top.allowed().score(nodes[node]);
+  }
+
+  /** Returns the score of a node for a shard. */
+  int score(String shard, int node) {
+    WorkingResource part = working.resourceById(shard);
+    return part == null ? -Score.INFINITY : part.allowed().score(nodes[node]);
   }
 }

@@ -10,6 +10,7 @@ import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.MultiplyActive;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.cib.ShardPlacement;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.ResourceState.Phase;
@@ -47,6 +48,7 @@ final class DecisionIndex {
   final SortedMap<String, String> circles;
 
   final SortedMap<String, TicketStatus> tickets;
+  final ShardPlacement shards;
 
   /** Why nothing may start if too few nodes are online, and otherwise null. */
   final @Nullable String lackOfMembers;
@@ -71,6 +73,7 @@ final class DecisionIndex {
     this.options = cib.options();
     this.circles = cib.circles();
     this.tickets = cib.tickets();
+    this.shards = cib.shards();
     this.lackOfMembers = cib.lackOfMembers();
     this.activeTwice = MultiplyActive.with(MultipleActive.BLOCK, cib);
     this.nodes = nodes;
@@ -212,6 +215,11 @@ final class DecisionIndex {
   List<String> orphansOf(int resource) {
     String id = resources.get(resource).id();
     return orphanNames.stream().filter(name -> InstanceName.resource(name).equals(id)).toList();
+  }
+
+  /** Returns whether a name of a resource means one of its shards. */
+  boolean isShard(int resource, String name) {
+    return resources.get(resource).isSharded() && InstanceName.isNumbered(name);
   }
 
   boolean isOrphan(int resource) {

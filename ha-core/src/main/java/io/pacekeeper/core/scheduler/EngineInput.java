@@ -12,7 +12,12 @@ import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.TicketConstraint;
+import io.pacekeeper.core.cib.AttributeValue;
+import io.pacekeeper.core.cib.NodeHealth;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
+import io.pacekeeper.core.document.HealthOptions;
+import io.pacekeeper.core.document.HealthStrategy;
+import io.pacekeeper.core.document.PlacementOptions;
 import io.pacekeeper.core.document.TransitionOptions;
 import io.pacekeeper.core.policy.model.Attribute;
 import io.pacekeeper.core.policy.model.AttributeSet;
@@ -146,7 +151,7 @@ final class EngineInput {
       long limit = transition.shutdownLockLimit().toSeconds();
       options.add(new Attribute("shutdown-lock-limit", limit + "s"));
     }
-    EnginePlacement.addOptions(decisionIndex.options.placement(), options);
+    addPlacement(decisionIndex.options.placement(), options);
     return set("cib-bootstrap-options", options);
   }
 
@@ -467,5 +472,17 @@ final class EngineInput {
 
   private static String capitalized(String word) {
     return word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT);
+  }
+
+  /** Adds the options about capacity and health that differ from their defaults. */
+  private static void addPlacement(PlacementOptions options, List<Attribute> said) {
+    if (options.countsCapacity()) {
+      said.add(new Attribute("placement-strategy", AttributeValue.wordOf(options.strategy())));
+    }
+    HealthOptions health = options.health();
+    if (health.strategy() != HealthStrategy.NONE) {
+      NodeHealth.engineOptions(health)
+          .forEach((name, value) -> said.add(new Attribute(name, value)));
+    }
   }
 }

@@ -53,9 +53,8 @@ final class EnginePins {
     WorkingNode node = primitive.runningOn().get(0);
     int r = decisionIndex.ofEngine(primitive.definition().id());
     Place place =
-        history
-            .of(r)
-            .place(decisionIndex.reportName(r, primitive.id()), decisionIndex.node(node.name()));
+        history.place(
+            r, decisionIndex.reportName(r, primitive.id()), decisionIndex.node(node.name()));
     if (place != null && pins.fixes(place, decisionIndex)) {
       primitive.clear(ResourceFlag.MANAGED);
       stick(primitive, node);

@@ -50,9 +50,12 @@ final class ExplainedDecision {
     return decision;
   }
 
-  /** Explains the score of each node for a resource. */
-  NodeCases cases(int resource) {
-    WorkingResource subject = decision.working().find(decisionIndex.engineTop(resource));
+  /** Explains the score of each node for a resource, or for the shard with this name. */
+  NodeCases cases(int resource, String name) {
+    WorkingResource subject =
+        decisionIndex.isShard(resource, name)
+            ? decision.working().resourceById(name)
+            : decision.working().find(decisionIndex.engineTop(resource));
     if (subject == null) {
       throw new IllegalStateException(
           "the engine does not know " + decisionIndex.resources.get(resource).id());

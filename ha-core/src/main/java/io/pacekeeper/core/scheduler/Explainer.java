@@ -41,8 +41,14 @@ final class Explainer {
   private final CodeObstacles obstacles;
   private final @Nullable Hold hold;
   private final int target;
+  private final String name;
+  private final boolean shard;
 
-  private Explainer(ActionReasons reasons, int resource, NodeCases cases, CodeObstacles obstacles) {
+  /** Whether this explains all instances of a clone. */
+  private final boolean several;
+
+  private Explainer(
+      ActionReasons reasons, int resource, String asked, NodeCases cases, CodeObstacles obstacles) {
     this.decisionIndex = reasons.decisionIndex();
     this.history = reasons.history();
     this.decision = reasons.decision();
@@ -50,14 +56,51 @@ final class Explainer {
     this.resource = resource;
     this.cases = cases;
     this.obstacles = obstacles;
+    this.shard = decisionIndex.isShard(resource, asked);
+    this.name = shard ? asked : decisionIndex.resources.get(resource).id();
+    this.several = !shard && decisionIndex.resources.get(resource).cloning() != null;
     Hold held = history.of(resource).hold();
-    this.hold = held == null ? pinned() : held;
-    this.target = hold != null ? hold.node() : decision.node(resource);
+    this.hold = held != null ? held : shard ? heldAlone() : pinned();
+    if (shard) {
+      List<Assigned> places = decision.assigned(resource, name);
+      this.target = places.isEmpty() ? Decision.NOWHERE : places.get(0).node();
+    } else {
+      this.target = hold != null ? hold.node() : decision.node(resource);
+    }
   }
 
   static Explanation explain(
-      ActionReasons reasons, int resource, NodeCases cases, CodeObstacles obstacles) {
-    return new Explainer(reasons, resource, cases, obstacles).explain();
+      ActionReasons reasons,
+      int resource,
+      String asked,
+      NodeCases cases,
+      CodeObstacles obstacles,
+      Instant now) {
+    return new Explainer(reasons, resource, asked, cases, obstacles).explain(now);
+  }
+
+  private List<Place> active() {
+    return shard ? history.places(resource, name) : history.of(resource).active();
+  }
+
+  /** Returns why nothing is done with one shard; null if the cluster manages it. */
+  private @Nullable Hold heldAlone() {
+    for (Place place : active()) {
+      String node = decisionIndex.nodeName(place.node());
+      if (place.phase() == Phase.BLOCKED) {
+        return new Hold(
+            place.node(),
+            "is blocked by " + History.describe(place.failure()) + " on " + node,
+            "clean up " + name);
+      }
+      if (decisionIndex.nodes.get(place.node()).maintenance()) {
+        return new Hold(
+            place.node(),
+            "is on " + node + ", which is in maintenance",
+            "end the maintenance of " + node);
+      }
+    }
+    return active().isEmpty() ? null : pinned();
   }
 
   /** Returns why nothing is done with a resource that is pinned; null for any other. */
@@ -74,7 +117,7 @@ final class Explainer {
         : null;
   }
 
-  private Explanation explain() {
+  private Explanation explain(Instant now) {
     List<NodeCase> nodes = cases.all();
     String remedy = null;
     if (hold != null) {
@@ -85,14 +128,17 @@ final class Explainer {
     }
     String summary = summary() + ".";
     Instant attempt = reasons.nextAttempt(resource);
-    if (attempt != null) {
+    if (attempt != null && (!shard || target == Decision.NOWHERE)) {
       summary += " Its start has failed, and is tried again at %s.".formatted(attempt);
       remedy = "remove the cause of the failure, which pk status shows";
     }
 
-    String id = decisionIndex.resources.get(resource).id();
+    if (decisionIndex.resources.get(resource).isSharded() && target != Decision.NOWHERE) {
+      String until = new EngineShards(decisionIndex, history).pausedUntil(resource, now);
+      summary += until == null ? "" : " No shard moves for balance until " + until + ".";
+    }
     return new Explanation(
-        id, target == Decision.NOWHERE ? null : places(), id + " " + summary, nodes, remedy);
+        name, target == Decision.NOWHERE ? null : places(), name + " " + summary, nodes, remedy);
   }
 
   /** Describes a node while the resource is left alone. */
@@ -113,7 +159,7 @@ final class Explainer {
     if (target != Decision.NOWHERE) {
       nodes.add(decisionIndex.nodeName(target));
     }
-    if (decisionIndex.resources.get(resource).cloning() != null) {
+    if (several) {
       history
           .of(resource)
           .active()
@@ -126,7 +172,7 @@ final class Explainer {
     if (hold != null) {
       return String.join(", ", heldOn());
     }
-    if (decisionIndex.resources.get(resource).cloning() == null) {
+    if (!several) {
       return decisionIndex.nodeName(target);
     }
     return decision.assigned(resource).stream()
@@ -138,12 +184,10 @@ final class Explainer {
 
   private String summary() {
     if (hold != null) {
-      String where = hold.node() == Decision.NOWHERE ? "runs nowhere" : "is left alone";
+      String where = target == Decision.NOWHERE ? "runs nowhere" : "is left alone";
       return where + ", because it " + hold.reason();
     }
-    return decisionIndex.resources.get(resource).cloning() == null
-        ? summaryOfOne()
-        : summaryOfClone();
+    return several ? summaryOfClone() : summaryOfOne();
   }
 
   private String summaryOfClone() {
@@ -183,7 +227,7 @@ final class Explainer {
       String node = decisionIndex.nodeName(target);
       String places = nodes(stops);
       return stops.stream().allMatch(stop -> stop.node() != target)
-              && history.of(resource).active().stream().anyMatch(place -> place.node() == target)
+              && active().stream().anyMatch(place -> place.node() == target)
           ? "is on %s and stays there, and is to stop on %s: %s".formatted(node, places, why)
           : "is to stop on %s, %s: %s"
               .formatted(places, PlaceWords.waiting(List.of(), node, cases.waiting()), why);
@@ -200,12 +244,12 @@ final class Explainer {
 
   /** Describes a resource with which nothing is to be done now. */
   private String summaryWithoutSteps() {
-    List<Place> active = history.of(resource).active();
+    List<Place> active = active();
     String node = target == Decision.NOWHERE ? null : decisionIndex.nodeName(target);
     if (active.isEmpty()) {
       Cause cause = cases.waiting();
       return node == null
-          ? "runs nowhere: " + reasons.forNowhere(resource)
+          ? "runs nowhere: " + reasons.forNowhere(resource, name)
           : PlaceWords.waiting(
               List.of(), node, cause == null ? new Cause("for what it starts after", null) : cause);
     }
@@ -249,6 +293,7 @@ final class Explainer {
   private List<Step> steps(Operation operation) {
     return decision.steps().stream()
         .filter(step -> step.resource() == resource && step.operation() == operation)
+        .filter(step -> !shard || step.name().equals(name))
         .sorted(Comparator.comparingInt(Step::node))
         .toList();
   }

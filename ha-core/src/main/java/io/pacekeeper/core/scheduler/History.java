@@ -1,5 +1,7 @@
 package io.pacekeeper.core.scheduler;
 
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.FailedProbes;
@@ -46,6 +48,7 @@ final class History {
   private final BlockedResources blocked;
   private final SupposedPlaces supposed;
   private final Pins pins;
+  private final Map<Integer, ListMultimap<String, Place>> byName = new HashMap<>();
 
   private History(
       ResourceStatus[] statuses,
@@ -81,6 +84,35 @@ final class History {
     return statuses[resource];
   }
 
+  /** Returns the places with one name. A resource can have thousands of others. */
+  List<Place> places(int resource, String name) {
+    List<Place> all = statuses[resource].active();
+    return all.isEmpty()
+        ? all
+        : byName.computeIfAbsent(resource, r -> Multimaps.index(all, Place::name)).get(name);
+  }
+
+  /** Returns the state of an instance on a node, or null if it is not active there. */
+  @Nullable Place place(int resource, String name, int node) {
+    for (Place place : places(resource, name)) {
+      if (place.node() == node) {
+        return place;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the failure because of which a resource, or this shard of it, runs nowhere. */
+  @Nullable NodeFailures stopped(int resource, String name) {
+    ResourceStatus status = statuses[resource];
+    return status.stopped() != null
+        ? status.stopped()
+        : status.failures().stream()
+            .filter(one -> one.stops() && one.name().equals(name))
+            .findFirst()
+            .orElse(null);
+  }
+
   StuckResources stuck() {
     return stuck;
   }
@@ -98,7 +130,7 @@ final class History {
     return standbyBy[node];
   }
 
-  /** Returns when the next failure expires, or null if none does. */
+  /** Returns when the next failure, lock or delay ends, or null if none does. */
   @Nullable Instant nextExpiry() {
     return nextExpiry;
   }
@@ -145,6 +177,9 @@ final class History {
           }
         }
       }
+      decisionIndex.shards.balancedFrom().values().stream()
+          .filter(now::isBefore)
+          .forEach(this::expires);
       ResourceStatus[] statuses = new ResourceStatus[notes.length];
       for (int r = 0; r < notes.length; r++) {
         statuses[r] = status(r, notes[r]);
@@ -239,7 +274,7 @@ final class History {
       if (failures.failcount() > 0) {
         note.failures.add(failures);
       }
-      if (failure != null && failure.onFail() == OnFail.STOP && note.stopped == null) {
+      if (failures.stops() && note.stopped == null && !definition.isSharded()) {
         note.stopped = failures;
       }
       if (failure != null && failure.onFail() == OnFail.STANDBY) {

@@ -2,7 +2,10 @@ package io.pacekeeper.core.scheduler;
 
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.cib.NodeHealth;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.document.HealthStrategy;
+import io.pacekeeper.core.document.PlacementOptions;
 import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.policy.model.KnownNode;
@@ -143,10 +146,21 @@ final class KnownNodes {
         !maintenance && !status.isAvailable(n),
         maintenance,
         decisionIndex.options.transition().shutdownLock() && node.leaving(),
-        EnginePlacement.health(decisionIndex.options.placement(), node.attributes()),
+        health(decisionIndex.options.placement(), node.attributes()),
         known.resources,
         known.failCounts,
         known.promotionScores,
         known.locks);
+  }
+
+  /** Returns the health attributes of a node; empty if the cluster ignores health. */
+  private static Map<String, String> health(
+      PlacementOptions options, Map<String, String> attributes) {
+    if (options.health().strategy() == HealthStrategy.NONE) {
+      return Map.of();
+    }
+    Map<String, String> health = new HashMap<>(attributes);
+    health.keySet().removeIf(name -> !name.startsWith(NodeHealth.PREFIX));
+    return health;
   }
 }

@@ -84,9 +84,12 @@ final class LivePhrases implements Phrases {
     String words =
         location.rule() == null ? "location " + location.node() : "rule " + location.rule();
     for (ResourceLocation directive : directives) {
-      if (directive.resource().equals(name) && directive.location().equals(location)) {
+      if (InstanceName.isOf(name(resource), directive.resource())
+          && directive.location().equals(location)) {
         String remedy = directive.id().equals(Releases.ID) ? "cleanup" : "clear";
-        return new Cause(words + " (" + directive.id() + ")", "pk resource " + remedy + " " + name);
+        return new Cause(
+            words + " (" + directive.id() + ")",
+            "pk resource " + remedy + " " + directive.resource());
       }
     }
     return new Cause(words, "change the constraint '" + words + "'");
@@ -153,12 +156,18 @@ final class LivePhrases implements Phrases {
     if (decisionIndex.isOrphan(r)) {
       return new Cause("no application declares it", "declare it");
     }
-    NodeFailures stopped = history.of(r).stopped();
+    if (decisionIndex.shards.stopped().contains(name(primitive))) {
+      return new Cause("a restart was requested", "wait for the restart");
+    }
+    NodeFailures stopped = history.stopped(r, name(primitive));
     if (stopped != null) {
       String node = decisionIndex.nodeName(stopped.node());
       return new Cause(
           "on-fail=stop after " + History.describe(stopped.failure()) + " on " + node,
-          "clean up " + definition.id() + " on " + node);
+          "clean up "
+              + (definition.isSharded() ? stopped.name() : definition.id())
+              + " on "
+              + node);
     }
     // It may be an administrator's request, too, which no target-role would end.
     return new Cause(

@@ -161,7 +161,7 @@ final class PendingStepFilter {
         return true;
       }
     }
-    Place own = history.of(r).place(step.name(), step.node());
+    Place own = history.place(r, step.name(), step.node());
     if ((own != null && isUnsure(r, own)) || history.blocked().holds(step, own)) {
       return true;
     }
@@ -187,7 +187,7 @@ final class PendingStepFilter {
     }
     for (int member : group.subList(0, group.indexOf(step.resource()))) {
       String name = decisionIndex.engineName(member, step.name());
-      Place place = history.of(member).place(name, step.node());
+      Place place = history.place(member, name, step.node());
       boolean done =
           place != null
               && isStarted(member, place)

@@ -65,6 +65,7 @@ public final class Rebalancing {
   public static List<Move> plan(Cib cib, Instant now, int most) {
     Rebalancing search = new Rebalancing(cib.with(Releases.of(cib, now)), now);
     List<Move> moves = new ArrayList<>();
+    search.spreadShards(moves, most);
     // Preferences come first, because they change the load.
     for (boolean byLoad : List.of(false, true)) {
       for (ResourceDefinition definition : cib.resources().values()) {
@@ -75,6 +76,42 @@ public final class Rebalancing {
       }
     }
     return moves;
+  }
+
+  /** Adds the moves that the cluster would make by itself once it expects no more deployment. */
+  private void spreadShards(List<Move> moves, int most) {
+    boolean more = !cib.shards().balancedFrom().isEmpty();
+    while (more && moves.size() < most) {
+      SchedulingResult decided =
+          SchedulingResult.of(cib.withShards(cib.shards().withoutDelay()), now, false);
+      int before = moves.size();
+      for (Decision.Step step : StepOrder.of(decided)) {
+        ResourceDefinition definition = decided.decisionIndex().resources.get(step.resource());
+        String from = homes.get(step.name());
+        String to = decisionIndex.nodeName(step.node());
+        if (definition.isSharded()
+            && from != null
+            && !from.equals(to)
+            && !followsItsGroup(definition)
+            && moves.size() < most) {
+          moves.add(new Move(step.name(), from, to, to + " has fewer shards", laterMembers(step)));
+        }
+      }
+      more = moves.size() > before;
+      cib = RoundTrip.after(cib, decided.steps(), decided.decisionIndex());
+      homes = homes(cib);
+    }
+  }
+
+  private List<String> laterMembers(Decision.Step step) {
+    List<Integer> group = decisionIndex.groupOf(step.resource());
+    return group == null
+        ? List.of()
+        : group.stream()
+            .skip(1)
+            .map(member -> decisionIndex.engineName(member, step.name()))
+            .filter(homes::containsKey)
+            .toList();
   }
 
   private @Nullable Move improve(ResourceDefinition definition, boolean byLoad) {

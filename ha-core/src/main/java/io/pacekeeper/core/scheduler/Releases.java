@@ -7,6 +7,7 @@ import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.cib.ShardPlacement;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.protocol.InstanceName;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Keeps resources away from the nodes whose applications have given them up, as long as nothing
@@ -87,7 +89,7 @@ final class Releases {
 
   private static void add(List<Release> all, Cib cib, NodeState node, String name, long token) {
     ResourceDefinition definition = cib.resources().get(InstanceName.resource(name));
-    if (definition == null || isWanted(definition, node.name())) {
+    if (definition == null || isWanted(cib, definition, name, node.name())) {
       return;
     }
     ResourceState state = node.resource(name);
@@ -98,13 +100,24 @@ final class Releases {
       LocationConstraint ban = new LocationConstraint(node.name(), null, -Score.INFINITY, role);
       all.add(
           new Release(
-              definition.id(), token, new ResourceLocation(ID, definition.id(), ban, null)));
+              definition.id(),
+              token,
+              new ResourceLocation(
+                  ID,
+                  ShardPlacement.isShard(name, cib.resources()) ? name : definition.id(),
+                  ban,
+                  null)));
     }
   }
 
   /** Returns whether a resource has to be on a node, such as one that an administrator moves. */
-  private static boolean isWanted(ResourceDefinition definition, String node) {
-    return definition.locations().stream()
+  private static boolean isWanted(
+      Cib cib, ResourceDefinition definition, String name, String node) {
+    return Stream.concat(
+            definition.locations().stream(),
+            cib.shards().locations().stream()
+                .filter(one -> one.resource().equals(name))
+                .map(ResourceLocation::location))
         .anyMatch(location -> node.equals(location.node()) && location.score() >= Score.INFINITY);
   }
 

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.scheduler;
 
+import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.PromotionState;
@@ -95,7 +96,12 @@ record ResourceStatus(
   record Unclean(String name, int node, boolean promoted) {}
 
   /** The failures of the resource, or of an instance, on a node, as far as they count. */
-  record NodeFailures(String name, int node, int failcount, @Nullable Failure failure) {}
+  record NodeFailures(String name, int node, int failcount, @Nullable Failure failure) {
+    /** Returns whether it is to run nowhere for that. */
+    boolean stops() {
+      return failure != null && failure.onFail() == OnFail.STOP;
+    }
+  }
 
   /** A node that left or is leaving, and to which the resource is locked. */
   record Lock(int node, Instant since) {}
@@ -122,16 +128,6 @@ record ResourceStatus(
   /** Returns whether its place or role is unknown. */
   boolean isUnsure() {
     return hold != null && hold.unsure();
-  }
-
-  /** Returns the state of an instance on a node, or null if it is not active there. */
-  @Nullable Place place(String name, int node) {
-    for (Place place : active) {
-      if (place.node() == node && place.name().equals(name)) {
-        return place;
-      }
-    }
-    return null;
   }
 
   /** Returns the node that it runs on, the first if there are several, or -1. */

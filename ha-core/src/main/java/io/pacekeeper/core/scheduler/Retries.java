@@ -113,7 +113,7 @@ record Retries(Cib cib, SchedulingResult decided) {
 
   private boolean runsElsewhere(Ban ban) {
     int r = decided.decisionIndex().resource(InstanceName.resource(ban.name()));
-    return decided.decision().assigned(r).stream().anyMatch(one -> one.name().equals(ban.name()));
+    return !decided.decision().assigned(r, ban.name()).isEmpty();
   }
 
   /** Returns whether the delay after any failed start is still running. */
@@ -239,7 +239,7 @@ record Retries(Cib cib, SchedulingResult decided) {
     ResourceDefinition definition = decisionIndex.resources.get(r);
     ClonePolicy cloning = definition.cloning();
     if (cloning == null || cloning.globallyUnique()) {
-      return decision.assigned(r).stream().anyMatch(one -> one.name().equals(name)) ? 0 : 1;
+      return decision.assigned(r, name).isEmpty() ? 1 : 0;
     }
     return instances(decisionIndex, r) - decision.assigned(r).size();
   }

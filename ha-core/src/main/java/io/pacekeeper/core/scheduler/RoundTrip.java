@@ -228,7 +228,16 @@ final class RoundTrip {
   private static boolean canLeadBack(SchedulingResult decided) {
     DecisionIndex decisionIndex = decided.decisionIndex();
     return decisionIndex.nodes.stream().noneMatch(node -> node.membership() == Membership.UNCLEAN)
-        && decided.steps().stream().anyMatch(decided::isVoluntary);
+        && decided.steps().stream()
+            .anyMatch(step -> decided.isVoluntary(step) && !comesToRest(step, decisionIndex));
+  }
+
+  /** Shards move only towards even counts, unless they compete with others for room. */
+  private static boolean comesToRest(Step step, DecisionIndex decisionIndex) {
+    ResourceDefinition definition = decisionIndex.resources.get(step.resource());
+    return definition.isSharded()
+        && (definition.needs().utilization().isEmpty()
+            || !decisionIndex.options.placement().countsCapacity());
   }
 
   /** Returns the cluster after these steps and everything that is under way. */

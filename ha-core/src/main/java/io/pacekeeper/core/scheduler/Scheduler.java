@@ -2,7 +2,9 @@ package io.pacekeeper.core.scheduler;
 
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.ShardPlacement;
 import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.Inspection.Held;
 import io.pacekeeper.core.scheduler.Inspection.Withheld;
@@ -40,6 +42,7 @@ import java.util.TreeMap;
  *   <li>What the application of a node has released goes to another node, if one can run it.
  *   <li>An instance of a clone that cannot start does not restart what starts after that clone.
  *   <li>A promoted instance that an order restarts is promoted again by the same decision.
+ *   <li>Shards are spread by their count, and each stops, starts and fails by itself.
  *   <li>A live cluster comes to rest: what would move or restart only to come back to where it is
  *       stays there. What is stopped still starts.
  * </ul>
@@ -135,7 +138,11 @@ public final class Scheduler {
     SchedulingResult decided =
         SchedulingResult.of(cib.with(releases).withRestless(restless), now, false);
     DecisionIndex decisionIndex = decided.decisionIndex();
-    int number = decisionIndex.known(resource);
+    int number =
+        decisionIndex.known(
+            ShardPlacement.isShard(resource, cib.resources())
+                ? InstanceName.resource(resource)
+                : resource);
     if (number < 0) {
       throw new IllegalArgumentException(
           "unknown resource "
@@ -149,7 +156,8 @@ public final class Scheduler {
         ExplainedDecision.of(decisionIndex, nodes, history, now, named, obstacles);
     ActionReasons reasons =
         new ActionReasons(decisionIndex, nodes, history, explained.decision(), () -> explained);
-    return Explainer.explain(reasons, number, explained.cases(number), obstacles);
+    return Explainer.explain(
+        reasons, number, resource, explained.cases(number, resource), obstacles, now);
   }
 
   /** Returns the resources that do not run because no node has enough free capacity. */

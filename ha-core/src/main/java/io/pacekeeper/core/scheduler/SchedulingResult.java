@@ -145,7 +145,7 @@ record SchedulingResult(
 
   /** Returns whether a step stops or demotes something healthy on a node where it could stay. */
   boolean isVoluntary(Step step) {
-    Place place = history.of(step.resource()).place(step.name(), step.node());
+    Place place = history.place(step.resource(), step.name(), step.node());
     return ends(step)
         && place != null
         && Pins.runsWell(place)

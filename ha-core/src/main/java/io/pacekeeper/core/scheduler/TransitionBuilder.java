@@ -98,12 +98,10 @@ final class TransitionBuilder {
         || decisionIndex.resources.get(r).handling().migration() == null) {
       return false;
     }
-    List<Place> places =
-        history.of(r).active().stream().filter(place -> place.name().equals(step.name())).toList();
+    List<Place> places = history.places(r, step.name());
     return places.size() == 1
         && places.get(0).phase() == Phase.STARTED
-        && decision.assigned(r).stream()
-            .anyMatch(next -> next.name().equals(step.name()) && next.node() != step.node());
+        && decision.assigned(r, step.name()).stream().anyMatch(next -> next.node() != step.node());
   }
 
   /** Removes dependencies that follow from others, so that orders stay small. */

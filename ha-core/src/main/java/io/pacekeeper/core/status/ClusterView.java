@@ -8,6 +8,7 @@ import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.cib.KindsInForce;
+import io.pacekeeper.core.cib.ShardPlacement;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.Document;
@@ -22,6 +23,7 @@ import io.pacekeeper.core.node.EarlierReadings;
 import io.pacekeeper.core.node.NodeReading;
 import io.pacekeeper.core.node.SparedResources;
 import io.pacekeeper.core.protocol.GroupName;
+import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Scheduler;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -174,21 +176,24 @@ public final class ClusterView {
   }
 
   /**
-   * Returns why a resource, or the last member of a group, is where it is.
+   * Returns why a resource, a shard, or the last member of a group, is where it is.
    *
    * @throws IllegalArgumentException if there is no such resource, or the configuration cannot be
    *     read
    */
   public Explanation explain(String name) {
-    String resource = GroupName.last(name, cib.resources());
+    String whole = InstanceName.resource(name);
+    String resource = GroupName.last(whole, cib.resources()) + name.substring(whole.length());
     String problem = documents.problem(DocumentKey.CONFIG);
     if (problem != null) {
       throw new IllegalArgumentException(
           "nothing can be explained, because config cannot be read: " + problem);
     }
     LeftAlone leftAlone = leftAlone();
-    if (leftAlone.everything() && cib.resources().containsKey(resource)) {
-      return LeftAloneExplanation.undecided(cib, resource);
+    if (leftAlone.everything()
+        && (cib.resources().containsKey(resource)
+            || ShardPlacement.isShard(resource, cib.resources()))) {
+      return LeftAloneExplanation.undecided(cib, InstanceName.resource(resource));
     }
     DirectivesDocument directives = documents.get(DocumentKey.DIRECTIVES, DirectivesDocument.class);
     List<ResourceLocation> locations =

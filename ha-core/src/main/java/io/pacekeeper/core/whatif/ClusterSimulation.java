@@ -58,7 +58,11 @@ public record ClusterSimulation(
     List<String> lines = new ArrayList<>(SummaryLines.of(cib, inspection));
     Instant recheckAt = inspection.transition().recheckAt();
     if (recheckAt != null) {
-      lines.add("Next decision at " + recheckAt + ", when a failure expires");
+      String why =
+          cib.shards().balancedFrom().containsValue(recheckAt)
+              ? "shards may move for balance"
+              : "a failure expires";
+      lines.add("Next decision at " + recheckAt + ", when " + why);
     }
     return lines;
   }

@@ -71,7 +71,7 @@ import org.jspecify.annotations.Nullable;
  *     [capacity=NAME:N,NAME:N] [released=ID:TOKEN,ID:TOKEN] [ATTRIBUTE=VALUE]...
  * resource ID [priority=N] [stickiness=N] [threshold=N] [timeout=SECONDS] [stopped | unpromoted] [unmanaged] [maintenance]
  *     [takes=NAME:N,NAME:N] [unhealthy] [group=NAME:POSITION] [cloned[=MAX]] [unique=MAX:NODEMAX] [promotable [promotedmax=N]] [interleave] [ordered] [min=N]
- *     [multiple-active=RESPONSE] [migratable]
+ *     [multiple-active=RESPONSE] [migratable] [shards=N]
  * colocate ID WITH SCORE [ROLE WITHROLE]
  * after ID FIRST [mandatory | optional | serialize] [promoted]
  * location ID NODE SCORE
@@ -337,6 +337,9 @@ public final class Scenario {
   }
 
   private static @Nullable ClonePolicy cloning(Map<String, String> details) {
+    if (details.containsKey("shards")) {
+      return ClonePolicy.shards(Integer.parseInt(details.get("shards")));
+    }
     boolean promotable = details.containsKey("promotable");
     String unique = details.get("unique");
     if (!promotable && unique == null && !details.containsKey("cloned")) {

@@ -204,7 +204,9 @@ public final class InternalOrderings {
   }
 
   private void addClone(WorkingClone clone) {
-    orderings.order(clone, Task.STOPPED, Task.START, OrderingFlags.OPTIONAL);
+    if (!clone.sharded()) { // A shard waits only for its own stop.
+      orderings.order(clone, Task.STOPPED, Task.START, OrderingFlags.OPTIONAL);
+    }
     orderings.order(clone, Task.START, Task.RUNNING, OrderingFlags.RUNNABLE_LEFT);
     orderings.order(clone, Task.STOP, Task.STOPPED, OrderingFlags.RUNNABLE_LEFT);
     if (clone.promotable()) {

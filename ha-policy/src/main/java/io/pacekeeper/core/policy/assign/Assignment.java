@@ -114,6 +114,11 @@ public final class Assignment {
     return node;
   }
 
+  /** Leaves the next choice of a node for a primitive to somebody else. */
+  void setChooser(WorkingPrimitive primitive, PrimitiveAssigner.Chooser chooser) {
+    primitives.setChooser(primitive, chooser);
+  }
+
   /** Marks a resource as being assigned; returns whether there is anything to assign. */
   private boolean begin(AssignmentFrame step) {
     if (step.resource() instanceof WorkingGroup group && group.children().isEmpty()) {

@@ -53,6 +53,10 @@ final class CloneAssigner {
 
   /** Assigns the instances, after everything that the clone depends on. */
   void assign(WorkingClone clone) {
+    if (clone.sharded()) {
+      new ShardAssigner(clone, nodes, assignment, reasons).assign();
+      return;
+    }
     mergeDependents(clone);
     if (listing != null) {
       listing.scores("pcmk__clone_assign", clone);

@@ -14,7 +14,9 @@ import io.pacekeeper.core.policy.working.WorkingClone;
 import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the node of one primitive, also if it is a member or an instance. */
@@ -27,6 +29,7 @@ final class PrimitiveAssigner {
   private final CapacityBans capacityBans;
   private final @Nullable ScoreListing listing;
   private final @Nullable Reasons reasons;
+  private final Map<WorkingPrimitive, Chooser> choosers = new HashMap<>();
   private final boolean frozen;
   private final boolean unmanagedWithoutDevice;
 
@@ -49,6 +52,15 @@ final class PrimitiveAssigner {
     this.frozen =
         !working.haveQuorum() && working.options().noQuorumPolicy() == NoQuorumPolicy.FREEZE;
     this.unmanagedWithoutDevice = working.options().stonithEnabled() && !working.fenceDeviceKnown();
+  }
+
+  /** Chooses a node in place of the highest score, once all scores are known. */
+  interface Chooser {
+    @Nullable WorkingNode choose();
+  }
+
+  void setChooser(WorkingPrimitive primitive, Chooser chooser) {
+    choosers.put(primitive, chooser);
   }
 
   /** Returns whether a fence device is missing, so that a primitive stays as it is. */
@@ -126,7 +138,10 @@ final class PrimitiveAssigner {
     AllowedNodes table = primitive.allowed();
     WorkingNode best = order.best(table, current == null ? NodeOrder.NOWHERE : current.index());
     WorkingNode chosen = best;
-    if (best != null) {
+    Chooser chooser = choosers.isEmpty() ? null : choosers.remove(primitive);
+    if (chooser != null) {
+      chosen = chooser.choose();
+    } else if (best != null) {
       if (prefer != null && isAsGood(table, prefer, best)) {
         chosen = prefer;
       } else if (current != null && mayStay(primitive, current, best)) {

@@ -253,10 +253,18 @@ public final class NodeCases {
     if (clone == null || clone.anonymous()) {
       return "";
     }
+    if (clone.sharded()) {
+      return " for " + shards(clone, node);
+    }
     return parts.on(node).stream()
         .map(part -> Parts.instance(part).id())
         .sorted()
         .collect(Collectors.joining(", ", " for ", ""));
+  }
+
+  private static String shards(WorkingClone clone, WorkingNode node) {
+    int count = clone.allowed().count(node.index());
+    return count + (count == 1 ? " shard" : " shards");
   }
 
   private String waits(WorkingPrimitive part) {
@@ -301,6 +309,11 @@ public final class NodeCases {
       WorkingPrimitive part, WorkingNode node, WorkingNode target, Choice choice) {
     String best = target.name();
     int score = score(part, node);
+    if (part.top() instanceof WorkingClone clone
+        && clone.sharded()
+        && score(part, target) < Score.INFINITY) {
+      return "is to have %s, and %s %s".formatted(shards(clone, node), best, shards(clone, target));
+    }
     if (score != score(part, target)) {
       return score < score(part, target)
           ? "has a lower score than " + best
@@ -358,6 +371,11 @@ public final class NodeCases {
     Colocation unpartnered = reasons.unpartnered(part);
     if (own < 0) {
       remedies.add("a location with a score of at least " + -own);
+    } else if (target != null && part.top() instanceof WorkingClone clone && clone.sharded()) {
+      remedies.add(
+          parts.whole() == null
+              ? "move " + phrases.name(part) + " there"
+              : "rebalance, or move a shard there");
     } else if (target != null) {
       remedies.add(toBeat(part, target, own));
     } else if (unpartnered != null) {

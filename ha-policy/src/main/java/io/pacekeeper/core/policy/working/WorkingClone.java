@@ -18,6 +18,9 @@ public final class WorkingClone extends WorkingResource {
   private boolean interleave;
   private boolean ordered;
   private int promotedCount;
+  private boolean sharded;
+  private List<WorkingResource> movable = List.of();
+  private int moves;
   private final InstancePlaces toBe = new InstancePlaces(instances, WorkingResource::place);
   private final InstancePlaces active = new InstancePlaces(instances, WorkingResource::activeOn);
   private final List<Ticket> promotionTickets = new ArrayList<>(0);
@@ -84,6 +87,30 @@ public final class WorkingClone extends WorkingResource {
   /** Returns whether its instances cannot be told apart. */
   public boolean anonymous() {
     return !has(ResourceFlag.UNIQUE);
+  }
+
+  /**
+   * Has the instances placed as shards. No input of Pacemaker leads to this.
+   *
+   * @param candidates the instances that may move for balance, in the order in which they should
+   * @param most how many instances may be on their way before no more move for balance
+   */
+  public void shard(List<WorkingResource> candidates, int most) {
+    sharded = true;
+    movable = List.copyOf(candidates);
+    moves = most;
+  }
+
+  public boolean sharded() {
+    return sharded;
+  }
+
+  public List<WorkingResource> movable() {
+    return movable;
+  }
+
+  public int moves() {
+    return moves;
   }
 
   public int cloneMax() {

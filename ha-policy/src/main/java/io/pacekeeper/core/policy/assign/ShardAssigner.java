@@ -1,0 +1,272 @@
+package io.pacekeeper.core.policy.assign;
+
+import io.pacekeeper.api.Score;
+import io.pacekeeper.core.policy.assign.PrimitiveAssigner.Chooser;
+import io.pacekeeper.core.policy.working.AllowedNodes;
+import io.pacekeeper.core.policy.working.Reason;
+import io.pacekeeper.core.policy.working.Reasons;
+import io.pacekeeper.core.policy.working.ResourceFlag;
+import io.pacekeeper.core.policy.working.WorkingClone;
+import io.pacekeeper.core.policy.working.WorkingNode;
+import io.pacekeeper.core.policy.working.WorkingPrimitive;
+import io.pacekeeper.core.policy.working.WorkingResource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Spreads shards by their count, which Pacemaker does not do. Scores only say where a shard may be,
+ * or has to be.
+ *
+ * <ol>
+ *   <li>A shard that runs keeps its node.
+ *   <li>Any other goes to the node with the fewest.
+ *   <li>While moves are left, the fullest node gives a shard to one that has at least two fewer.
+ * </ol>
+ *
+ * <p>Each move makes the counts more even, so moves end. Nothing has to be remembered: once a shard
+ * is stopping, the second rule finishes its move.
+ */
+final class ShardAssigner {
+  private final WorkingClone clone;
+  private final List<WorkingNode> nodes;
+  private final Assignment assignment;
+  private final @Nullable Reasons reasons;
+  private final Map<WorkingResource, Shard> shards = new LinkedHashMap<>();
+
+  /**
+   * How many shards count for a node without being there, as after a failure. Otherwise a healthy
+   * shard would move to fill each gap.
+   */
+  private final int[] absent;
+
+  /** How many of the shards on one node are absent from another. */
+  private final int[][] guests;
+
+  /** A primitive with its scores before any colocation. */
+  private record Member(
+      WorkingPrimitive primitive, AllowedNodes scores, @Nullable List<List<Reason>> reasons) {}
+
+  /**
+   * An instance, which may be a group.
+   *
+   * @param bans the nodes that other shards may use, but not this one
+   */
+  private record Shard(WorkingResource instance, List<Member> members, BitSet bans) {
+    WorkingPrimitive lead() {
+      return members.get(0).primitive();
+    }
+
+    boolean isBoundTo(WorkingNode node) {
+      return members.get(0).scores().score(node.index()) >= Score.INFINITY;
+    }
+  }
+
+  ShardAssigner(
+      WorkingClone clone,
+      List<WorkingNode> nodes,
+      Assignment assignment,
+      @Nullable Reasons reasons) {
+    this.clone = clone;
+    this.nodes = nodes;
+    this.assignment = assignment;
+    this.reasons = reasons;
+    this.absent = new int[nodes.size()];
+    this.guests = new int[nodes.size()][nodes.size()];
+  }
+
+  void assign() {
+    clone.children().forEach(this::read);
+    List<Shard> homeless = new ArrayList<>();
+    for (Shard shard : shards.values()) {
+      if (!keep(shard)) {
+        homeless.add(shard);
+      }
+    }
+    int moves = clone.moves();
+    int stopped = 0;
+    for (Shard shard : homeless) {
+      if (place(shard, () -> emptiest(shard, candidates(shard)), false) != null) {
+        moves--;
+      } else if (shard.bans().isEmpty()) {
+        stopped++;
+      }
+    }
+    if (moves > 0) {
+      reserve(stopped);
+      balance(moves);
+    }
+    clone.clear(ResourceFlag.PROVISIONAL);
+  }
+
+  private void read(WorkingResource instance) {
+    List<Member> members = new ArrayList<>(1);
+    BitSet bans = new BitSet(0);
+    for (WorkingResource part :
+        instance.children().isEmpty() ? List.of(instance) : instance.children()) {
+      members.add(
+          new Member(
+              (WorkingPrimitive) part,
+              part.allowed().copy(),
+              reasons == null ? null : reasons.mark(part)));
+      for (int n = 0; n < absent.length && part.managed(); n++) {
+        if (part.allowed().score(n) < 0 && clone.allowed().score(n) >= 0 && !bans.get(n)) {
+          bans.set(n);
+          absent[n]++;
+        }
+      }
+    }
+    shards.put(instance, new Shard(instance, members, bans));
+  }
+
+  /** Returns whether a shard stays on its node. One that is stopping counts as failed. */
+  private boolean keep(Shard shard) {
+    WorkingNode current = Places.current(shard.instance());
+    if (current == null || (shard.lead().managed() && shard.lead().has(ResourceFlag.FAILED))) {
+      return false;
+    }
+    if (place(shard, () -> candidates(shard).contains(current) ? current : null, true) != null) {
+      return true;
+    }
+    takeBack(shard);
+    return false;
+  }
+
+  /** Keeps places for shards that are stopped, such as for a restart. */
+  private void reserve(int places) {
+    for (int i = 0; i < places; i++) {
+      nodes.stream()
+          .filter(this::isOpen)
+          .min(Comparator.comparingInt(this::load))
+          .ifPresent(node -> absent[node.index()]++);
+    }
+  }
+
+  private void balance(int most) {
+    Map<WorkingNode, Deque<Shard>> givers = new LinkedHashMap<>();
+    for (WorkingResource instance : clone.movable()) {
+      Shard shard = Objects.requireNonNull(shards.get(instance));
+      WorkingNode node = shard.lead().assigned();
+      if (node != null && node == Places.current(instance)) {
+        givers.computeIfAbsent(node, any -> new ArrayDeque<>()).add(shard);
+      }
+    }
+    int moves = 0;
+    while (moves < most && !givers.isEmpty()) {
+      WorkingNode from = Collections.max(givers.keySet(), Comparator.comparingInt(this::count));
+      Shard shard = Objects.requireNonNull(givers.get(from)).poll();
+      if (shard == null || nodes.stream().noneMatch(to -> isOpen(to) && surplus(from, to) > 1)) {
+        givers.remove(from);
+      } else if (move(shard, from)) {
+        moves++;
+      }
+    }
+  }
+
+  private boolean move(Shard shard, WorkingNode from) {
+    takeBack(shard);
+    Chooser chooser =
+        () -> {
+          List<WorkingNode> better = candidates(shard);
+          better.removeIf(to -> surplus(from, to) < 1);
+          return better.isEmpty() ? from : emptiest(shard, better);
+        };
+    return place(shard, chooser, false) != from;
+  }
+
+  private int surplus(WorkingNode from, WorkingNode to) {
+    return count(from) - guests[from.index()][to.index()] - load(to);
+  }
+
+  private int count(WorkingNode node) {
+    return clone.allowed().count(node.index());
+  }
+
+  private int load(WorkingNode node) {
+    return count(node) + absent[node.index()];
+  }
+
+  private boolean isOpen(WorkingNode node) {
+    return node.available() && clone.allowed().score(node.index()) >= 0;
+  }
+
+  /** Returns the nodes that can run a shard; only those that it is bound to, if any of them can. */
+  private List<WorkingNode> candidates(Shard shard) {
+    List<WorkingNode> possible = new ArrayList<>(nodes.size());
+    List<WorkingNode> bound = new ArrayList<>(0);
+    AllowedNodes scores = shard.lead().allowed();
+    for (WorkingNode node : nodes) {
+      if (node.available() && scores.score(node.index()) >= 0) {
+        (shard.isBoundTo(node) ? bound : possible).add(node);
+      }
+    }
+    return bound.isEmpty() ? possible : bound;
+  }
+
+  private @Nullable WorkingNode emptiest(Shard shard, List<WorkingNode> candidates) {
+    WorkingNode current = Places.current(shard.instance());
+    return candidates.isEmpty()
+        ? null
+        : Collections.min(
+            candidates,
+            Comparator.comparingInt(this::load)
+                .thenComparing(node -> node != current)
+                .thenComparingInt(WorkingNode::resourceCount));
+  }
+
+  private @Nullable WorkingNode place(Shard shard, Chooser chooser, boolean trial) {
+    if (clone.cloneNodeMax() < clone.cloneMax()) {
+      banFullNodes(shard.lead());
+    }
+    assignment.setChooser(shard.lead(), chooser);
+    assignment.assign(shard.instance(), null, trial);
+    tally(shard, 1);
+    return shard.lead().assigned();
+  }
+
+  private void banFullNodes(WorkingPrimitive lead) {
+    for (WorkingNode node : nodes) {
+      if (count(node) >= clone.cloneNodeMax()) {
+        Bans.on(lead, node);
+        if (reasons != null) {
+          reasons.ban(
+              lead,
+              node.index(),
+              Reason.Kind.CLONE_NODE_MAX,
+              Integer.toString(clone.cloneNodeMax()));
+        }
+      }
+    }
+  }
+
+  private void takeBack(Shard shard) {
+    tally(shard, -1);
+    for (Member member : shard.members()) {
+      assignment.unassign(member.primitive());
+      member.primitive().set(ResourceFlag.PROVISIONAL);
+      member.primitive().allowed().assign(member.scores());
+      if (reasons != null && member.reasons() != null) {
+        reasons.restore(member.primitive(), member.reasons());
+      }
+    }
+    shard.instance().set(ResourceFlag.PROVISIONAL);
+  }
+
+  private void tally(Shard shard, int more) {
+    WorkingNode node = shard.lead().assigned();
+    if (node != null) {
+      clone.allowed().setCount(node.index(), count(node) + more);
+      for (int n = shard.bans().nextSetBit(0); n >= 0; n = shard.bans().nextSetBit(n + 1)) {
+        guests[node.index()][n] += more;
+      }
+    }
+  }
+}
