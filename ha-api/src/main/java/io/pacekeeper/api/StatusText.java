@@ -17,8 +17,12 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +35,12 @@ final class StatusText {
 
   /** The most confirmed deaths in the text; the status itself has all of them. */
   private static final int MAX_FENCED = 5;
+
+  /** With more numbered instances, a resource is summed up, and shows only so many details. */
+  private static final int MAX_INSTANCES = 12;
+
+  /** The most nodes that such a sum names. */
+  private static final int MAX_OWNERS = 5;
 
   private final ClusterStatus status;
   private final DateTimeFormatter time;
@@ -54,8 +64,8 @@ final class StatusText {
         "Node Capacity",
         status.nodes().stream().filter(node -> !node.details().capacity().isEmpty()).toList(),
         this::capacity);
-    section("Full List of Resources", status.resources(), this::resource);
-    section("Failed Resource Actions", status.failures(), this::failure);
+    section("Full List of Resources", resources(), line -> line);
+    section("Failed Resource Actions", failures(), line -> line);
     section("Fencing History", newest(status.fencing()), fenced -> fenced);
     section("Warnings", status.warnings(), warning -> warning);
     return text.toString();
@@ -228,6 +238,86 @@ final class StatusText {
     };
   }
 
+  private List<String> resources() {
+    List<String> lines = new ArrayList<>();
+    byResource(status.resources(), ResourceStatus::id)
+        .forEach(
+            (id, all) -> {
+              List<ResourceStatus> listed = all;
+              if (all.size() > MAX_INSTANCES) {
+                lines.add(padded(id, idWidth) + "  " + sum(all));
+                listed = all.stream().filter(one -> !isStarted(one)).toList();
+              }
+              addSome(lines, listed, this::resource, "pk resource status " + id);
+            });
+    return lines;
+  }
+
+  private List<String> failures() {
+    List<String> lines = new ArrayList<>();
+    byResource(status.failures(), FailedOperation::resource)
+        .forEach(
+            (id, all) -> {
+              if (all.get(0).resource().equals(id)) {
+                all.forEach(one -> lines.add(failure(one)));
+              } else {
+                addSome(lines, all, this::failure, "pk status --json");
+              }
+            });
+    return lines;
+  }
+
+  private static <T> Map<String, List<T>> byResource(List<T> items, Function<T, String> name) {
+    Map<String, List<T>> all = new LinkedHashMap<>();
+    for (T item : items) {
+      all.computeIfAbsent(name.apply(item).split(":", 2)[0], id -> new ArrayList<>()).add(item);
+    }
+    return all;
+  }
+
+  private static <T> void addSome(
+      List<String> lines, List<T> items, Function<T, String> line, String command) {
+    items.stream().limit(MAX_INSTANCES).map(line).forEach(lines::add);
+    if (items.size() > MAX_INSTANCES) {
+      lines.add((items.size() - MAX_INSTANCES) + " more: see " + command);
+    }
+  }
+
+  private static boolean isStarted(ResourceStatus instance) {
+    List<Activity> shown = shown(instance);
+    return shown.size() == 1 && shown.get(0).confirmed() && shown.get(0).phase() == Phase.STARTED;
+  }
+
+  /** Sums up numbered instances: {@code 64 of 64 started: 32 on node1, 32 on node2}. */
+  private String sum(List<ResourceStatus> all) {
+    List<Activity> started =
+        all.stream().filter(StatusText::isStarted).map(one -> shown(one).get(0)).toList();
+    Map<String, Integer> shares = new TreeMap<>();
+    started.forEach(place -> shares.merge(place.node(), 1, Integer::sum));
+    List<String> words = new ArrayList<>();
+    if (shares.size() > MAX_OWNERS) {
+      int least = Collections.min(shares.values());
+      int most = Collections.max(shares.values());
+      words.add(
+          (least == most ? "" : least + " to ") + most + " on each of " + shares.size() + " nodes");
+    } else {
+      shares.forEach((node, share) -> words.add(share + " on " + node));
+    }
+    long promoted = started.stream().filter(place -> place.role() == Role.PROMOTED).count();
+    if (promoted > 0) {
+      words.add(promoted + " promoted");
+    }
+    // While a node has not reported, the resource itself is listed, too.
+    long instances = all.stream().filter(one -> one.id().contains(":")).count();
+    String sum =
+        started.size()
+            + " of "
+            + instances
+            + " started"
+            + (words.isEmpty() ? "" : ": " + String.join(", ", words));
+    return withNotes(sum, all.get(0)) + claims(all.get(0));
+  }
+
   private String resource(ResourceStatus resource) {
     String line = padded(resource.id(), idWidth) + "  " + state(resource);
     List<Activity> shown = shown(resource);
@@ -237,8 +327,11 @@ final class StatusText {
       line += since == null ? "" : " since " + time(since);
       line += only.fencingToken() == 0 ? "" : ", token " + only.fencingToken();
     }
-    return line
-        + claims(", stopped by", resource.stoppedClaims())
+    return line + claims(resource);
+  }
+
+  private String claims(ResourceStatus resource) {
+    return claims(", stopped by", resource.stoppedClaims())
         + claims(", maintenance by", resource.maintenanceClaims());
   }
 
@@ -259,7 +352,10 @@ final class StatusText {
     for (Activity activity : shown(resource)) {
       places.add(place(activity));
     }
-    String state = places.isEmpty() ? "Stopped" : String.join(", ", places);
+    return withNotes(places.isEmpty() ? "Stopped" : String.join(", ", places), resource);
+  }
+
+  private static String withNotes(String state, ResourceStatus resource) {
     List<String> notes = new ArrayList<>();
     if (resource.application() == null) {
       notes.add("orphaned");

@@ -15,9 +15,10 @@ import java.util.List;
  * io.pacekeeper.api.ChangeRefusedException} as soon as you pass it.
  *
  * <p>A resource can be named by its id or by its group. A change of a group also holds for the
- * members that it gets later. A change has the rights of the credentials that the node or client
- * was built with. Objects of this type are immutable and thread-safe. Applications use this
- * interface and do not implement it: later versions add methods.
+ * members that it gets later. A move, a restart, a cleanup and {@code clear} also take one shard,
+ * such as {@code tenant:7}. A change has the rights of the credentials that the node or client was
+ * built with. Objects of this type are immutable and thread-safe. Applications use this interface
+ * and do not implement it: later versions add methods.
  */
 public interface ClusterAdmin {
   /**
@@ -113,7 +114,8 @@ public interface ClusterAdmin {
   Change unsetProperty(String name);
 
   /**
-   * Moves the resources that would be placed better without their stickiness, one at a time.
+   * Moves the resources that would be placed better without their stickiness, one at a time. It
+   * also evens out shards that would wait for the end of a deployment.
    *
    * @param maxMoves how many moves to make at most
    */

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.cli.config.ConstraintEntry.Kind;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.admin.ResourceTarget;
+import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.json.StatusJson;
@@ -86,7 +87,7 @@ final class ConstraintList implements Callable<Integer> {
     return all.stream()
         .filter(
             one ->
-                names.contains(one.resource())
+                InstanceName.isOfAny(one.resource(), names)
                     || group.equals(one.resource())
                     || names.contains(one.json().path("with").asText())
                     || names.contains(one.json().path("first").asText()))

@@ -125,7 +125,7 @@ public final class ResourceCommand extends CommandGroup {
     @Spec private CommandSpec spec;
     @ParentCommand private ResourceCommand parent;
 
-    @Parameters(index = "0", paramLabel = "RESOURCE", description = "The resource or group.")
+    @Parameters(index = "0", paramLabel = "RESOURCE", description = "The resource, group or shard.")
     private String resource;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "Only this node.")
@@ -139,7 +139,7 @@ public final class ResourceCommand extends CommandGroup {
       try (ClusterClient client = parent.pk.connect()) {
         ClusterView view = client.view();
         ResourceTarget target = target(view);
-        String first = target == null ? resource : target.first().id();
+        String first = target == null ? resource : target.firstId();
         Explanation explanation = ExplanationOutput.on(explain(view, first), node);
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
@@ -168,7 +168,7 @@ public final class ResourceCommand extends CommandGroup {
      * unreadable.
      */
     private @Nullable ResourceTarget target(ClusterView view) {
-      return view.cib().resources().isEmpty() ? null : ResourceTarget.of(view, resource);
+      return view.cib().resources().isEmpty() ? null : ResourceTarget.orShard(view, resource);
     }
 
     private static Explanation explain(ClusterView view, String id) {

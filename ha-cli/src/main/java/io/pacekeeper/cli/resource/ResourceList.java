@@ -3,11 +3,14 @@ package io.pacekeeper.cli.resource;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.admin.ResourceTarget;
+import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,9 +49,18 @@ final class ResourceList implements Callable<Integer> {
       Map<String, String> states =
           view.status().resources().stream()
               .collect(Collectors.toMap(ResourceStatus::id, ResourceStatus::state));
+      for (InstanceCount count : view.status().instances()) {
+        if (count.numbered() && !count.promoted()) {
+          states.putIfAbsent(
+              count.resource(), count.active() + " of " + count.wanted() + " started");
+        }
+      }
       int width = width(targets.stream().filter(target -> !target.isGroup()));
       for (ResourceTarget target : targets) {
         show(target, target.isGroup() ? width(Stream.of(target)) : width, states, out);
+        if (resources != null) {
+          showInstances(target, view, out);
+        }
       }
       if (targets.isEmpty()) {
         out.println("There are no resources: code declares them when its node joins.");
@@ -72,6 +84,14 @@ final class ResourceList implements Callable<Integer> {
     return names.stream().map(name -> ResourceTarget.of(view, name)).toList();
   }
 
+  private static void showInstances(ResourceTarget target, ClusterView view, PrintWriter out) {
+    List<String> ids = target.ids();
+    view.status().resources().stream()
+        .filter(one -> InstanceName.isNumbered(one.id()) && InstanceName.isOfAny(one.id(), ids))
+        .sorted(Comparator.comparingInt(one -> InstanceName.instance(one.id())))
+        .forEach(one -> out.println("    * " + one.id() + "  " + one.state()));
+  }
+
   private static int width(Stream<ResourceTarget> targets) {
     return targets.flatMap(one -> one.ids().stream()).mapToInt(String::length).max().orElse(0);
   }
@@ -79,6 +99,7 @@ final class ResourceList implements Callable<Integer> {
   private static void show(
       ResourceTarget target, int width, Map<String, String> states, PrintWriter out) {
     boolean cloned = target.first().cloning() != null;
+    String kind = target.first().isSharded() ? " (shards)" : " (clone)";
     String indent = "  * ";
     if (target.isGroup()) {
       out.println(
@@ -94,7 +115,7 @@ final class ResourceList implements Callable<Integer> {
                   id,
                   " ".repeat(width - id.length()),
                   state,
-                  cloned && !target.isGroup() ? " (clone)" : ""));
+                  cloned && !target.isGroup() ? kind : ""));
     }
   }
 }

@@ -33,7 +33,7 @@ final class ResourceMove {
   static final class Move implements Callable<Integer> {
     @Spec private CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "RESOURCE", description = "The resource or group.")
+    @Parameters(index = "0", paramLabel = "RESOURCE", description = "The resource, group or shard.")
     private String resource;
 
     @Parameters(
@@ -100,7 +100,7 @@ final class ResourceMove {
   static final class Clear implements Callable<Integer> {
     @Spec private CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "RESOURCE", description = "The resource or group.")
+    @Parameters(index = "0", paramLabel = "RESOURCE", description = "The resource, group or shard.")
     private String resource;
 
     @Parameters(

@@ -34,7 +34,7 @@ final class ResourceRepair {
     @Parameters(
         arity = "0..1",
         paramLabel = "RESOURCE",
-        description = "The resource or group; by default all.")
+        description = "The resource, group or shard; by default all.")
     private @Nullable String resource;
 
     @Option(names = "--node", paramLabel = "NODE", description = "Only on this node.")

@@ -120,7 +120,7 @@ final class ResourceSwitch {
   static final class Restart implements Callable<Integer> {
     @Spec private CommandSpec spec;
 
-    @Parameters(paramLabel = "RESOURCE", description = "The resource or group.")
+    @Parameters(paramLabel = "RESOURCE", description = "The resource, group or shard.")
     private String resource;
 
     @Option(

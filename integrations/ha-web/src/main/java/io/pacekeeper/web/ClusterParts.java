@@ -19,6 +19,9 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,8 +90,17 @@ final class ClusterParts {
     parts.put("nodes", StatusJson.line(status.nodes().stream().map(Node::of).toList()));
     parts.put("past", StatusJson.line(new Past(timeline.beginning(), events, timeline.restarts())));
     var instances = Multimaps.index(status.instances(), InstanceCount::resource);
+    Set<String> listed =
+        status.resources().stream()
+            .map(ClusterStatus.ResourceStatus::id)
+            .collect(Collectors.toSet());
     var failures =
-        Multimaps.index(status.failures(), failure -> InstanceName.resource(failure.resource()));
+        Multimaps.index(
+            status.failures(),
+            failure ->
+                listed.contains(failure.resource())
+                    ? failure.resource()
+                    : InstanceName.resource(failure.resource()));
     var pins = Multimaps.index(moves(view), ResourceLocation::resource);
     for (ClusterStatus.ResourceStatus resource : status.resources()) {
       String id = resource.id();
@@ -100,14 +112,26 @@ final class ClusterParts {
               instances.get(InstanceName.resource(id)),
               failures.get(id),
               definition == null ? null : definition.group(),
-              definition == null || definition.cloning() == null
-                  ? null
-                  : definition.isPromotable() ? "promotable" : "clone",
-              pins.get(id).stream().map(ClusterParts::pin).toList(),
+              kind(id, definition),
+              Stream.of(id, InstanceName.resource(id))
+                  .distinct()
+                  .flatMap(name -> pins.get(name).stream())
+                  .map(ClusterParts::pin)
+                  .toList(),
               timeline.of(id));
       parts.put("/" + id, StatusJson.line(row));
     }
     return parts;
+  }
+
+  private static @Nullable String kind(String id, @Nullable ResourceDefinition definition) {
+    if (definition == null || definition.cloning() == null) {
+      return null;
+    }
+    if (definition.isSharded()) {
+      return InstanceName.isNumbered(id) ? "shard" : "shards";
+    }
+    return definition.isPromotable() ? "promotable" : "clone";
   }
 
   private static Pin pin(ResourceLocation move) {

@@ -8,6 +8,7 @@ import io.pacekeeper.core.admin.Claimable;
 import io.pacekeeper.core.admin.ClearMoves;
 import io.pacekeeper.core.admin.EndClaims;
 import io.pacekeeper.core.admin.MoveResource;
+import io.pacekeeper.core.admin.RestartResource;
 import io.pacekeeper.core.admin.Verb;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
@@ -37,6 +38,7 @@ final class PageVerbs {
       case "clear" -> new ClearMoves(resource, null);
       case "disable" -> new AddClaim(Claimable.DISABLED, List.of(resource), null, reason, length);
       case "enable" -> new EndClaims(Claimable.DISABLED, List.of(resource), null, false);
+      case "restart" -> new RestartResource(resource);
       case "trigger" -> new AskNodes.Trigger(resource);
       case "cleanup" -> AskNodes.cleanup(resource, null);
       case "standby" -> new AddClaim(Claimable.STANDBY, List.of(node), null, reason, length);

@@ -6,6 +6,7 @@ const details = byId('details');
 const dialog = byId('action');
 const DURATIONS = { untilEnded: 0, oneHour: 60, oneDay: 1440 };
 const MOVE_DURATIONS = { noConstraint: '', ...DURATIONS };
+const SHARD_VERBS = ['move', 'restart', 'cleanup'];
 
 let shown, busy, outdated;
 
@@ -46,15 +47,21 @@ const reasons = one => [
   one.terms?.map(term => el('small', `${score(term.score)} ${term.source}`)), remedy(one.remedy),
 ];
 
-export function showResource(resource) {
-  show(resource, async () => {
+export function showResource(id) {
+  show(id, async () => {
+    const whole = id.split(':')[0];
+    const resource = state.parts.get(`/${id}`)?.kind === 'shard' ? id : whole;
     const why = await ask(`explain?${new URLSearchParams({ resource })}`);
-    const row = state.parts.get(`/${resource}`) ?? { failures: [], pins: [] };
-    const verbs = [row.failures.length && 'cleanup', row.pins.length && 'clear', rests(row) === 'disabled' ? 'enable' : 'disable'];
+    const row = state.parts.get(`/${id}`) ?? state.parts.get(`/${whole}`) ?? { failures: [], pins: [], active: [] };
+    const action = (verb, node) => {
+      if (id === whole || (id === resource && SHARD_VERBS.includes(verb))) return offer(verb, { verb, resource, node });
+      return having(offer(verb, { verb, resource: whole, node }), { textContent: text('forAll', text(verb), whole) });
+    };
+    const verbs = [row.failures.length && 'cleanup', row.pins.length && 'clear', row.active.length && 'restart', rests(row) === 'disabled' ? 'enable' : 'disable'];
     const nodeCase = one => el('li', el('div', el('h3', one.node), reasons(one), one.promotion && reasons(one.promotion)),
-      one.score > -INFINITY && el('div.buttons', [!row.kind && one.node !== why.assignedTo && 'move', 'ban'].map(verb => verb && offer(verb, { verb, resource, node: one.node }))));
+      one.score > -INFINITY && el('div.buttons', [(!row.kind || row.kind === 'shard') && one.node !== why.assignedTo && 'move', 'ban'].map(verb => verb && action(verb, one.node))));
     return [el('div', el('p.lead', why.summary), remedy(why.remedy), row.failures.map(one => el('p.bad', failureText(one)))),
-      el('div.buttons', verbs.map(verb => verb && offer(verb, { verb, resource }))), el('ul.cases', why.nodes?.map(nodeCase))];
+      el('div.buttons', verbs.map(verb => verb && action(verb))), el('ul.cases', why.nodes?.map(nodeCase))];
   });
 }
 

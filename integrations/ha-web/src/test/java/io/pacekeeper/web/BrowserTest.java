@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.DirectivesDocument;
@@ -63,6 +64,44 @@ class BrowserTest {
     browser.sees("#summary", "Degraded", "the disk is full");
     By gap = By.xpath("//*[@class='track'][div='ledger']//*[@class='gap']");
     await().atMost(Duration.ofSeconds(30)).until(() -> !browser.driver.findElements(gap).isEmpty());
+  }
+
+  @Tag("thorough")
+  @Test
+  void oneShardIsExplainedRestartedMovedAndCleanedUp() {
+    AtomicInteger starts = new AtomicInteger();
+    Resource tenant =
+        Resource.whileOpen(
+                "tenant",
+                shard -> {
+                  if (shard.instance() == 1 && starts.incrementAndGet() == 1) {
+                    throw new IOException("no table");
+                  }
+                  return () -> {};
+                })
+            .shards(2)
+            .start(Duration.ofSeconds(20), OnFail.STOP)
+            .build();
+    shop.node("node1").add(tenant);
+    String row = "[id='resource-tenant:1']";
+    browser.logIn(server, "ann");
+    browser.sees("#summary", "no table");
+    browser.click(row + " button");
+    browser.sees("#details", "tenant:1 runs nowhere", "Disable (all of tenant)");
+    browser.click("[title='Forget the failures of tenant:1?']");
+    browser.click(CONFIRM);
+    browser.sees(row, "Started");
+
+    browser.click(row + " button");
+    browser.click("[title='Restart tenant:1?']");
+    browser.click(CONFIRM);
+    await().atMost(Duration.ofSeconds(30)).until(() -> starts.get() == 3);
+
+    shop.node("node2").add(tenant);
+    browser.click(row + " button");
+    browser.click("[title='Move tenant:1 to node2?']");
+    browser.click(CONFIRM);
+    browser.sees(row + " td:nth-of-type(2)", "Started");
   }
 
   @Tag("thorough")
