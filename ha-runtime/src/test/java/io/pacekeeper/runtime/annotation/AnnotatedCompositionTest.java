@@ -28,6 +28,7 @@ import io.pacekeeper.api.annotation.Monitor;
 import io.pacekeeper.api.annotation.Notify;
 import io.pacekeeper.api.annotation.Promotable;
 import io.pacekeeper.api.annotation.Promote;
+import io.pacekeeper.api.annotation.Shards;
 import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.StartAfter;
 import io.pacekeeper.api.annotation.Stop;
@@ -197,6 +198,29 @@ class AnnotatedCompositionTest {
   @HaResource("web")
   @Location(node = "node1", score = 1, role = Role.PROMOTED)
   public static class PromotedNowhere extends Member {}
+
+  @HaResource("tenant")
+  @Shards(64)
+  public static class Tenants {
+    @Start
+    public void open(Activation shard) {}
+
+    @Stop
+    public void close(Activation shard) {}
+  }
+
+  @Clone
+  public static class ClonedTenants extends Tenants {}
+
+  @Test
+  void shardsNeedOnlyTheirNumber() {
+    assertThat(AnnotatedResource.of(new Tenants()).definition().cloning())
+        .isEqualTo(ClonePolicy.shards(64));
+    refuses(
+        new ClonedTenants(),
+        ClonedTenants.class.getName()
+            + ": @Shards cannot be combined with @Clone or @Promotable: remove one of them");
+  }
 
   @Test
   void everyMistakeIsNamedWithItsMend() {
