@@ -64,9 +64,12 @@ enum Feature {
       case LEDGER -> Stream.of(monitored("ledger", edition));
       case MAILER -> Stream.of(plain("mailer").priority(edition));
       case SESSIONS -> Stream.of(monitored("sessions", edition).migratable(TIMEOUT, TIMEOUT));
-      case SHARDS -> Stream.of(numbered("shards", edition, shards, shards).stickiness(0));
-      case TENANTS -> Stream.of(numbered("tenants", edition, 6, 6));
-      case PARTITIONS -> Stream.of(numbered("partitions", edition, 3, 1));
+      case SHARDS -> Stream.of(monitored("shards", edition).shards(shards));
+      case TENANTS -> Stream.of(monitored("tenants", edition).shards(6));
+      case PARTITIONS ->
+          Stream.of(
+              numbered("partitions", edition, 3, 1),
+              numbered("slots", edition, 8, 8).stickiness(0));
       case CACHE -> Stream.of(monitored("cache", edition).cloned(c -> {}).notifications(TIMEOUT));
       case WORKERS -> Stream.of(monitored("workers", edition).cloned(c -> c.max(2)));
       case REPLICAS ->

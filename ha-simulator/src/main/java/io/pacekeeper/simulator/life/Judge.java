@@ -12,6 +12,7 @@ import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.simulator.life.Witness.Running;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,26 @@ record Judge(Model model, Witness witness) {
       if (!isDropped(id) && inForce(id) == null) {
         List<String> wrong = model.definitions(id).stream().map(this::difference).toList();
         return "Runs: " + id + " " + String.join(", or ", wrong);
+      }
+    }
+    return null;
+  }
+
+  /** Shards are even within one, unless a deployment is unfinished or their failures count. */
+  @Nullable String even(boolean failuresCount) {
+    if (!model.isUnanimous() || model.maintenance) {
+      return null;
+    }
+    for (String id : model.services()) {
+      ResourceDefinition service = inForce(id);
+      if (service != null && service.isSharded() && !(failuresCount && Feature.needsDatabase(id))) {
+        Map<String, Integer> shares = new TreeMap<>();
+        model.hosts(id).forEach(node -> shares.put(node, 0));
+        witness.running(id).forEach(one -> shares.merge(one.node, 1, Integer::sum));
+        if (!shares.isEmpty()
+            && Collections.max(shares.values()) - Collections.min(shares.values()) > 1) {
+          return "Even: %s is spread as %s".formatted(id, shares);
+        }
       }
     }
     return null;

@@ -356,6 +356,7 @@ final class Life {
     ClusterStatus status = view.status();
     ServiceTimeline timeline = new ServiceTimeline(view);
     return Stream.of(
+            judge.even(failuresCount),
             judge.truth(status, failuresCount),
             judge.locates(asker(), process(asker()).located()),
             chronicle.timeline(timeline, cluster.wall()),

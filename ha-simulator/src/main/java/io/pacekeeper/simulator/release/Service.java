@@ -154,7 +154,17 @@ record Service(String id, Map<Option, String> settings) {
             has(Option.INTERLEAVE),
             has(Option.ORDERED),
             kind.numbered(),
-            kind.promotable() ? promotion : null);
+            kind.promotable() ? promotion : null,
+            isSharded());
+  }
+
+  /** Numbered instances are shards wherever their other options allow it. */
+  private boolean isSharded() {
+    return kind().numbered()
+        && !kind().promotable()
+        && max() > 0
+        && !has(Option.INTERLEAVE)
+        && !has(Option.ORDERED);
   }
 
   private List<ColocationConstraint> colocations() {
