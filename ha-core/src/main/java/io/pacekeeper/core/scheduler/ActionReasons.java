@@ -299,7 +299,10 @@ final class ActionReasons {
 
   private String toMove(int r, String name, int current, int target) {
     if (decisionIndex.resources.get(r).isSharded()) {
-      return toMoveShard(r, name, current, target);
+      // The members of a group follow the first one.
+      List<Integer> group = decisionIndex.groupOf(r);
+      int first = group == null ? r : group.get(0);
+      return toMoveShard(first, decisionIndex.engineName(first, name), current, target);
     }
     if (effectiveScore(r, current) < 0) {
       return whyNot(r, name, current);

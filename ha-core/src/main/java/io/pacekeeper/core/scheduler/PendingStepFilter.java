@@ -292,8 +292,9 @@ final class PendingStepFilter {
     List<Integer> group = decisionIndex.groupOf(r);
     if (group != null) {
       for (int member : group.subList(0, group.indexOf(r))) {
-        if (isAwaited(member, Role.STARTED, true, node)
-            || isMissing(member, node)
+        // A shard waits only for the members with its own number.
+        if ((!definition.isSharded()
+                && (isAwaited(member, Role.STARTED, true, node) || isMissing(member, node)))
             || isBanned(member, node)) {
           return true;
         }

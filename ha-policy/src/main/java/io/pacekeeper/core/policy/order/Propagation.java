@@ -45,6 +45,7 @@ final class Propagation {
   private final Assignment assignment;
   private final ColocationBlocks blocks;
   private final Deque<Action> deferred = new ArrayDeque<>();
+  private final ShardPropagation shards = new ShardPropagation();
   private final boolean interpretsNames;
   private int depth;
 
@@ -61,6 +62,11 @@ final class Propagation {
       update(all.get(i));
       updateDeferred();
     }
+    shards.finish(
+        action -> {
+          updateNow(action);
+          updateDeferred();
+        });
   }
 
   void updateDeferred() {
@@ -79,6 +85,9 @@ final class Propagation {
 
   /** Applies everything that is ordered before an action to it, and continues from there. */
   void update(Action then) {
+    if (shards.postpones(then)) {
+      return;
+    }
     if (depth >= DEPTH) {
       deferred.add(then);
       return;
@@ -147,8 +156,8 @@ final class Propagation {
       first = reached(first, firstResource);
     }
     if (first == edge.action()) {
-      int firstFlags = Views.forOrdering(first, thenNode);
-      int thenFlags = Views.forOrdering(then, firstNode);
+      int firstFlags = ShardPropagation.flags(first, then, thenNode);
+      int thenFlags = ShardPropagation.flags(then, first, firstNode);
       changed |= updateByKinds(first, then, firstFlags, thenFlags, edge);
     } else if (first.orderBefore(then, edge.flags())) {
       changed |= THEN;
@@ -221,7 +230,7 @@ final class Propagation {
     int changed = NOTHING;
     WorkingResource thenResource = then.resource();
     WorkingResource firstResource = first.resource();
-    if (edge.is(OrderingFlags.IMPLIES_THEN)) {
+    if (edge.is(OrderingFlags.IMPLIES_THEN) && !shards.spares(first, then)) {
       if (thenResource != null) {
         changed |=
             update(

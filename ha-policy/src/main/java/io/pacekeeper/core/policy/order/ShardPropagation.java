@@ -1,0 +1,77 @@
+package io.pacekeeper.core.policy.order;
+
+import io.pacekeeper.core.policy.working.Action;
+import io.pacekeeper.core.policy.working.Task;
+import io.pacekeeper.core.policy.working.WorkingClone;
+import io.pacekeeper.core.policy.working.WorkingNode;
+import io.pacekeeper.core.policy.working.WorkingResource;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What {@link Propagation} does otherwise for shards. An action of the whole clone has an edge to
+ * each of thousands, so it must not be looked at anew for each of them.
+ */
+final class ShardPropagation {
+  private final Set<Action> postponed = new LinkedHashSet<>();
+  private final Set<Action> spared = new LinkedHashSet<>();
+
+  /** Returns whether the update of an action is left to {@link #finish}. */
+  boolean postpones(Action action) {
+    if (!isOfWhole(action)) {
+      return false;
+    }
+    postponed.add(action);
+    return true;
+  }
+
+  /**
+   * Returns whether a start implies no other. What starts after shards restarts only with all of
+   * them, and not whenever one comes to its node.
+   */
+  boolean spares(Action first, Action then) {
+    boolean spares =
+        first.resource() instanceof WorkingClone clone
+            && clone.sharded()
+            && then.resource() != clone
+            && clone.children().stream().anyMatch(ShardPropagation::goesOn);
+    if (spares) {
+      spared.add(then);
+    }
+    return spares;
+  }
+
+  private static boolean goesOn(WorkingResource shard) {
+    return !shard.runningOn().isEmpty()
+        && shard.children().stream().allMatch(ShardPropagation::goesOn)
+        && shard.actions().stream()
+            .allMatch(one -> one.optional() || !one.task().equals(Task.STOP));
+  }
+
+  /**
+   * Updates what was postponed, and what was spared: the last shard may have got its stop since.
+   */
+  void finish(Consumer<Action> update) {
+    while (!postponed.isEmpty()) {
+      List<Action> due = new ArrayList<>(postponed);
+      postponed.clear();
+      due.forEach(update);
+      List.copyOf(spared).forEach(update);
+    }
+  }
+
+  /** Returns the flags of an action as the other end of an edge sees them. */
+  static int flags(Action action, Action other, @Nullable WorkingNode node) {
+    WorkingResource part = other.resource();
+    boolean ownShard = isOfWhole(action) && part != null && part.parent() == action.resource();
+    return ownShard ? action.flags() | Views.RUNNABLE : Views.forOrdering(action, node);
+  }
+
+  private static boolean isOfWhole(Action action) {
+    return action.resource() instanceof WorkingClone clone && clone.sharded();
+  }
+}
