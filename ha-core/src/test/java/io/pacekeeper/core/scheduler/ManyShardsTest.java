@@ -12,12 +12,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The decisions about shards, carried out until the cluster rests. */
 class ManyShardsTest {
   private final List<ResourceAction> done = new ArrayList<>();
 
+  @Tag("slow")
   @Test
   void tenThousandAreEvenOnFiftyNodesAndANewNodeTakesOnlyItsShare() {
     Cib all = cluster(51, 10_000);
