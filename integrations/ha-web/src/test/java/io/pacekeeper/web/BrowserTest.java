@@ -82,9 +82,9 @@ class BrowserTest {
             .shards(2)
             .start(Duration.ofSeconds(20), OnFail.STOP)
             .build();
+    browser.logIn(server, "ann");
     shop.node("node1").add(tenant);
     String row = "[id='resource-tenant:1']";
-    browser.logIn(server, "ann");
     browser.sees("#summary", "no table");
     browser.click(row + " button");
     browser.sees("#details", "tenant:1 runs nowhere", "Disable (all of tenant)");
