@@ -51,6 +51,7 @@ final class FreshClusters {
     }
     // The other two were chosen for that number, so they stay with it.
     return service
+        .with(Option.UNSHARDED, service.max() == 0 ? "true" : service.get(Option.UNSHARDED))
         .with(Option.MAX, Integer.toString(cloning.max()))
         .with(Option.MIN, cloning.min() == 0 ? "" : Integer.toString(cloning.min()))
         .with(Option.NODE_MAX, Integer.toString(cloning.nodeMax()));

@@ -58,7 +58,9 @@ enum Option {
   MIGRATE_TIMEOUT(2, "20", "30"),
   NOTIFY_TIMEOUT(2, "20", "30"),
   /** Only the node in this place has the code, as a worker does. */
-  ONLY_IN_PLACE(3, "1", "2");
+  ONLY_IN_PLACE(3, "1", "2"),
+  /** Never drawn. A clone without a max does not become shards by keeping an earlier number. */
+  UNSHARDED(0, "true");
 
   /** How often it changes, compared with the others. */
   final int weight;

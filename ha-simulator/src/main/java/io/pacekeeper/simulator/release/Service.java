@@ -163,6 +163,7 @@ record Service(String id, Map<Option, String> settings) {
     return kind().numbered()
         && !kind().promotable()
         && max() > 0
+        && !has(Option.UNSHARDED)
         && !has(Option.INTERLEAVE)
         && !has(Option.ORDERED);
   }
