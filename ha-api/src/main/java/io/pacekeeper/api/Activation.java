@@ -34,6 +34,21 @@ public interface Activation {
   }
 
   /**
+   * Returns whether this is the {@linkplain ShardOwner#shardOf shard of a key}, and still
+   * {@linkplain #isValid valid}.
+   *
+   * @throws IllegalStateException if the resource has no shards
+   */
+  default boolean owns(String key) {
+    int shards = declaredInstances().orElse(0);
+    if (shards == 0) {
+      throw new IllegalStateException(
+          "resource " + resource() + " has no shards, so it owns no keys: declare @Shards");
+    }
+    return ShardOwner.shardOf(key, shards) == instance() && isValid();
+  }
+
+  /**
    * Returns the role that is permitted: {@link Role#PROMOTED} after a promotion, {@link
    * Role#UNPROMOTED} after the start of a promotable resource, and {@link Role#STARTED} otherwise.
    */

@@ -160,6 +160,27 @@ public interface HaNode extends AutoCloseable {
   }
 
   /**
+   * Returns the node on which the {@linkplain ShardOwner#shardOf shard of a key} is active:
+   *
+   * <pre>{@code
+   * Optional<String> address = node.ownerOf("tenants", "acme").map(ShardOwner::address);
+   * }</pre>
+   *
+   * <p>Answers from memory on every node, also on one without the code of the shards. Returns
+   * nothing while the shard moves or is stopped, if the cluster has no such resource, and if this
+   * node cannot know. {@link #locate} says when that is, and how long the first call waits.
+   *
+   * <p>The answer can be a moment old, so the shard that gets a request checks {@link
+   * Activation#owns}.
+   *
+   * @throws IllegalArgumentException if the cluster has the resource, but no node declares shards
+   *     for it
+   */
+  default Optional<ShardOwner> ownerOf(String resource, String key) {
+    throw new UnsupportedOperationException("this node cannot find the owner of a key");
+  }
+
+  /**
    * Returns what this node knows of itself and its cluster, for meters and health checks. Answers
    * immediately, from memory, whether the node is started or not.
    */

@@ -10,8 +10,23 @@ public interface Clock {
   /** Returns the current time. */
   Moment now();
 
+  /** Returns the monotonic time alone, which can be cheaper. */
+  default long nanoTime() {
+    return now().nanos();
+  }
+
   /** Returns the system clock. */
   static Clock system() {
-    return () -> new Moment(System.nanoTime(), Instant.now());
+    return new Clock() {
+      @Override
+      public Moment now() {
+        return new Moment(nanoTime(), Instant.now());
+      }
+
+      @Override
+      public long nanoTime() {
+        return System.nanoTime();
+      }
+    };
   }
 }

@@ -1,6 +1,5 @@
 package io.pacekeeper.runtime;
 
-import io.pacekeeper.api.ActiveInstance;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
@@ -149,7 +148,7 @@ final class NodeRun {
             settings.node(),
             callbacks.active(),
             settings.options().lease().riddenOut(),
-            () -> settings.clock().now().nanos());
+            settings.clock()::nanoTime);
     this.thread = new NodeThread(cluster, settings.clock(), guard, this::loopEnded);
     this.loop =
         new NodeLoop(
@@ -214,9 +213,12 @@ final class NodeRun {
     loop.post(new Input.ResourceRemoved(resource));
   }
 
-  List<ActiveInstance> locate(String resource) {
-    return locator.locate(
-        resource, () -> loop.post(new Input.LocationsWanted()), settings.readTimeout());
+  /** Returns the locator. The first callers wait until it knows the reports. */
+  ServiceLocator locator() {
+    if (!locator.hasReports()) {
+      locator.awaitReports(() -> loop.post(new Input.LocationsWanted()), settings.readTimeout());
+    }
+    return locator;
   }
 
   void setAttribute(String name, @Nullable String value) {

@@ -11,6 +11,7 @@ import io.pacekeeper.api.LocalStatus;
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceListener;
+import io.pacekeeper.api.ShardOwner;
 import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.core.scheduler.SchedulerRun;
 import io.pacekeeper.core.status.ClusterView;
@@ -183,7 +184,13 @@ final class RuntimeNode implements HaNode {
   @Override
   public List<ActiveInstance> locateAll(String resource) {
     NodeRun current = run;
-    return current == null ? List.of() : current.locate(resource);
+    return current == null ? List.of() : current.locator().find(resource);
+  }
+
+  @Override
+  public Optional<ShardOwner> ownerOf(String resource, String key) {
+    NodeRun current = run;
+    return current == null ? Optional.empty() : current.locator().ownerOf(resource, key);
   }
 
   @Override

@@ -1,12 +1,18 @@
 package io.pacekeeper.runtime;
 
 import io.pacekeeper.api.ActiveInstance;
+import io.pacekeeper.api.ShardOwner;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.membership.ServiceDirectory;
+import io.pacekeeper.core.protocol.GroupName;
 import io.pacekeeper.runtime.operation.ActiveResources;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -29,10 +35,20 @@ public final class ServiceLocator {
   /** Until when callers wait for the reports; null until somebody needs them. */
   private final AtomicReference<@Nullable Long> deadline = new AtomicReference<>();
 
-  private volatile Known known = new Known(new Effect.Located(List.of()), null);
+  private volatile Known known =
+      new Known(new Effect.Located(List.of()), null, new ConcurrentHashMap<>());
 
-  /** What the controller said, and when that is too old; null if it is not for now. */
-  private record Known(Effect.Located located, @Nullable Long untilNanos) {}
+  /**
+   * What the controller said.
+   *
+   * @param untilNanos when that is too old; null if it is not for now
+   * @param owners the owners of the shards that somebody has asked for, by resource. Callers fill
+   *     it, so the loop neither works for it nor waits for it
+   */
+  private record Known(
+      Effect.Located located,
+      @Nullable Long untilNanos,
+      Map<String, List<Optional<ShardOwner>>> owners) {}
 
   /**
    * Creates the locator of a node that knows nothing yet.
@@ -49,13 +65,16 @@ public final class ServiceLocator {
   }
 
   /** Takes in what the controller says. Only the loop's thread calls this. */
+  @SuppressWarnings("ReferenceEquality")
   public void update(Effect.Located next) {
     Long until = next.untilNanos();
     if (until == null && !next.followed()) {
       Long before = known.untilNanos();
       until = before == null ? nanoTime.getAsLong() + riddenOut.toNanos() : before;
     }
-    known = new Known(next, until);
+    // A renewal of the lease brings the very same map, and any changed document a new one.
+    boolean same = next.members() == known.located().members();
+    known = new Known(next, until, same ? known.owners() : new ConcurrentHashMap<>());
     if (next.reports() != null) {
       complete.countDown();
     }
@@ -64,8 +83,7 @@ public final class ServiceLocator {
   /** Returns the active instances of a resource without waiting; none if the node cannot know. */
   public List<ActiveInstance> find(String resource) {
     Known last = known;
-    Long until = last.untilNanos();
-    if (until != null && nanoTime.getAsLong() - until >= 0) {
+    if (isTooOld(last)) {
       return List.of();
     }
     List<ActiveInstance> found = ServiceDirectory.find(last.located(), resource);
@@ -74,18 +92,62 @@ public final class ServiceLocator {
     }
     // A node that is cut off cannot write what it has stopped.
     return found.stream()
-        .filter(one -> !one.node().equals(node) || active.has(resource, one.instance()))
+        .filter(one -> !one.node().equals(node) || active.has(one.resource(), one.instance()))
         .toList();
   }
 
+  /** Returns the owner of a key without waiting for the store; none if the node cannot know. */
+  public Optional<ShardOwner> ownerOf(String resource, String key) {
+    Objects.requireNonNull(key, "key");
+    Known last = known;
+    if (isTooOld(last)) {
+      return Optional.empty();
+    }
+    List<Optional<ShardOwner>> owners = owners(last, resource);
+    if (owners == null) {
+      return Optional.empty();
+    }
+    int shard = ShardOwner.shardOf(key, owners.size());
+    Optional<ShardOwner> owner = owners.get(shard);
+    if (last.located().followed()) {
+      return owner;
+    }
+    String id = GroupName.last(resource, last.located().definitions());
+    return owner.filter(one -> !one.local() || active.has(id, shard));
+  }
+
+  /** Returns null for a name without shards. That is not kept, as callers may try any number. */
+  private @Nullable List<Optional<ShardOwner>> owners(Known last, String resource) {
+    List<Optional<ShardOwner>> kept = last.owners().get(resource);
+    if (kept != null) {
+      return kept;
+    }
+    return last.owners()
+        .computeIfAbsent(
+            resource,
+            id -> {
+              List<Optional<ShardOwner>> found = ServiceDirectory.owners(last.located(), id, node);
+              return found.isEmpty() ? null : found;
+            });
+  }
+
+  private boolean isTooOld(Known last) {
+    Long until = last.untilNanos();
+    return until != null && nanoTime.getAsLong() - until >= 0;
+  }
+
+  boolean hasReports() {
+    return complete.getCount() == 0;
+  }
+
   /**
-   * Returns the active instances of a resource.
+   * Waits until the reports have been read for the first time.
    *
    * @param ask asks the controller to read the reports of all nodes from now on
    * @param timeout how long to wait for them. All calls share this time, so that they do not block
    *     while the store is away
    */
-  List<ActiveInstance> locate(String resource, Runnable ask, Duration timeout) {
+  void awaitReports(Runnable ask, Duration timeout) {
     long own = System.nanoTime() + timeout.toNanos();
     Long until = deadline.compareAndExchange(null, own);
     if (until == null) {
@@ -98,6 +160,5 @@ public final class ServiceLocator {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    return find(resource);
   }
 }

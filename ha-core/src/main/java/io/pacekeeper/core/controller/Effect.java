@@ -11,7 +11,9 @@ import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.fencing.FencingCall;
 import io.pacekeeper.core.scheduler.SchedulerRun;
@@ -287,16 +289,30 @@ public sealed interface Effect {
    *     changes
    * @param untilNanos when the node's right to act ends, by the last renewal while it followed the
    *     documents; null if it had no lease then. From that moment on, this is too old to be told
+   * @param members the members that are not confirmed dead, by node; empty without reports
+   * @param kinds the kinds that are in force, by id; empty without reports
    */
   record Located(
       List<ActiveInstance> instances,
       @Nullable Map<String, ReportDocument> reports,
       Map<String, ResourceDefinition> definitions,
       boolean followed,
-      @Nullable Long untilNanos)
+      @Nullable Long untilNanos,
+      Map<String, MemberDocument> members,
+      Map<String, ResourceKind> kinds)
       implements Effect {
     public Located {
       instances = List.copyOf(instances);
+    }
+
+    /** Creates one that knows no shards. */
+    public Located(
+        List<ActiveInstance> instances,
+        @Nullable Map<String, ReportDocument> reports,
+        Map<String, ResourceDefinition> definitions,
+        boolean followed,
+        @Nullable Long untilNanos) {
+      this(instances, reports, definitions, followed, untilNanos, Map.of(), Map.of());
     }
 
     /** Creates one of a node that has not read the documents yet. */

@@ -95,8 +95,11 @@ public final class ActiveResources {
 
   /** Returns whether an instance is active; its number is 0 unless it is a numbered one. */
   public boolean has(String resource, int instance) {
-    return instances(resource).keySet().stream()
-        .anyMatch(name -> InstanceName.instance(name) == instance);
+    Rights rights = active.get(InstanceName.of(resource, instance));
+    if (rights == null && instance == 0) {
+      rights = active.get(resource);
+    }
+    return rights != null && rights.held() != null;
   }
 
   /** Waits until a resource is active, and returns whether it is. */

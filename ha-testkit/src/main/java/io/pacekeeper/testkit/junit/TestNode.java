@@ -12,6 +12,7 @@ import io.pacekeeper.api.LocalStatus;
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceListener;
+import io.pacekeeper.api.ShardOwner;
 import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.status.ClusterView;
@@ -228,6 +229,12 @@ final class TestNode implements HaNode {
   public List<ActiveInstance> locateAll(String resource) {
     ServiceLocator current = locator;
     return current == null || life() == null ? List.of() : current.find(resource);
+  }
+
+  @Override
+  public Optional<ShardOwner> ownerOf(String resource, String key) {
+    ServiceLocator current = locator;
+    return current == null || life() == null ? Optional.empty() : current.ownerOf(resource, key);
   }
 
   @Override

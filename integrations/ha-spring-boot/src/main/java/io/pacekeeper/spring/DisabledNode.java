@@ -9,6 +9,7 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.LocalStatus;
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.ResourceListener;
+import io.pacekeeper.api.ShardOwner;
 import io.pacekeeper.api.admin.ClusterAdmin;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -73,6 +74,11 @@ final class DisabledNode implements HaNode {
   @Override
   public List<ActiveInstance> locateAll(String resource) {
     return List.of();
+  }
+
+  @Override
+  public Optional<ShardOwner> ownerOf(String resource, String key) {
+    return Optional.empty();
   }
 
   @Override

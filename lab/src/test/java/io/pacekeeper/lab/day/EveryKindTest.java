@@ -148,6 +148,7 @@ class EveryKindTest {
             "release",
             "locate",
             "locateAll",
+            "ownerOf",
             "explain",
             "addListener");
 
@@ -302,6 +303,21 @@ class EveryKindTest {
 
     assertThat(home.explain(kind.id).assignedTo()).contains(home.name());
     assertThat(home.locateAll(kind.id)).hasSize(kind.instances);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void ownerOf(Kind kind) {
+    HaNode home = start(kind);
+
+    if (kind.instances > 2) {
+      assertThat(home.ownerOf(kind.id, "acme")).isPresent();
+      assertThat(active).filteredOn(one -> one.owns("acme")).hasSize(1);
+    } else {
+      assertThatThrownBy(() -> home.ownerOf(kind.id, "acme"))
+          .hasMessageContaining(kind.id + " has no shards");
+      assertThatThrownBy(() -> active.get(0).owns("acme")).hasMessageContaining("has no shards");
+    }
   }
 
   @ParameterizedTest

@@ -139,6 +139,14 @@ class ManualTest {
   }
 
   @Test
+  void theExampleOnThePageAboutOwnersIsOneThatRuns() throws IOException {
+    assertThat(matches(JAVA_BLOCK, Files.readString(DOCS.resolve("shard-owners.md"))))
+        .hasSize(2)
+        .map(ManualTest::withoutSpace)
+        .allMatch(tests()::contains);
+  }
+
+  @Test
   void thePageAboutAdministeringFromJavaNamesEveryChangeAndItsExampleRuns() throws IOException {
     String page = Files.readString(DOCS.resolve("administering-from-java.md"));
 

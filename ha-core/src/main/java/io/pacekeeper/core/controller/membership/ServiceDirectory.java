@@ -4,28 +4,37 @@ import com.google.common.collect.ImmutableMap;
 import io.pacekeeper.api.ActiveInstance;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
+import io.pacekeeper.api.ShardOwner;
+import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.resources.PublishedValues;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.ReadState;
+import io.pacekeeper.core.document.DeclaredKinds;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ResourceKind;
+import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.protocol.GroupName;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +75,9 @@ public final class ServiceDirectory {
   public void read(DocumentKey key) {
     changed |=
         key.kind() == Kind.MEMBER
-            || ((key.kind() == Kind.REPORT || key.kind() == Kind.FENCING)
+            || ((key.kind() == Kind.REPORT
+                    || key.kind() == Kind.FENCING
+                    || key.kind() == Kind.CONFIG)
                 && reads.wantsAllReports());
   }
 
@@ -95,7 +106,13 @@ public final class ServiceDirectory {
       Effect.Located known = news == null ? told : news;
       told =
           new Effect.Located(
-              known.instances(), known.reports(), known.definitions(), followed, until);
+              known.instances(),
+              known.reports(),
+              known.definitions(),
+              followed,
+              until,
+              known.members(),
+              known.kinds());
       out.add(told);
     }
   }
@@ -108,9 +125,11 @@ public final class ServiceDirectory {
   /** Returns what the documents say, or null if that has been told. */
   private Effect.@Nullable Located look() {
     List<ActiveInstance> found = new ArrayList<>();
+    Map<String, MemberDocument> members = new LinkedHashMap<>();
     for (Stored stored : documents.all(Kind.MEMBER)) {
       MemberDocument member = living(stored);
       if (member != null) {
+        members.put(stored.key().node(), member);
         member
             .published()
             .forEach(
@@ -119,7 +138,15 @@ public final class ServiceDirectory {
     }
     found.sort(ORDER);
     if (hasReports && reads.wantsAllReports()) {
-      return new Effect.Located(found, reports(), documents.effective().definitions());
+      EffectiveResources effective = documents.effective();
+      return new Effect.Located(
+          found,
+          reports(members),
+          effective.definitions(),
+          false,
+          null,
+          members,
+          effective.kinds().kinds());
     }
     return found.equals(told.instances()) ? null : new Effect.Located(found);
   }
@@ -139,16 +166,15 @@ public final class ServiceDirectory {
   }
 
   /** Returns the reports of the members. A report outlives its incarnation. */
-  private Map<String, ReportDocument> reports() {
+  private Map<String, ReportDocument> reports(Map<String, MemberDocument> members) {
     ImmutableMap.Builder<String, ReportDocument> reports = ImmutableMap.builder();
-    for (Stored stored : documents.all(Kind.MEMBER)) {
-      String node = stored.key().node();
-      MemberDocument member = living(stored);
-      ReportDocument report = documents.get(DocumentKey.report(node), ReportDocument.class);
-      if (member != null && report != null && report.incarnation().equals(member.incarnation())) {
-        reports.put(node, report);
-      }
-    }
+    members.forEach(
+        (node, member) -> {
+          ReportDocument report = documents.get(DocumentKey.report(node), ReportDocument.class);
+          if (report != null && report.incarnation().equals(member.incarnation())) {
+            reports.put(node, report);
+          }
+        });
     return reports.build();
   }
 
@@ -170,29 +196,101 @@ public final class ServiceDirectory {
     ResourceDefinition definition = located.definitions().get(resource);
     reports.forEach(
         (node, report) ->
-            // The names of its instances are the id, or the id, a colon and a number.
-            report
-                .resources()
-                .subMap(resource, resource + ';')
-                .forEach(
-                    (name, state) -> {
-                      if (InstanceName.resource(name).equals(resource)
-                          && (state.phase() == Phase.STARTED || state.outdated())
-                          && !report.publishing().contains(name)
-                          && !published.contains(List.of(node, InstanceName.instance(name)))) {
-                        found.add(
-                            instance(
-                                name,
-                                node,
-                                PublishedValues.nothing(
-                                    state,
-                                    definition == null
-                                        ? ResourceDefinition.ofDefaults(resource)
-                                        : definition)));
-                      }
-                    }));
+            forEachActive(
+                report,
+                resource,
+                (name, state) -> {
+                  if (!report.publishing().contains(name)
+                      && !published.contains(List.of(node, InstanceName.instance(name)))) {
+                    found.add(
+                        instance(
+                            name,
+                            node,
+                            PublishedValues.nothing(
+                                state,
+                                definition == null
+                                    ? ResourceDefinition.ofDefaults(resource)
+                                    : definition)));
+                  }
+                }));
     found.sort(ORDER);
     return List.copyOf(found);
+  }
+
+  /**
+   * Returns the owner of each shard of a resource, by its number; no shards if none are in force.
+   * The declared number counts, so that an administrator's {@code clone-max} moves no key.
+   *
+   * @param self the node that asks
+   * @throws IllegalArgumentException if the resource has no shards, and is not about to get them
+   */
+  public static List<Optional<ShardOwner>> owners(Effect.Located located, String id, String self) {
+    String resource = GroupName.last(id, located.definitions());
+    ResourceKind kind = located.kinds().get(resource);
+    Map<String, ReportDocument> reports = located.reports();
+    if (kind == null || reports == null) {
+      return List.of();
+    } else if (kind.numbers() < 1) {
+      if (located.members().values().stream().anyMatch(one -> declaresShards(one, resource))) {
+        return List.of();
+      }
+      throw new IllegalArgumentException(
+          "resource %s has no shards, so it owns no keys: declare @Shards, or use locate"
+              .formatted(id));
+    }
+
+    List<Optional<ShardOwner>> owners =
+        new ArrayList<>(Collections.nCopies(kind.numbers(), Optional.empty()));
+    reports.forEach(
+        (node, report) -> {
+          String address = address(Objects.requireNonNull(located.members().get(node)));
+          boolean local = node.equals(self);
+          forEachActive(
+              report,
+              resource,
+              (name, state) -> {
+                int shard = InstanceName.isNumbered(name) ? InstanceName.instance(name) : -1;
+                if (shard >= 0 && shard < owners.size() && isNewer(state, owners.get(shard))) {
+                  owners.set(
+                      shard,
+                      Optional.of(new ShardOwner(shard, node, address, state.token(), local)));
+                }
+              });
+        });
+    return owners;
+  }
+
+  /** Reports arrive one by one, so two of them can name a shard that has just moved. */
+  private static boolean isNewer(ResourceState state, Optional<ShardOwner> other) {
+    return other.isEmpty() || other.get().fencingToken() < state.token();
+  }
+
+  private static boolean declaresShards(MemberDocument member, String resource) {
+    DeclaredKinds declared = member.kinds();
+    return declared != null && declared.kind(resource).numbers() > 0;
+  }
+
+  /**
+   * A framework sets {@code web-address}, so that it never replaces what the application has set.
+   */
+  private static @Nullable String address(MemberDocument member) {
+    String own = member.attributes().get("address");
+    return own == null ? member.attributes().get("web-address") : own;
+  }
+
+  private static void forEachActive(
+      ReportDocument report, String resource, BiConsumer<String, ResourceState> action) {
+    // The names of its instances are the id, or the id, a colon and a number.
+    report
+        .resources()
+        .subMap(resource, resource + ';')
+        .forEach(
+            (name, state) -> {
+              if (InstanceName.resource(name).equals(resource)
+                  && (state.phase() == Phase.STARTED || state.outdated())) {
+                action.accept(name, state);
+              }
+            });
   }
 
   private static ActiveInstance instance(
