@@ -46,6 +46,7 @@ final class NodeLifecycle
       }
       node.addListener(context::publishEvent);
     }
+    WebAddress.of(context.getEnvironment()).ifPresent(url -> node.attribute("web-address", url));
     node.start();
     running = true;
   }
