@@ -49,6 +49,7 @@
     <module>ha-cli</module>
     <module>ha-examples</module>
     <module>lab</module>
+    <module>lab/shop</module>
     <module>benchmarks</module>
   </modules>
 

@@ -227,7 +227,8 @@ class ManualTest {
   private static List<Path> sources(String... folders) throws IOException {
     try (Stream<Path> modules = Files.list(ROOT);
         Stream<Path> integrations = Files.list(ROOT.resolve("integrations"))) {
-      return Stream.of(modules, integrations, Stream.of(ROOT.resolve("ci/compatibility")))
+      return Stream.of(
+              modules, integrations, Stream.of("ci/compatibility", "lab/shop").map(ROOT::resolve))
           .flatMap(Function.identity())
           .flatMap(module -> Stream.of(folders).map(module::resolve))
           .filter(Files::isDirectory)

@@ -57,7 +57,10 @@ class ReadmeTest {
   @Test
   void everyLinkLeadsSomewhere() throws IOException {
     List<String> dead = new ArrayList<>();
-    for (Path page : pages()) {
+    List<Path> pages = new ArrayList<>(pages());
+    pages.add(ROOT.resolve("ha-examples/README.md"));
+    pages.add(ROOT.resolve("ha-examples/shop/README.md"));
+    for (Path page : pages) {
       Matcher link = LINK.matcher(Files.readString(page));
       while (link.find()) {
         String file = link.group(1);
