@@ -16,6 +16,7 @@ import io.pacekeeper.api.ShardOwner;
 import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.runtime.AttributeCheck;
 import io.pacekeeper.runtime.LocalView;
 import io.pacekeeper.runtime.NodeSetup;
 import io.pacekeeper.runtime.ServiceLocator;
@@ -193,6 +194,7 @@ final class TestNode implements HaNode {
 
   @Override
   public void attribute(String name, String value) {
+    AttributeCheck.require(name, value);
     world.call(
         () -> {
           String wanted = value.isEmpty() ? null : value;

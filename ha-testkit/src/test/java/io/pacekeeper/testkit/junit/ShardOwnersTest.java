@@ -87,6 +87,14 @@ class ShardOwnersTest {
   }
 
   @Test
+  void anAddressThatARealNodeRefusesIsRefusedInATest(TestCluster cluster) {
+    HaNode node = gateway(cluster);
+
+    assertThatThrownBy(() -> node.attribute("address", "x".repeat(129)))
+        .hasMessageContaining("at most 128 characters");
+  }
+
+  @Test
   void withoutTheStoreANodeAnswersUntilItStopsItsOwnServices(TestCluster cluster) {
     gateway(cluster);
     HaNode asked = cluster.node("node2");
