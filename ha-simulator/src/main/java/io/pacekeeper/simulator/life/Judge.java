@@ -8,6 +8,7 @@ import io.pacekeeper.api.Role;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.membership.ServiceDirectory;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.simulator.life.Witness.Running;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -216,6 +218,19 @@ record Judge(Model model, Witness witness) {
           witness.running(id).stream().map(one -> place(one.node, one.promoted)).sorted().toList();
       if (!found.equals(seen)) {
         return "Truth: %s locates %s on %s, but it runs on %s".formatted(node, id, found, seen);
+      }
+      if (located.kinds().getOrDefault(id, ResourceKind.SINGLE).numbers() > 0) {
+        List<String> owners =
+            ServiceDirectory.owners(located, id, node).stream()
+                .flatMap(Optional::stream)
+                .map(one -> id + ":" + one.shard() + " on " + one.node())
+                .sorted()
+                .toList();
+        List<String> shards =
+            witness.running(id).stream().map(one -> one.name + " on " + one.node).sorted().toList();
+        if (!owners.equals(shards)) {
+          return "Truth: %s names the owners %s, but they are %s".formatted(node, owners, shards);
+        }
       }
     }
     return null;
