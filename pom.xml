@@ -565,6 +565,7 @@
                 <sourceFileInclude>io/pacekeeper/pacemaker/*.java</sourceFileInclude>
                 <!-- Javadoc 17 fails on a part of this package if a record in it has a nested type. -->
                 <sourceFileInclude>io/pacekeeper/runtime/NodeBuilder.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/runtime/guava/*.java</sourceFileInclude>
                 <sourceFileInclude>io/pacekeeper/spring/*.java</sourceFileInclude>
                 <sourceFileInclude>io/pacekeeper/testkit/FencingDeviceContract.java</sourceFileInclude>
                 <sourceFileInclude>io/pacekeeper/testkit/InMemory*.java</sourceFileInclude>

@@ -20,9 +20,11 @@ import java.util.Optional;
  * and the public and protected fields, methods and constructors of theirs, type arguments included.
  */
 final class KeepForeignTypesOutOfSignatures extends ArchCondition<JavaClass> {
-  /** Takes an existing client of Curator, which is all that it is for. */
-  private static final String EXCEPTION =
-      "io.pacekeeper.zookeeper.ZooKeeperNode.builder(org.apache.curator.framework.CuratorFramework)";
+  /** They take an object that the application has already, which is all that they are for. */
+  private static final List<String> EXCEPTIONS =
+      List.of(
+          "io.pacekeeper.zookeeper.ZooKeeperNode.builder(org.apache.curator.framework.CuratorFramework)",
+          "io.pacekeeper.runtime.guava.GuavaResource.of(java.lang.String, java.util.function.Function)");
 
   private final DescribedPredicate<JavaClass> foreign;
 
@@ -38,7 +40,7 @@ final class KeepForeignTypesOutOfSignatures extends ArchCondition<JavaClass> {
     }
     report(type, type.getDescription(), typesNamedBy(type), events);
     for (JavaMember member : type.getMembers()) {
-      if (visible(member) && !member.getFullName().equals(EXCEPTION)) {
+      if (visible(member) && !EXCEPTIONS.contains(member.getFullName())) {
         report(type, member.getDescription(), typesNamedBy(member), events);
       }
     }

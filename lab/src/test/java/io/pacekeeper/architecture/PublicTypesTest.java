@@ -36,6 +36,7 @@ class PublicTypesTest {
           "io.pacekeeper.jobs",
           "io.pacekeeper.jobs.status",
           "io.pacekeeper.pacemaker",
+          "io.pacekeeper.runtime.guava",
           "io.pacekeeper.testkit.junit",
           "io.pacekeeper.web",
           "io.pacekeeper.zookeeper.embedded");

@@ -1,0 +1,119 @@
+package io.pacekeeper.runtime.guava;
+
+import com.google.common.util.concurrent.Service;
+import com.google.common.util.concurrent.Service.State;
+import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ResourceAgent;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a {@link Service} of Guava as a resource. */
+public final class GuavaResource {
+  private GuavaResource() {}
+
+  /**
+   * Returns a builder of a resource that is active while a service runs. The resource has failed if
+   * the service fails or ends by itself. Its stop has failed if the service fails while it stops.
+   *
+   * @param id the id of the resource, unique in the cluster
+   * @param services creates a new service for each activation, and does not start it
+   */
+  public static Resource.Builder of(
+      String id, Function<? super Activation, ? extends Service> services) {
+    Objects.requireNonNull(services, "services");
+    return Resource.of(id, () -> new Agent(services));
+  }
+
+  /** Waits for a listener, because Guava's own waits ignore the interrupt of a timeout. */
+  private static final class Agent implements ResourceAgent {
+    private final Function<? super Activation, ? extends Service> services;
+    private final CountDownLatch started = new CountDownLatch(1);
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private volatile boolean ran;
+    private volatile @Nullable Throwable failedStop;
+    private @Nullable Service service;
+
+    Agent(Function<? super Activation, ? extends Service> services) {
+      this.services = services;
+    }
+
+    @Override
+    public void start(Activation activation) throws InterruptedException {
+      Service made =
+          Objects.requireNonNull(
+              services.apply(activation), "the function returned null instead of a service");
+      made.addListener(new Changes(activation), Runnable::run);
+      State state = made.state();
+      if (state != State.TERMINATED && state != State.FAILED) {
+        service = made;
+      }
+      if (state != State.NEW) {
+        throw new IllegalStateException(
+            made
+                + " was started before: create a new service for each activation, and do not start it");
+      }
+      made.startAsync();
+      started.await();
+      if (!ran) {
+        Throwable cause = made.state() == State.FAILED ? made.failureCause() : null;
+        throw new IllegalStateException(
+            made + " has not started" + (cause == null ? "" : ": " + cause), cause);
+      }
+    }
+
+    @Override
+    public void stop() throws InterruptedException {
+      if (service != null) {
+        service.stopAsync();
+        ended.await();
+        if (failedStop != null) {
+          throw new IllegalStateException(service + " has not stopped: " + failedStop, failedStop);
+        }
+      }
+    }
+
+    @Override
+    public boolean monitor() {
+      return service != null && service.isRunning();
+    }
+
+    /** The node ignores what this reports after it has ordered the stop. */
+    private final class Changes extends Service.Listener {
+      private final Activation activation;
+
+      Changes(Activation activation) {
+        this.activation = activation;
+      }
+
+      @Override
+      public void running() {
+        ran = true;
+        started.countDown();
+      }
+
+      @Override
+      public void terminated(State from) {
+        end("it ended before it was stopped");
+      }
+
+      @Override
+      public void failed(State from, Throwable failure) {
+        if (from == State.STOPPING) {
+          failedStop = failure;
+        }
+        end("it threw " + failure);
+      }
+
+      private void end(String reason) {
+        started.countDown();
+        ended.countDown();
+        if (ran) {
+          activation.failed(reason);
+        }
+      }
+    }
+  }
+}
