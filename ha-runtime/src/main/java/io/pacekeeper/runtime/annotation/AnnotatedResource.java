@@ -1,5 +1,6 @@
 package io.pacekeeper.runtime.annotation;
 
+import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.GroupMembership;
@@ -13,13 +14,20 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.ResourceHandling;
 import io.pacekeeper.api.ResourceNeeds;
 import io.pacekeeper.api.Rule;
+import io.pacekeeper.api.annotation.Demote;
 import io.pacekeeper.api.annotation.HaResource;
 import io.pacekeeper.api.annotation.Location;
+import io.pacekeeper.api.annotation.MigrateFrom;
+import io.pacekeeper.api.annotation.MigrateTo;
 import io.pacekeeper.api.annotation.Monitor;
+import io.pacekeeper.api.annotation.Notify;
+import io.pacekeeper.api.annotation.Promotable;
+import io.pacekeeper.api.annotation.Promote;
 import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.Stop;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -40,6 +48,10 @@ public final class AnnotatedResource {
   private final ResourceDefinition definition;
 
   private AnnotatedResource(Hierarchy types) {
+    this(types, types);
+  }
+
+  private AnnotatedResource(Hierarchy types, Hierarchy withMethods) {
     HaResource found = types.one(HaResource.class);
     if (found == null) {
       throw new IllegalArgumentException(
@@ -47,8 +59,9 @@ public final class AnnotatedResource {
     }
     this.types = types;
     this.annotation = found;
-    this.methods = AnnotatedMethods.of(types);
-    this.definition = define();
+    this.methods = AnnotatedMethods.of(withMethods);
+    this.definition =
+        define(start(methods.start()), stop(methods.stop()), monitors(methods.monitor()));
   }
 
   /** Returns the argument if it is a resource, or converts it according to its annotations. */
@@ -134,6 +147,50 @@ public final class AnnotatedResource {
     return Hierarchy.of(type).has(HaResource.class);
   }
 
+  /** Returns whether a class is a resource that leaves all its operations to an adapter. */
+  public static boolean needsAdapter(Class<?> type) {
+    Hierarchy types = Hierarchy.of(type);
+    return types.has(HaResource.class)
+        && !types.has(Promotable.class)
+        && Stream.of(
+                Start.class,
+                Stop.class,
+                Monitor.class,
+                Promote.class,
+                Demote.class,
+                MigrateTo.class,
+                MigrateFrom.class,
+                Notify.class)
+            .allMatch(kind -> types.declarations(kind).isEmpty());
+  }
+
+  /** Returns the id of a class that {@linkplain #isResource is a resource}. */
+  public static String idOf(Class<?> type) {
+    return Objects.requireNonNull(Hierarchy.of(type).one(HaResource.class)).value();
+  }
+
+  /**
+   * Returns the resource that a class declares, with the operations and the agents of an adapter.
+   */
+  public static Resource adapted(Class<?> type, Resource adapter) {
+    AnnotatedResource read =
+        new AnnotatedResource(Hierarchy.of(type), Hierarchy.of(OfAnAdapter.class));
+    read.log();
+    ResourceDefinition given = adapter.definition();
+    return Resource.of(
+            read.define(given.start(), given.stop(), given.monitors()), adapter::newAgent)
+        .withCheckpoints(read.annotation.checkpoints());
+  }
+
+  /** What an adapter does in the place of annotated methods. */
+  interface OfAnAdapter {
+    @Start
+    void start(Activation activation);
+
+    @Stop
+    void stop(Activation activation);
+  }
+
   /** Returns the names of all of Pacekeeper's annotations in a class and its supertypes. */
   public static SortedSet<String> annotationsIn(Class<?> type) {
     return StrayAnnotations.namesIn(Hierarchy.of(type).types());
@@ -159,10 +216,8 @@ public final class AnnotatedResource {
         .withCheckpoints(annotation.checkpoints());
   }
 
-  private ResourceDefinition define() {
-    OperationDefinition start = start(methods.start());
-    OperationDefinition stop = stop(methods.stop());
-    List<MonitorDefinition> monitors = monitors(methods.monitor());
+  private ResourceDefinition define(
+      OperationDefinition start, OperationDefinition stop, List<MonitorDefinition> monitors) {
     List<LocationConstraint> locations = locations();
     AnnotatedComposition composition = new AnnotatedComposition(types, methods);
     ClonePolicy cloning = composition.cloning();
