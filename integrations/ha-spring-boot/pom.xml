@@ -91,6 +91,17 @@
       <artifactId>spring-test</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- For the adapters. An application need not have them. -->
+    <dependency>
+      <groupId>org.springframework.kafka</groupId>
+      <artifactId>spring-kafka</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.integration</groupId>
+      <artifactId>spring-integration-core</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- Health is the exception: its types have other names since Spring Boot 4. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -69,6 +69,7 @@ class ThreadsTest {
       StandaloneStore      ha-standalone           StandaloneTest           aServerThatCannotStart
       -                    SendThread              DeadClientTest           aStandbyStillTakesOver
       -                    EventThread             DeadClientTest           aStandbyStillTakesOver
+      AdaptedResources     pacekeeper-adapters     LifecycleAdapterTest     aBeanThatOtherCodeStarts
       WorkerLife           pacekeeper-keep-alive   WorkerTest               itOutlivesItsMainMethod
       """;
 

@@ -17,7 +17,8 @@ import org.springframework.boot.loader.tools.Repackager;
 /** Packs the example as Spring Boot's plugins for Maven and Gradle do. */
 final class FatJar {
   private static final Pattern FOR_TESTS =
-      Pattern.compile("(junit|assertj|loader-tools|spring-boot-test|spring-test|security)[^/]*$");
+      Pattern.compile(
+          "(junit|assertj|loader-tools|spring-boot-test|spring-test|security|kafka|scala|spring-integration|reactor)[^/]*$");
 
   private FatJar() {}
 

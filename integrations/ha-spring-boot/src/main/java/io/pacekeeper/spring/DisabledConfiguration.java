@@ -1,12 +1,14 @@
 package io.pacekeeper.spring;
 
 import io.pacekeeper.api.annotation.HaResource;
+import io.pacekeeper.spring.adapter.AdaptedResources;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
@@ -17,6 +19,12 @@ class DisabledConfiguration {
   @Bean
   static DisabledInjection pacekeeperDisabledInjection() {
     return new DisabledInjection();
+  }
+
+  /** Without it, Spring would run them beside the cluster. */
+  @Bean(AdaptedResources.BEAN)
+  AdaptedResources pacekeeperAdaptedResources(ConfigurableApplicationContext context) {
+    return new AdaptedResources(context, false);
   }
 
   @Bean

@@ -1,5 +1,6 @@
 package io.pacekeeper.spring;
 
+import io.pacekeeper.spring.adapter.AdaptedResources;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -123,6 +124,7 @@ final class IgnoredProperties {
       String dashed = DataObjectPropertyName.toDashedForm(component.getName());
       keys.add(new Key(name("pacekeeper." + dashed), component.getType() == Map.class));
     }
+    keys.add(new Key(name(AdaptedResources.PROPERTY), true));
     keys.add(new Key(name(PageConfiguration.PREFIX + "enabled"), false));
     keys.add(new Key(name(PageConfiguration.PREFIX + "allow-changes"), false));
     keys.add(new Key(name(PageConfiguration.PREFIX + "hosts"), true));

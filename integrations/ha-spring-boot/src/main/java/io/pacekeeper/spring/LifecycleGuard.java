@@ -41,7 +41,7 @@ final class LifecycleGuard implements SmartInitializingSingleton, Lifecycle, Pha
     Map<String, Object> beans = lifecycles();
     beans.forEach(
         (name, bean) -> {
-          if (!resources.isResource(ResourceBeans.typeOf(bean))) {
+          if (!resources.hasOwnMethods(ResourceBeans.typeOf(bean))) {
             return;
           }
           if (startsByItself(bean)) {
@@ -59,7 +59,7 @@ final class LifecycleGuard implements SmartInitializingSingleton, Lifecycle, Pha
   @Override
   public void start() {
     for (Object bean : lifecycles().values()) {
-      if (resources.isResource(ResourceBeans.typeOf(bean))) {
+      if (resources.hasOwnMethods(ResourceBeans.typeOf(bean))) {
         refuse(
             bean,
             "when start() of the context is called",

@@ -5,6 +5,7 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceListener;
 import io.pacekeeper.api.Role;
+import io.pacekeeper.spring.adapter.AdaptedResources;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
@@ -21,16 +22,21 @@ import org.springframework.core.Ordered;
  */
 final class NodeLifecycle
     implements SmartLifecycle, SynchronousListener<ContextClosedEvent>, Ordered {
+  static final String BEAN = "pacekeeperLifecycle";
+
   private final HaNode node;
   private final ApplicationContext context;
   private final ResourceBeans resources;
+  private final AdaptedResources adapted;
   private boolean added;
   private volatile boolean running;
 
-  NodeLifecycle(HaNode node, ApplicationContext context, ResourceBeans resources) {
+  NodeLifecycle(
+      HaNode node, ApplicationContext context, ResourceBeans resources, AdaptedResources adapted) {
     this.node = node;
     this.context = context;
     this.resources = resources;
+    this.adapted = adapted;
   }
 
   /** Returns at once: the node joins in the background. */
@@ -39,7 +45,7 @@ final class NodeLifecycle
     if (!added) {
       // Not before: a service may need the node, or beans that are not there yet.
       added = true;
-      resources.collect().forEach(node::add);
+      resources.collect(adapted.handTo(BEAN)).forEach(node::add);
       context.getBeansOfType(Resource.class).values().forEach(node::add);
       for (String resource : node.localStatus().resources().keySet()) {
         node.addListener(resource, new Publisher(resource));

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.micrometer.PacekeeperMetrics;
+import io.pacekeeper.spring.adapter.AdaptedResources;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -46,10 +47,15 @@ class PacekeeperAutoConfiguration {
     return builder.build();
   }
 
-  @Bean
+  @Bean(AdaptedResources.BEAN)
+  AdaptedResources pacekeeperAdaptedResources(ConfigurableApplicationContext context) {
+    return new AdaptedResources(context, true);
+  }
+
+  @Bean(NodeLifecycle.BEAN)
   NodeLifecycle pacekeeperLifecycle(
-      HaNode node, ApplicationContext context, ResourceBeans resources) {
-    return new NodeLifecycle(node, context, resources);
+      HaNode node, ApplicationContext context, ResourceBeans resources, AdaptedResources adapted) {
+    return new NodeLifecycle(node, context, resources, adapted);
   }
 
   /** It corrects the state that Spring Boot's own listener keeps, so it is declared after that. */

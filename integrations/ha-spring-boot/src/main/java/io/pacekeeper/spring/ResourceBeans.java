@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.SpringProxy;
@@ -86,8 +87,13 @@ final class ResourceBeans implements DestructionAwareBeanPostProcessor {
   }
 
   /** Returns whether a class has {@link HaResource}, and warns once if it only has the others. */
-  boolean isResource(Class<?> type) {
+  private boolean isResource(Class<?> type) {
     return resourceTypes.computeIfAbsent(type, ResourceBeans::inspect);
+  }
+
+  /** Returns whether a class is a resource that needs no adapter. */
+  boolean hasOwnMethods(Class<?> type) {
+    return isResource(type) && !AnnotatedResource.needsAdapter(type);
   }
 
   private static boolean inspect(Class<?> type) {
@@ -113,7 +119,7 @@ final class ResourceBeans implements DestructionAwareBeanPostProcessor {
   }
 
   private void checkCallers(String name, Class<?> type) {
-    if (!checked.contains(name)) {
+    if (!checked.contains(name) && hasOwnMethods(type)) {
       SpringAnnotations.checkCallers(type, read(type), initMethods(name));
       checked.add(name);
     }
@@ -134,8 +140,12 @@ final class ResourceBeans implements DestructionAwareBeanPostProcessor {
 
   private record Named(String name, AdvisedBean bean) {}
 
-  /** Returns the resources of the context, and creates the beans that are lazy. Call it once. */
-  List<Resource> collect() {
+  /**
+   * Returns the resources of the context, and creates the beans that are lazy. Call it once.
+   *
+   * @param adapted those that have an adapter
+   */
+  List<Resource> collect(List<Resource> adapted) {
     inspectTheRest();
     Set<String> candidates =
         new LinkedHashSet<>(List.of(factory.getBeanNamesForAnnotation(HaResource.class)));
@@ -147,7 +157,8 @@ final class ResourceBeans implements DestructionAwareBeanPostProcessor {
         find(name, found);
       }
     }
-    found.forEach(this::add);
+    List<String> ids = adapted.stream().map(Resource::id).toList();
+    found.forEach(named -> add(named, ids));
     collected = true;
     resourceTypes.forEach(
         (type, resource) -> {
@@ -156,7 +167,7 @@ final class ResourceBeans implements DestructionAwareBeanPostProcessor {
           }
         });
     warnOfTheParent();
-    return beans.stream().map(ResourceBean::resource).toList();
+    return Stream.concat(beans.stream().map(ResourceBean::resource), adapted.stream()).toList();
   }
 
   /** Looks at the beans that were registered as objects, created early, or not created yet. */
@@ -199,10 +210,17 @@ final class ResourceBeans implements DestructionAwareBeanPostProcessor {
     }
   }
 
-  private void add(Named named) {
+  private void add(Named named, List<String> adapted) {
     String name = named.name;
     Object target = named.bean.target();
     Class<?> type = typeOf(target);
+    if (!hasOwnMethods(type)) {
+      if (adapted.contains(AnnotatedResource.idOf(type))) {
+        SpringAnnotations.checkAdapted(type);
+        settled.add(type);
+      }
+      return;
+    }
     checkCallers(name, type);
     // An opaque proxy cannot be taken apart, so it is checked and called as it is.
     AnnotatedResource annotated = read(target instanceof SpringProxy ? target.getClass() : type);

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +46,7 @@ final class SpringAnnotations {
    * @param initMethods the init methods in the bean's definition
    */
   static void checkCallers(Class<?> type, AnnotatedResource resource, List<String> initMethods) {
-    List<Method> checked = new ArrayList<>();
+    List<AnnotatedElement> checked = new ArrayList<>();
     for (AnnotatedMethod method : resource.methods()) {
       Method real = method.implementationIn(type);
       String caller = caller(type, real, initMethods);
@@ -57,15 +58,29 @@ final class SpringAnnotations {
         refuseIf(!mayRunEverywhere(resource, method), message);
       }
     }
+    warnOfTriggers(type, resource.definition().id(), checked::contains);
+  }
+
+  /** Checks a class whose Kafka listeners belong to an adapter. */
+  static void checkAdapted(Class<?> type) {
+    warnOfTriggers(
+        type,
+        AnnotatedResource.idOf(type),
+        place ->
+            annotations(place).isPresent("org.springframework.kafka.annotation.KafkaListener"));
+  }
+
+  private static void warnOfTriggers(
+      Class<?> type, String resource, Predicate<AnnotatedElement> checked) {
     for (Method method :
         ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS)) {
       String trigger = trigger(method);
-      if (trigger != null && !checked.contains(method) && !hearsOnlyTheNode(method)) {
+      if (trigger != null && !checked.test(method) && !hearsOnlyTheNode(method)) {
         warnOfWork(resource, type.getName() + "." + method.getName() + " has " + trigger);
       }
     }
     String trigger = trigger(type);
-    if (trigger != null) {
+    if (trigger != null && !checked.test(type)) {
       warnOfWork(resource, type.getName() + " has " + trigger);
     }
     for (Class<?> callback :
@@ -80,12 +95,12 @@ final class SpringAnnotations {
     return resource.definition().isAnonymousClone() && method.annotation() == Start.class;
   }
 
-  private static void warnOfWork(AnnotatedResource resource, String subject) {
+  private static void warnOfWork(String resource, String subject) {
     LOG.warn(
         "{}, so Spring calls it on every instance of the application, also where {} is not active:"
             + " begin that work in @Start and end it in @Stop, or move it to another bean",
         subject,
-        resource.definition().id());
+        resource);
   }
 
   static @Nullable String caller(Class<?> type, Method method, List<String> names) {
