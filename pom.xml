@@ -35,7 +35,7 @@
     <module>ha-zookeeper</module>
     <module>integrations/ha-jobs</module>
     <module>ha-testkit</module>
-    <module>ha-simulator</module>
+    <module>lab/simulator</module>
     <module>integrations/ha-jdbc</module>
     <module>integrations/ha-agents</module>
     <module>integrations/ha-pacemaker</module>

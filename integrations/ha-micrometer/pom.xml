@@ -48,7 +48,7 @@
     </dependency>
     <dependency>
       <groupId>io.pacekeeper</groupId>
-      <artifactId>ha-simulator</artifactId>
+      <artifactId>pacekeeper-simulator</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>

@@ -43,7 +43,7 @@ class ModuleContentsTest {
         .filteredOn(type -> type.isTopLevelClass() && !needed.contains(type))
         .extracting(JavaClass::getName)
         .filteredOn(name -> !name.endsWith("package-info"))
-        .as("types that belong in ha-simulator")
+        .as("types that belong in lab/simulator")
         .isEmpty();
   }
 

@@ -26,7 +26,7 @@ class SourcesTest {
           "ha-store",
           "ha-zookeeper",
           "ha-testkit",
-          "ha-simulator",
+          "lab/simulator",
           "integrations/ha-jdbc",
           "integrations/ha-jobs",
           "integrations/ha-agents",

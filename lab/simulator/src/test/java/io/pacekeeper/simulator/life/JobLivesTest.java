@@ -29,7 +29,7 @@ class JobLivesTest {
                   } catch (RuntimeException | AssertionError e) {
                     throw new AssertionError(
                         e
-                            + "\nreplay: mvn -q test -pl ha-simulator -am -Dtest=JobLivesTest -Dsurefire.failIfNoSpecifiedTests=false -Dpacekeeper.seed="
+                            + "\nreplay: mvn -q test -pl lab/simulator -am -Dtest=JobLivesTest -Dsurefire.failIfNoSpecifiedTests=false -Dpacekeeper.seed="
                             + seed,
                         e);
                   }

@@ -7,9 +7,10 @@
     <groupId>io.pacekeeper</groupId>
     <artifactId>pacekeeper-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>ha-simulator</artifactId>
+  <artifactId>pacekeeper-simulator</artifactId>
   <name>Pacekeeper Simulator</name>
   <description>Pacekeeper's own simulations: lives of a cluster, random histories, random clusters. Not published.</description>
 
