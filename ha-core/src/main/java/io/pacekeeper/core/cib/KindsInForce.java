@@ -69,7 +69,8 @@ public record KindsInForce(
    */
   public Set<String> misfits(DeclaredKinds declared, Predicate<String> hasCode) {
     Set<String> misfits = new HashSet<>();
-    for (String id : Sets.union(versions.keySet(), declared.clones().keySet())) {
+    Set<String> ids = Sets.union(versions.keySet(), declared.clones().keySet());
+    for (String id : ids) {
       ResourceKind inForce = kinds.get(id);
       if (inForce != null && hasCode.test(id)) {
         ResourceKind own = declared.kind(id);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -27,9 +28,11 @@ final class Sessions {
   private final PageSettings settings;
   private final SecureRandom random = new SecureRandom();
   private final Map<String, Session> sessions = new ConcurrentHashMap<>();
+
+  @SuppressWarnings("deprecation") // Guava 19 takes no Duration.
   private final Map<String, AtomicInteger> attempts =
       CacheBuilder.newBuilder()
-          .expireAfterWrite(Duration.ofMinutes(1))
+          .expireAfterWrite(1, TimeUnit.MINUTES)
           .maximumSize(10_000)
           .<String, AtomicInteger>build()
           .asMap();

@@ -30,7 +30,7 @@ record TrustedProxy(InetAddress network, int bits) {
   }
 
   private BigInteger prefix(InetAddress address) {
-    return InetAddresses.toBigInteger(address).shiftRight(length(address) - bits);
+    return new BigInteger(1, address.getAddress()).shiftRight(length(address) - bits);
   }
 
   private static int length(InetAddress address) {

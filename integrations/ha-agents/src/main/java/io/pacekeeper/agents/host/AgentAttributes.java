@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +76,8 @@ final class AgentAttributes {
       }
     }
     found.putAll(calls);
-    for (String name : Sets.union(told.keySet(), found.keySet())) {
+    Set<String> names = Sets.union(told.keySet(), found.keySet());
+    for (String name : names) {
       if (!Objects.equals(told.get(name), found.get(name))) {
         node.accept(name, found.get(name));
       }

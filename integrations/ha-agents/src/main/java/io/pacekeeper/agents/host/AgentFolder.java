@@ -1,7 +1,5 @@
 package io.pacekeeper.agents.host;
 
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.io.Resources;
 import io.pacekeeper.api.process.ProgramRun;
 import io.pacekeeper.core.status.UnsupportedCalls;
@@ -12,6 +10,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -79,12 +78,23 @@ final class AgentFolder implements Closeable {
     }
   }
 
+  private static void delete(Path path) throws IOException {
+    if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+      try (DirectoryStream<Path> children = Files.newDirectoryStream(path)) {
+        for (Path child : children) {
+          delete(child);
+        }
+      }
+    }
+    Files.delete(path);
+  }
+
   /** Creates what agents need, and deletes what earlier boots have left. */
   void prepare() throws IOException {
     try (DirectoryStream<Path> boots = Files.newDirectoryStream(root, BOOT + "*")) {
       for (Path other : boots) {
         if (!other.equals(boot)) {
-          MoreFiles.deleteRecursively(other, RecursiveDeleteOption.ALLOW_INSECURE);
+          delete(other);
         }
       }
     }
