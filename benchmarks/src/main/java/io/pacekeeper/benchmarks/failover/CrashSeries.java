@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * One JVM after the other is killed, of a cluster that goes on: how long until everything that it
@@ -160,8 +161,13 @@ final class CrashSeries {
     }
 
     private void rest() throws Exception {
+      long until = System.nanoTime() + options.rest().toNanos();
       Waits.await("even shares", () -> tail.activity().isSettled(resources, Participants.COUNT));
-      Waits.awaitIdleJvms();
+      if (options.rest().isZero()) {
+        Waits.awaitIdleJvms();
+      } else {
+        TimeUnit.NANOSECONDS.sleep(until - System.nanoTime());
+      }
       tail.shorten();
     }
 

@@ -34,8 +34,9 @@ import java.util.Locale;
  *       0s for not at all
  *   <li>{@code --companion}: required, preferred or off
  *   <li>{@code --rounds}: if it is not 0, something else is measured: see {@link CrashSeries},
- *       which takes {@code --servers} (3), {@code --ballast} (0), {@code --kill} (jvm, or host: its
- *       companion, too) and {@code --flag} (one more flag for the JVMs that take part) as well
+ *       which takes {@code --rest} (from a join to the next kill; 0s waits for idle JVMs), {@code
+ *       --servers} (3), {@code --ballast} (0), {@code --kill} (jvm, or host: its companion, too)
+ *       and {@code --flag} (one more flag for the JVMs that take part) as well
  *   <li>{@code --warm}: measure a {@link WarmSeries} instead, after so many rounds that do not
  *       count
  *   <li>{@code --starts}: measure a {@link StartSeries} of this length instead

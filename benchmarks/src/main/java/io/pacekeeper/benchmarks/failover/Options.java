@@ -27,6 +27,7 @@ record Options(
     int warm,
     int starts,
     int rounds,
+    Duration rest,
     int servers,
     int ballast,
     boolean killsHosts,
@@ -46,6 +47,7 @@ record Options(
           Map.entry("--warm", "0"),
           Map.entry("--starts", "0"),
           Map.entry("--rounds", "0"),
+          Map.entry("--rest", "0s"),
           Map.entry("--servers", "3"),
           Map.entry("--ballast", "0"),
           Map.entry("--kill", "jvm"),
@@ -67,12 +69,19 @@ record Options(
       }
       values.put(args[i], args[i + 1]);
     }
-    if (Stream.of("--warm", "--starts", "--rounds")
-            .filter(mode -> number(value(values, mode), 0) > 0)
-            .count()
-        > 1) {
-      throw new IllegalArgumentException(
-          "--warm, --starts and --rounds measure different things: give one of them");
+    String mode =
+        Stream.of("--warm", "--starts", "--rounds")
+            .filter(one -> number(value(values, one), 0) > 0)
+            .findFirst()
+            .orElse("");
+    for (int i = 0; i < args.length; i += 2) {
+      if (!applies(args[i], mode)) {
+        throw new IllegalArgumentException(
+            args[i]
+                + " has no effect "
+                + (mode.isEmpty() ? "without --rounds" : "with " + mode)
+                + ": leave it out");
+      }
     }
     String folder = value(values, "--folder");
     String flag = value(values, "--flag");
@@ -88,11 +97,23 @@ record Options(
         number(value(values, "--warm"), 0),
         number(value(values, "--starts"), 0),
         number(value(values, "--rounds"), 0),
+        Durations.parse(value(values, "--rest")),
         number(value(values, "--servers")),
         number(value(values, "--ballast"), 0),
         killsHosts(value(values, "--kill")),
         flag.isEmpty() ? List.of() : List.of(flag),
         folder.isEmpty() ? Files.createTempDirectory("failover-benchmark") : Path.of(folder));
+  }
+
+  private static boolean applies(String option, String mode) {
+    return switch (option) {
+      case "--folder" -> true;
+      case "--warm", "--starts", "--rounds" -> mode.isEmpty() || mode.equals(option);
+      case "--steps", "--idle" -> mode.isEmpty();
+      case "--servers", "--kill", "--rest", "--ballast" -> mode.equals("--rounds");
+      case "--flag" -> !mode.isEmpty();
+      default -> !mode.equals("--starts");
+    };
   }
 
   private static String value(Map<String, String> values, String option) {

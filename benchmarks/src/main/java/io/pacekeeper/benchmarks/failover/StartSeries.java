@@ -6,25 +6,30 @@ import io.pacekeeper.lab.evidence.EvidenceFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The time from the start of a JVM to its first service, as the only node of a new cluster. */
+/**
+ * The time from the start of a JVM to its first service, as the only node: in a new cluster, and
+ * when it is started again.
+ */
 final class StartSeries {
   private StartSeries() {}
 
   /** Prints a row for each library. They take turns, and their first starts do not count. */
   static void run(Options options, String... args) throws Exception {
     Machine machine = new Machine();
-    Map<Library, List<Double>> millis = new EnumMap<>(Library.class);
+    Map<String, List<Double>> millis = new LinkedHashMap<>();
     try (Ensemble ensemble = Ensemble.start(1, options.folder())) {
       for (int round = 0; round <= options.starts(); round++) {
         machine.sample();
         for (Library library : Library.values()) {
-          millis
-              .computeIfAbsent(library, key -> new ArrayList<>())
-              .add(start(library, library + "-" + round, ensemble, options));
+          for (String kind : List.of("new", "again")) {
+            millis
+                .computeIfAbsent(library + ", " + kind, key -> new ArrayList<>())
+                .add(start(library, library + "-" + round, ensemble, options));
+          }
         }
       }
     }
@@ -37,7 +42,7 @@ final class StartSeries {
 
   private static double start(Library library, String name, Ensemble ensemble, Options options)
       throws Exception {
-    Path evidence = Files.createFile(options.folder().resolve(name));
+    Path evidence = Files.writeString(options.folder().resolve(name), "");
     Waits.keepStill();
     long begun = System.nanoTime();
     ChildJvm jvm =
@@ -49,6 +54,9 @@ final class StartSeries {
             List.of(library.name(), ensemble.connectString(), name, "n1", evidence.toString()));
     try {
       Waits.await("a service", () -> Files.size(evidence) > 0);
+      jvm.say("");
+      jvm.say("");
+      Waits.await("the JVM to leave", () -> !jvm.isAlive());
     } finally {
       jvm.killWithChildren();
     }
