@@ -348,6 +348,7 @@ final class NodeRun {
   }
 
   private void knows(NodeKnowledge knowledge) {
+    warmup.giveWay();
     LocalView known = new LocalView(knowledge, guard::remainingNanos);
     callbacks.view().accept(known);
     callbacks.observers().hosts(settings.cluster(), known.hosted());

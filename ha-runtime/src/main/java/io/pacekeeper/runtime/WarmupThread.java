@@ -7,11 +7,12 @@ import io.pacekeeper.runtime.log.LogContext;
 import io.pacekeeper.runtime.operation.OperationWarmup;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
  * Runs the failover code several times in memory after a node has joined, so that the JVM has
- * compiled it before the first real failover. Ends after a few seconds.
+ * compiled it before the first real failover.
  */
 final class WarmupThread {
   private static final BackgroundLog LOG = new BackgroundLog(WarmupThread.class);
@@ -21,13 +22,15 @@ final class WarmupThread {
   /** The rounds of all nodes of this JVM, which share its compiled code. */
   private static final AtomicInteger ROUNDS = new AtomicInteger();
 
-  /** The thread begins no further round after this time. */
-  private static final Duration MAX_DURATION = Duration.ofSeconds(5);
+  /** The thread works at least so long between two pauses. */
+  private static final long SLICE = Duration.ofMillis(2).toNanos();
 
   private final ControllerOptions options;
   private final ClusterLayer layer;
   private final LogContext log;
   private volatile boolean closed;
+  private volatile WarmupPace pace = new WarmupPace(System.nanoTime());
+  private long worksSinceNanos;
 
   WarmupThread(String cluster, ControllerOptions options, ClusterLayer layer) {
     this.options = options;
@@ -45,6 +48,7 @@ final class WarmupThread {
   }
 
   void begin() {
+    pace = new WarmupPace(System.nanoTime());
     try {
       Thread thread = new Thread(this::run, "ha-" + log.cluster() + "-warmup");
       thread.setDaemon(true);
@@ -54,21 +58,50 @@ final class WarmupThread {
     }
   }
 
+  /** Makes the thread pause, because the cluster has work to do. */
+  void giveWay() {
+    pace.disturb(System.nanoTime());
+  }
+
   /** Ends the thread soon. */
   void end() {
     closed = true;
   }
 
   private void run() {
-    long end = System.nanoTime() + MAX_DURATION.toNanos();
     try {
-      BooleanSupplier goesOn = () -> !closed && System.nanoTime() - end < 0;
-      while (goesOn.getAsBoolean() && ROUNDS.getAndIncrement() < TIMES) {
-        OperationWarmup.play(log);
-        FailoverWarmup.play(options, layer::rehearse, goesOn);
+      // The first round loads the classes, which a failover would have to do anyway.
+      if (ROUNDS.compareAndSet(0, 1)) {
+        play(this::isWanted);
+      }
+      worksSinceNanos = System.nanoTime() - SLICE;
+      while (ROUNDS.get() < TIMES && goesOn()) {
+        ROUNDS.incrementAndGet();
+        play(this::goesOn);
       }
     } catch (RuntimeException | Error e) {
       LOG.debug("the warm-up of the failover code failed, which has no other consequences", e);
     }
+  }
+
+  private void play(BooleanSupplier goesOn) {
+    OperationWarmup.play(log);
+    FailoverWarmup.play(options, layer::rehearse, goesOn);
+  }
+
+  /** Pauses if that is due, and returns whether to go on. */
+  private boolean goesOn() {
+    if (System.nanoTime() - worksSinceNanos >= SLICE) {
+      pace.worked(worksSinceNanos, System.nanoTime());
+      while (isWanted() && pace.pauseNanos(System.nanoTime()) > 0) {
+        LockSupport.parkNanos(this, pace.pauseNanos(System.nanoTime()));
+      }
+      worksSinceNanos = System.nanoTime();
+    }
+    return isWanted();
+  }
+
+  private boolean isWanted() {
+    return !closed && !Thread.currentThread().isInterrupted() && !pace.isOver(System.nanoTime());
   }
 }
