@@ -14,7 +14,7 @@ final class CompanionCommand {
   private static final List<String> JVM_OPTIONS =
       List.of(
           "-Xmx16m",
-          "-Xms4m",
+          "-Xms8m", // With less, a report soon after the start has to wait for a full collection.
           "-Xmn1m",
           "-XX:MinHeapFreeRatio=20",
           "-XX:MaxHeapFreeRatio=40",

@@ -52,6 +52,7 @@ record HostCleanup(
   public void open(Log said) {
     store.open(said);
     readFilesOfJdk();
+    host.hasList(); // A report asks this first, and should find the code loaded.
   }
 
   /**

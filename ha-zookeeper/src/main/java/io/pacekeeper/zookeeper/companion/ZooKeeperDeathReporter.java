@@ -60,6 +60,14 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
   /** Enough passes for the JIT to compile the code that reports a death. */
   private static final int WARM_UPS = 200;
 
+  /**
+   * Few passes read, and all pause, because the node needs the processors and the store for its
+   * start.
+   */
+  private static final int READ_EVERY = 20;
+
+  private static final long PAUSE_NANOS = Duration.ofMillis(4).toNanos();
+
   private static final long LOOK_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final String node;
@@ -220,21 +228,35 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     }
   }
 
-  /** Runs the code that reports a death, without writing anything. */
+  /**
+   * Runs the code that reports a death, but sends none of its steps. It takes the real lease,
+   * because the death of another incarnation would leave most of that code cold.
+   */
   private void warmUp(ZooKeeper zooKeeper) throws IOException, KeeperException {
-    inUse.lock();
-    try {
-      DeathCertificate sample = new DeathCertificate(node, "nobody");
-      for (int pass = 0; pass < WARM_UPS && !closed; pass++) {
-        sample.keys().forEach(lastReadings::forget); // So that the parser is warmed up, too.
+    Map<DocumentKey, Stored> read = Map.of();
+    for (int pass = 0; pass < WARM_UPS; pass++) {
+      inUse.lock();
+      try {
+        if (closed) {
+          return;
+        }
+        Stored stored = read.get(DocumentKey.lease(node));
+        LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
+        DeathCertificate sample =
+            new DeathCertificate(node, lease == null ? "nobody" : lease.incarnation());
+        if (pass % READ_EVERY == 0) {
+          sample.keys().forEach(lastReadings::forget); // So that the parser is warmed up, too.
+          read = read(zooKeeper, sample.keys());
+        }
         DeathReport<Op> report = new DeathReport<>(sample, encoder, 0, 0);
         report.begin(plan.prepared(), Instant.now());
-        decide(report, read(zooKeeper, sample.keys()));
+        decide(report, read);
+      } finally {
+        inUse.unlock();
       }
-      multi(zooKeeper, List.of(Op.check(paths.root(), -1)));
-    } finally {
-      inUse.unlock();
+      LockSupport.parkNanos(PAUSE_NANOS);
     }
+    multi(zooKeeper, List.of(Op.check(paths.root(), -1)));
   }
 
   private static DeathReport.Step<Op> decide(DeathReport<Op> report, Map<DocumentKey, Stored> read)
