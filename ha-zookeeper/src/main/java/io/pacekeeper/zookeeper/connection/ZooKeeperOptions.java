@@ -184,8 +184,7 @@ public record ZooKeeperOptions(
 
   /** Returns the settings for ZooKeeper's client. */
   ZKClientConfig clientConfig() {
-    ZKClientConfig config = new ZKClientConfig();
-    properties.forEach(config::setProperty);
+    ZKClientConfig config = new ClientSettings(properties);
     // Watches are set once for each handle, and must survive a reconnect.
     config.setProperty(ZKClientConfig.DISABLE_AUTO_WATCH_RESET, "false");
     if (config.getProperty(ZKConfig.JUTE_MAXBUFFER) == null) {
@@ -196,9 +195,8 @@ public record ZooKeeperOptions(
 
   /** Returns the size in bytes above which the servers refuse a request. */
   public int largestRequest() {
-    ZKClientConfig config = new ZKClientConfig();
-    properties.forEach(config::setProperty);
-    return config.getInt(ZKConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
+    return new ClientSettings(properties)
+        .getInt(ZKConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
   }
 
   /** Leaves out the client's properties, which can contain key store passwords. */
