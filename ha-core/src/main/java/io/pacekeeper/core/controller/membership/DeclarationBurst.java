@@ -9,7 +9,7 @@ import java.time.Duration;
  */
 final class DeclarationBurst {
   private static final int MANY = 10;
-  private static final long PAUSE = Duration.ofMillis(30).toNanos();
+  private static final long PAUSE = Duration.ofMillis(10).toNanos();
   private static final long MAX_DELAY = Duration.ofSeconds(1).toNanos();
 
   private long seen;
