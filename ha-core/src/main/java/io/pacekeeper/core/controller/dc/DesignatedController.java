@@ -22,7 +22,6 @@ import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.TermDocument;
@@ -432,7 +431,7 @@ public final class DesignatedController {
   /**
    * Returns whether to wait for other nodes, so that the first node of a cluster that starts does
    * not get all resources. If any resource could be active, the cluster is not just starting, and
-   * nothing is waited for.
+   * nothing is waited for. Only a cluster that has had a DC before knows whom to expect.
    */
   private boolean awaitsOthers(Collection<NodeFacts> facts, Moment now) {
     long until =
@@ -441,13 +440,9 @@ public final class DesignatedController {
         facts.stream()
             .flatMap(node -> node.resources().values().stream())
             .noneMatch(state -> state.phase().isPossiblyActive());
-    FencingDocument deaths = documents.get(DocumentKey.fencing(self.node()), FencingDocument.class);
-    Instant recently = now.wall().minus(self.options.lease().length());
-    boolean crashedAlone =
-        facts.size() == 1
-            && deaths != null
-            && deaths.confirmations().stream().anyMatch(death -> death.at().isAfter(recently));
-    if (!idle || crashedAlone || now.nanos() - until >= 0) {
+    boolean allBack =
+        term.term() > 1 && facts.stream().allMatch(node -> node.membership() == Membership.ONLINE);
+    if (!idle || allBack || now.nanos() - until >= 0) {
       return false;
     }
     dueAtNanos = WakeTimes.earlier(dueAtNanos, until);
