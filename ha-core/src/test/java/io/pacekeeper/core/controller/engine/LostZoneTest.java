@@ -112,4 +112,19 @@ class LostZoneTest {
     assertThat(readersOfEverything()).doesNotContain("patient");
     assertThat(cluster.nodes.keySet()).noneMatch(node -> cluster.lease(node).state().isOver());
   }
+
+  /** The store may have been set up anew, and numbers its transactions from the start. */
+  @Test
+  void renewalsOfAFormerSessionDateNoLease() {
+    Stream.of("n1", "n2", "n3", "n9").map(cluster::node).forEach(Node::kill);
+    pass(3_000);
+    for (int i = 4; i <= 8; i++) {
+      cluster.node("n" + i).beginSession();
+    }
+
+    pass(8_500);
+    assertThat(cluster.lease("n9").state().isOver()).as("revoked early").isFalse();
+    pass(3_000);
+    assertThat(cluster.lease("n9").state().isOver()).isTrue();
+  }
 }
