@@ -1,7 +1,9 @@
 package io.pacekeeper.runtime.operation;
 
+import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.protocol.GroupName;
 import java.util.Collection;
 import java.util.List;
@@ -26,11 +28,30 @@ public final class NodeResources {
   }
 
   public void add(Resource resource) {
+    requireNumberOfGroup(resource.definition());
     if (byId.putIfAbsent(resource.id(), resource.definition()) != null) {
       throw new IllegalArgumentException(
           node + " already has a resource " + resource.id() + ": give one of them another id");
     }
     inOrder.add(resource);
+  }
+
+  /** A group runs with one number, so keys of a member with more shards would have no owner. */
+  private void requireNumberOfGroup(ResourceDefinition added) {
+    GroupMembership group = added.group();
+    if (group == null || !added.isGloballyUnique()) {
+      return;
+    }
+    for (String id : GroupName.members(group.name(), byId)) {
+      ResourceDefinition other = byId.get(id);
+      if (other != null
+          && (added.isSharded() || other.isSharded())
+          && ResourceKind.of(added).renumbers(ResourceKind.of(other))) {
+        throw new IllegalArgumentException(
+            "%s and %s of group %s differ in their numbers: give all members the same number of shards"
+                .formatted(id, added.id(), group.name()));
+      }
+    }
   }
 
   /** Removes a resource or the members of a group, and returns their ids. */
