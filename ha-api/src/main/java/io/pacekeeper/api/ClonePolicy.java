@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param globallyUnique whether the instances are numbered
  * @param promotion how many instances are promoted, or null if none is
  * @param sharded whether the numbered instances are shards, which the cluster spreads evenly
+ * @param from the number of shards that {@code max} may replace, or 0 for none
  */
 public record ClonePolicy(
     int max,
@@ -28,7 +29,8 @@ public record ClonePolicy(
     boolean ordered,
     boolean globallyUnique,
     @Nullable PromotionPolicy promotion,
-    boolean sharded) {
+    boolean sharded,
+    int from) {
   private static final int MAX_SHARDS = 10_000;
 
   /** One instance on every node, all identical. */
@@ -42,6 +44,10 @@ public record ClonePolicy(
     if (sharded && (!globallyUnique || interleave || ordered || promotion != null)) {
       throw new IllegalArgumentException(
           "shards cannot be anonymous, interleaved, ordered or promotable: use a clone for that");
+    }
+    if (from != 0 && (!sharded || from < 0 || from > MAX_SHARDS)) {
+      throw new IllegalArgumentException(
+          "from must be the former number of shards, but it is " + from);
     }
     if (max < 0) {
       throw new IllegalArgumentException(
@@ -71,12 +77,17 @@ public record ClonePolicy(
       boolean ordered,
       boolean globallyUnique,
       @Nullable PromotionPolicy promotion) {
-    this(max, nodeMax, min, interleave, ordered, globallyUnique, promotion, false);
+    this(max, nodeMax, min, interleave, ordered, globallyUnique, promotion, false, 0);
   }
 
   /** Returns the policy of 1 to 10,000 shards. One node may run all of them. */
   public static ClonePolicy shards(int count) {
-    return new ClonePolicy(count, count, 0, false, false, true, null, true);
+    return shards(count, 0);
+  }
+
+  /** Returns the policy of shards that replace another number of shards. */
+  public static ClonePolicy shards(int count, int from) {
+    return new ClonePolicy(count, count, 0, false, false, true, null, true, from);
   }
 
   /** Returns whether the cluster promotes instances. */

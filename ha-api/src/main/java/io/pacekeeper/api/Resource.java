@@ -262,10 +262,7 @@ public final class Resource {
       return stop(timeout, stop.onFail());
     }
 
-    /**
-     * Adds a recurring monitor. If it fails, the resource is restarted. By default a resource has
-     * no monitor.
-     */
+    /** Adds a recurring monitor. If it fails, the resource is restarted. Default: no monitor. */
     public Builder monitor(Duration interval, Duration timeout) {
       return monitor(interval, timeout, OnFail.RESTART);
     }
@@ -313,7 +310,12 @@ public final class Resource {
 
     /** Runs the resource as so many {@linkplain io.pacekeeper.api.annotation.Shards shards}. */
     public Builder shards(int count) {
-      clone = named("shards", () -> ClonePolicy.shards(count));
+      return shards(count, 0);
+    }
+
+    /** Like {@link #shards(int)}, and changes the number if the cluster has {@code from} shards. */
+    public Builder shards(int count, int from) {
+      clone = named("shards", () -> ClonePolicy.shards(count, from));
       return this;
     }
 
@@ -345,9 +347,7 @@ public final class Resource {
       return after(first, OrderKind.MANDATORY, true, Role.STARTED);
     }
 
-    /**
-     * Makes the resource start after another resource is promoted, and stop before that is demoted.
-     */
+    /** Makes it start after another resource is promoted, and stop before that is demoted. */
     public Builder afterPromotion(String first) {
       return after(first, OrderKind.MANDATORY, true, Role.PROMOTED);
     }

@@ -26,8 +26,7 @@ class ShardCommandTest {
       assertThat(shop.done("constraint", "list")).contains("tenant:7");
       assertThat(shop.done("resource", "cleanup", "tenant:7")).contains("no failure to forget");
       assertThat(shop.done("resource", "clear", "tenant:7")).contains("removed cli-prefer-tenant");
-      assertThat(shop.refused("resource", "meta", "tenant", "clone-max=32"))
-          .contains("with a higher version");
+      assertThat(shop.refused("resource", "meta", "tenant", "clone-max=32")).contains("from = OLD");
     }
   }
 }

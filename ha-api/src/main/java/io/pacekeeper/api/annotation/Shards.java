@@ -20,6 +20,12 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Shards {
-  /** The number of shards, 1 to 10,000. Only a higher version of the application changes it. */
+  /** The number of shards, 1 to 10,000. */
   int value();
+
+  /**
+   * The number of shards that this one replaces. A cluster that has any other number keeps it,
+   * because a change gives most keys to other shards.
+   */
+  int from() default 0;
 }

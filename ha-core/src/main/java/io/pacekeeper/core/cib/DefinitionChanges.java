@@ -51,8 +51,14 @@ public final class DefinitionChanges {
             clone.ordered(),
             clone.globallyUnique(),
             clone.promotion(),
-            clone.sharded() && other.max() > 0 && other.max() <= InstanceLimit.MAX_INSTANCES);
+            clone.sharded() && fitsShards(other),
+            0);
     return edited.build();
+  }
+
+  /** Returns whether shards can have the number of a clone. */
+  public static boolean fitsShards(ClonePolicy clone) {
+    return clone.max() > 0 && clone.max() <= InstanceLimit.MAX_INSTANCES;
   }
 
   /** Returns a copy with a monitor for a role, unless it has one. */

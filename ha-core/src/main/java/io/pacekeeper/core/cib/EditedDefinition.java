@@ -135,7 +135,8 @@ final class EditedDefinition {
             name.equals("ordered") ? AttributeValue.flag(value) : clone.ordered(),
             clone.globallyUnique(),
             clone.promotion(),
-            clone.sharded());
+            clone.sharded(),
+            clone.from());
     if (cloning.globallyUnique() && cloning.max() > InstanceLimit.MAX_INSTANCES) {
       throw new IllegalArgumentException(
           "a cluster has at most " + InstanceLimit.MAX_INSTANCES + " numbered instances");

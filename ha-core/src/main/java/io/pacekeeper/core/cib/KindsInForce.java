@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -27,14 +28,19 @@ import java.util.function.Predicate;
  * @param kinds the kind of every resource
  * @param versions the version that has declared each resource that is not single
  * @param withheld the resources that no node may run
+ * @param shardsFrom for each resource with shards, the number that they replace, or 0
  */
 public record KindsInForce(
-    Map<String, ResourceKind> kinds, Map<String, Long> versions, Set<String> withheld) {
+    Map<String, ResourceKind> kinds,
+    Map<String, Long> versions,
+    Set<String> withheld,
+    Map<String, Integer> shardsFrom) {
 
   public static KindsInForce of(ConfigDocument config) {
     Map<String, ResourceKind> kinds = new HashMap<>();
     Map<String, Long> versions = new HashMap<>();
     Set<String> withheld = new HashSet<>();
+    Map<String, Integer> shardsFrom = new HashMap<>();
     for (Application application : config.applications().values()) {
       for (ResourceDefinition definition : application.resources().values()) {
         String id = definition.id();
@@ -44,13 +50,16 @@ public record KindsInForce(
           if (!single) {
             versions.put(id, application.version());
           }
+          if (definition.isSharded()) {
+            shardsFrom.put(id, Objects.requireNonNull(definition.cloning()).from());
+          }
           if (application.withheld().contains(id)) {
             withheld.add(id);
           }
         }
       }
     }
-    return new KindsInForce(kinds, versions, withheld);
+    return new KindsInForce(kinds, versions, withheld, shardsFrom);
   }
 
   /** Returns the kinds that resources have once their groups are cloned as a whole. */
@@ -74,14 +83,25 @@ public record KindsInForce(
       ResourceKind inForce = kinds.get(id);
       if (inForce != null && hasCode.test(id)) {
         ResourceKind own = declared.kind(id);
-        // Under the same version, nodes go on with the number that is in force.
-        boolean sameVersion = Long.valueOf(declared.version()).equals(versions.get(id));
-        if (!inForce.equals(sameVersion ? own.withNumbersOf(inForce) : own)) {
+        if (!inForce.equals(takesNumber(declared, id) ? own.withNumbersOf(inForce) : own)) {
           misfits.add(id);
         }
       }
     }
     return misfits;
+  }
+
+  /**
+   * Returns whether a node goes on with the number in force. It does under the same version. Shards
+   * also do under an older one, unless their number was replaced on request: otherwise the first
+   * node of the next release would get all shards of a number that was refused.
+   */
+  private boolean takesNumber(DeclaredKinds declared, String id) {
+    Long version = versions.get(id);
+    Integer from = shardsFrom.get(id);
+    boolean refused = from != null && from != declared.kind(id).numbers();
+    return version != null
+        && (refused ? declared.version() <= version : declared.version() == version);
   }
 
   /** Returns the resources that a member may run. */

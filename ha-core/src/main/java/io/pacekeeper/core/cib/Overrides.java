@@ -58,7 +58,7 @@ public final class Overrides {
   public static ResourceDefinition apply(ResourceDefinition definition, String name, String value) {
     if (definition.isSharded() && name.equals("clone-max")) {
       throw new IllegalArgumentException(
-          "another number of shards gives keys to other shards, so declare it in the code, with a higher version of the application");
+          "another number of shards gives keys to other shards, so declare it in the code, with @Shards(value = NEW, from = OLD)");
     }
     EditedDefinition edited = new EditedDefinition(definition);
     switch (name) {

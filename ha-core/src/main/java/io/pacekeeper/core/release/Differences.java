@@ -1,6 +1,8 @@
 package io.pacekeeper.core.release;
 
 import com.google.common.collect.Iterables;
+import io.pacekeeper.api.ClonePolicy;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
@@ -81,12 +83,21 @@ public final class Differences {
   }
 
   private String remedy() {
+    Map<String, ClonePolicy> renumbered = Numbers.disputed(config, ours);
+    for (ResourceDefinition service : ours.resources().values()) {
+      ClonePolicy own = service.cloning();
+      ClonePolicy kept = renumbered.get(service.id());
+      if (own != null && kept != null && Numbers.needsFrom(own, kept)) {
+        return "; %s keeps its %s shards, because another number gives keys to other shards: declare %2$s, or ask for the change with @Shards(value = %3$s, from = %2$s) or shards(%3$s, %2$s)"
+            .formatted(service.id(), kept.max(), own.max());
+      }
+    }
     if (config.featureSet() < FeatureSet.UNATTENDED) {
       return "; raise the version to replace it";
     }
-    Set<String> renumbered = Numbers.disputed(config, ours).keySet();
     if (!renumbered.isEmpty()) {
-      return "; only a higher version changes the numbered instances of " + list(renumbered);
+      return "; only a higher version changes the numbered instances of "
+          + list(renumbered.keySet());
     }
     if (!foreign.isEmpty()) {
       return " while a node of another application has %s: finish the rollout, or rename one of them"

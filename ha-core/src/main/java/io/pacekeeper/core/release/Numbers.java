@@ -13,13 +13,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Keeps the number of instances that is in force, unless the version changes. Shard 3 of 32 and
- * shard 35 of 64 may work on the same data, so another number needs the user's word.
+ * Keeps the number of instances that is in force. Shard 3 of 32 and shard 35 of 64 may work on the
+ * same data, so another number needs the user's word: {@code from} for shards, and another version
+ * for other numbered instances.
  */
 final class Numbers {
   private Numbers() {}
 
-  /** Returns declarations with the numbers that the same version has in force. */
+  /** Returns declarations with the numbers in force, unless they ask for others. */
   static Release asInForce(ConfigDocument config, DeclaredDocument document) {
     Application declared = document.declarations();
     Release release = new Release(document.application(), declared);
@@ -59,16 +60,27 @@ final class Numbers {
       for (Application application : config.applications().values()) {
         ResourceDefinition inForce = application.resources().get(service.id());
         if (inForce != null) {
-          ResourceKind kind = ResourceKind.of(inForce);
-          if (application.version() == declared.version()
-              && !application.withheld().contains(service.id())
-              && kind.renumbers(ResourceKind.of(service))) {
-            numbers.put(service.id(), Objects.requireNonNull(inForce.cloning()));
+          if (ResourceKind.of(inForce).renumbers(ResourceKind.of(service))) {
+            ClonePolicy number = Objects.requireNonNull(inForce.cloning());
+            ClonePolicy own = Objects.requireNonNull(service.cloning());
+            boolean asked =
+                needsFrom(own, number)
+                    ? own.from() == number.max()
+                    : application.version() != declared.version()
+                        || application.withheld().contains(service.id());
+            if (!asked) {
+              numbers.put(service.id(), number);
+            }
           }
           break;
         }
       }
     }
     return numbers;
+  }
+
+  /** What is in force need not be marked as shards: an older node may have written it. */
+  static boolean needsFrom(ClonePolicy declared, ClonePolicy inForce) {
+    return declared.sharded() && DefinitionChanges.fitsShards(inForce);
   }
 }

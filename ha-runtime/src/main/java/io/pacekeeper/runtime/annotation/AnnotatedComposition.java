@@ -50,7 +50,7 @@ record AnnotatedComposition(Hierarchy types, AnnotatedMethods methods) {
             where + " cannot be combined with @Clone or @Promotable: remove one of them");
       }
       methods.requireInstances();
-      return AnnotatedResource.at(where, () -> ClonePolicy.shards(shards.value()));
+      return AnnotatedResource.at(where, () -> ClonePolicy.shards(shards.value(), shards.from()));
     }
     if (clone == null) {
       ClonePolicy usual = ClonePolicy.DEFAULTS;

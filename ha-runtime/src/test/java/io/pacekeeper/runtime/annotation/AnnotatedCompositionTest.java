@@ -209,6 +209,9 @@ class AnnotatedCompositionTest {
     public void close(Activation shard) {}
   }
 
+  @Shards(value = 128, from = 64)
+  public static class MoreTenants extends Tenants {}
+
   @Clone
   public static class ClonedTenants extends Tenants {}
 
@@ -216,6 +219,8 @@ class AnnotatedCompositionTest {
   void shardsNeedOnlyTheirNumber() {
     assertThat(AnnotatedResource.of(new Tenants()).definition().cloning())
         .isEqualTo(ClonePolicy.shards(64));
+    assertThat(AnnotatedResource.of(new MoreTenants()).definition().cloning())
+        .isEqualTo(ClonePolicy.shards(128, 64));
     refuses(
         new ClonedTenants(),
         ClonedTenants.class.getName()

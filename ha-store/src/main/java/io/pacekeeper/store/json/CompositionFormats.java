@@ -49,7 +49,8 @@ final class CompositionFormats {
             .flag("interleave", clone.interleave(), absent.interleave())
             .flag("ordered", clone.ordered(), absent.ordered())
             .flag("globallyUnique", clone.globallyUnique(), absent.globallyUnique())
-            .flag("sharded", clone.sharded(), absent.sharded());
+            .flag("sharded", clone.sharded(), absent.sharded())
+            .number("from", clone.from(), absent.from());
     PromotionPolicy promotion = clone.promotion();
     if (promotion != null) {
       PromotionPolicy usual = PromotionPolicy.DEFAULTS;
@@ -84,7 +85,8 @@ final class CompositionFormats {
             fields.flag("ordered", absent.ordered()),
             fields.flag("globallyUnique", absent.globallyUnique()),
             promotion(fields.objectOrNull("promotion")),
-            fields.flag("sharded", absent.sharded()));
+            fields.flag("sharded", absent.sharded()),
+            fields.integer("from", absent.from()));
   }
 
   private static @Nullable PromotionPolicy promotion(@Nullable JsonReader fields) {

@@ -132,7 +132,8 @@ class ShardOwnersTest {
     cluster.advance(A_WHILE);
     assertTrueOwners(refused, "tenants", 8);
 
-    cluster.addNode(release(2, 5));
+    cluster.addNode(
+        node -> node.application("shop", 2).resource(service("tenants").shards(5, 8).build()));
     cluster.advance(A_WHILE);
     assertTrueOwners(gateway, "tenants", 5);
     assertTrueOwners(cluster.node("node1"), "tenants", 5);

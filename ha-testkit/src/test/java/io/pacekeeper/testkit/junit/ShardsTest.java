@@ -236,19 +236,6 @@ class ShardsTest {
   }
 
   @Test
-  void anotherNumberNeedsAHigherVersion() {
-    start();
-    cluster.rollOut(node -> node.application("shop", 1).resource(tenant().shards(30).build()));
-    cluster.advance(PAST_THE_DELAY);
-    assertThat(shares()).containsExactly(8, 8, 8);
-    assertThat(node().status().toText()).contains("only a higher version changes");
-
-    cluster.rollOut(node -> node.application("shop", 2).resource(tenant().shards(30).build()));
-    cluster.advance(PAST_THE_DELAY);
-    assertThat(shares()).containsExactly(10, 10, 10);
-  }
-
-  @Test
   void mistakesAreRefusedWithTheRemedy() {
     start();
     for (String name : List.of("tenant:24", "tenant:-1", "tenant:x", "tenant:07", "tenant:")) {
@@ -260,6 +247,7 @@ class ShardsTest {
     assertThatThrownBy(() -> cluster.admin().disable("tenant:1").apply())
         .hasMessageContaining("only for a whole resource");
     assertThatThrownBy(() -> tenant().shards(0)).hasMessageContaining("1 to 10000, but it is 0");
+    assertThatThrownBy(() -> tenant().shards(4, -1)).hasMessageContaining("the former number");
   }
 
   private void start() {

@@ -59,12 +59,15 @@ enum Feature {
   }
 
   private Stream<Resource.Builder> builders(int edition) {
-    int shards = List.of(8, 12, 5).get(edition % 3);
+    List<Integer> shards = List.of(8, 12, 5);
     return switch (this) {
       case LEDGER -> Stream.of(monitored("ledger", edition));
       case MAILER -> Stream.of(plain("mailer").priority(edition));
       case SESSIONS -> Stream.of(monitored("sessions", edition).migratable(TIMEOUT, TIMEOUT));
-      case SHARDS -> Stream.of(monitored("shards", edition).shards(shards));
+      case SHARDS ->
+          Stream.of(
+              monitored("shards", edition)
+                  .shards(shards.get(edition % 3), shards.get((edition + 2) % 3)));
       case TENANTS -> Stream.of(monitored("tenants", edition).shards(6));
       case PARTITIONS ->
           Stream.of(

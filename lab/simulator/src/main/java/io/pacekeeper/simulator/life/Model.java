@@ -56,13 +56,11 @@ final class Model {
   boolean databaseAway;
 
   private final Map<String, Node> nodes = new TreeMap<>();
-  private final Set<Release> releases = new LinkedHashSet<>();
 
   /** While nodes come and go, the moment decides which of their definitions is in force. */
   private final Map<String, Set<ResourceDefinition>> inForce = new TreeMap<>();
 
   void started(String name, Release release) {
-    releases.add(release);
     nodes.put(name, new Node(name, release));
     changed();
   }
@@ -110,7 +108,7 @@ final class Model {
               .filter(this::isLastOfItsApplication)
               .forEach(node -> definitions.add(node.declared.get(id)));
           if (declared.size() == 1
-              && (!renumbers(definitions) || isRaised(newest(id).get(0).release))) {
+              && (!renumbers(definitions) || replaces(declared.iterator().next(), definitions))) {
             definitions.clear();
             definitions.addAll(declared);
           }
@@ -122,7 +120,7 @@ final class Model {
         .noneMatch(other -> other.release.application().equals(node.release.application()));
   }
 
-  /** Agreement does not change the number of shards. Only a higher version does. */
+  /** Agreement alone does not change the number of shards. */
   private static boolean renumbers(Set<ResourceDefinition> definitions) {
     return definitions.stream()
             .map(ResourceDefinition::cloning)
@@ -133,13 +131,12 @@ final class Model {
         > 1;
   }
 
-  private boolean isRaised(Release release) {
-    return releases.stream()
-        .filter(other -> !other.equals(release))
-        .allMatch(
-            other ->
-                other.application().equals(release.application())
-                    && other.version() < release.version());
+  /** Returns whether shards ask to replace every other number that may be in force. */
+  private static boolean replaces(ResourceDefinition shards, Set<ResourceDefinition> definitions) {
+    ClonePolicy own = Objects.requireNonNull(shards.cloning());
+    return definitions.stream()
+        .map(one -> Objects.requireNonNull(one.cloning()).max())
+        .allMatch(number -> number == own.max() || number == own.from());
   }
 
   boolean hasOwnCode(Node node) {
@@ -219,7 +216,7 @@ final class Model {
     Set<ResourceDefinition> declared = inForce.getOrDefault(id, Set.of());
     Set<ResourceDefinition> all = new LinkedHashSet<>(declared);
     if (renumbers(declared)) {
-      // Under the same version the number stays, and the rest of a declaration takes effect.
+      // Without a request the number stays, and the rest of a declaration takes effect.
       for (ResourceDefinition former : declared) {
         ClonePolicy number = Objects.requireNonNull(former.cloning());
         declared.stream()

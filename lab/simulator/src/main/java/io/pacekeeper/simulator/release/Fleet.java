@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** What was deployed: the nodes that run now, and every release that has ever run. */
 final class Fleet {
@@ -64,15 +65,24 @@ final class Fleet {
 
   /**
    * Returns the numbers with which the numbered instances of a release may run. Under the same
-   * version, even of a renamed application, nodes go on with the number that is in force. A group
-   * has it as a whole.
+   * version, even of a renamed application, nodes go on with the number that is in force. Shards
+   * carry it across versions. A group has it as a whole.
    */
   Set<Integer> numbers(Release release, Service service) {
     Set<Integer> numbers = new TreeSet<>();
+    boolean sharded =
+        release.groupOf(service).stream()
+            .flatMap(
+                member ->
+                    shipped.stream()
+                        .flatMap(one -> Stream.ofNullable(one.services().get(member.id()))))
+            .anyMatch(Service::isSharded);
     for (Release other : shipped) {
       for (Service member : release.groupOf(service)) {
         Service theirs = other.services().get(member.id());
-        if (other.version() == release.version() && theirs != null && theirs.kind().numbered()) {
+        if ((sharded || other.version() == release.version())
+            && theirs != null
+            && theirs.kind().numbered()) {
           numbers.add(theirs.max());
         }
       }

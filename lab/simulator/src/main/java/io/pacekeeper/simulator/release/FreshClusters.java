@@ -33,7 +33,7 @@ final class FreshClusters {
     return known.computeIfAbsent(nodes, FreshClusters::start);
   }
 
-  /** Returns a release with the numbers that are in force, where its version allows them. */
+  /** Returns a release with the numbers that are in force, where it may keep them. */
   Release withNumbersKept(Release release, Outcome actual) {
     return release.withServices(
         all -> all.replaceAll((id, one) -> withNumberKept(release, one, actual)));
@@ -52,6 +52,7 @@ final class FreshClusters {
     // The other two were chosen for that number, so they stay with it.
     return service
         .with(Option.UNSHARDED, service.max() == 0 ? "true" : service.get(Option.UNSHARDED))
+        .with(Option.NUMBER_KEPT, "true")
         .with(Option.MAX, Integer.toString(cloning.max()))
         .with(Option.MIN, cloning.min() == 0 ? "" : Integer.toString(cloning.min()))
         .with(Option.NODE_MAX, Integer.toString(cloning.nodeMax()));

@@ -23,6 +23,9 @@ final class KindJudge implements Invariant {
   /** The tokens that the activations of each id had, and whether a singleton had it. */
   private final Map<Token, Boolean> tokens = new HashMap<>();
 
+  /** The number of instances that the last start of each id was told. */
+  private final Map<String, Integer> numbers = new HashMap<>();
+
   private record Token(String id, long value) {}
 
   KindJudge(Fleet fleet, Witness witness) {
@@ -65,6 +68,8 @@ final class KindJudge implements Invariant {
   }
 
   private void requireNoOtherKind(RunOperation call, Node node, Service code) {
+    Integer number = call.right().numbers();
+    boolean renumbered = !number.equals(numbers.put(code.id(), number));
     for (Instance other : witness.active(code.id())) {
       Node peer = fleet.node(other.node);
       Service theirs = Objects.requireNonNull(peer.service(code.id()));
@@ -73,6 +78,7 @@ final class KindJudge implements Invariant {
               && code.kind().equals(theirs.kind())
               && !(code.kind().numbered()
                   && (other.name.equals(call.resource())
+                      || renumbered
                       || Collections.disjoint(
                           fleet.numbers(node.release(), code),
                           fleet.numbers(peer.release(), theirs))));

@@ -60,7 +60,9 @@ enum Option {
   /** Only the node in this place has the code, as a worker does. */
   ONLY_IN_PLACE(3, "1", "2"),
   /** Never drawn. A clone without a max does not become shards by keeping an earlier number. */
-  UNSHARDED(0, "true");
+  UNSHARDED(0, "true"),
+  /** Never drawn. Shards that keep an earlier number replace none. */
+  NUMBER_KEPT(0, "true");
 
   /** How often it changes, compared with the others. */
   final int weight;

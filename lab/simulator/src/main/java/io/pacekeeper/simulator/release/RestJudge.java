@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Judges a cluster at rest whose nodes all have one release. It is like a cluster that was started
- * with that release, apart from a higher {@code max-lease} and a number of instances that was kept
- * under the same version. Each check returns what is wrong, or null.
+ * with that release, apart from a higher {@code max-lease} and a number of instances that was kept.
+ * Each check returns what is wrong, or null.
  */
 record RestJudge(Fleet fleet, FreshClusters fresh) {
   @Nullable String verdict(Outcome actual) {

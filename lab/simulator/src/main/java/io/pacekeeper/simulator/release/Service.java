@@ -155,11 +155,20 @@ record Service(String id, Map<Option, String> settings) {
             has(Option.ORDERED),
             kind.numbered(),
             kind.promotable() ? promotion : null,
-            isSharded());
+            isSharded(),
+            from());
+  }
+
+  /** Shards ask for half of all changes of their number: from 2 to 3, to 4, and to 2 again. */
+  private int from() {
+    if (!isSharded() || has(Option.NUMBER_KEPT)) {
+      return 0;
+    }
+    return max() == 2 ? 4 : max() - 1;
   }
 
   /** Numbered instances are shards wherever their other options allow it. */
-  private boolean isSharded() {
+  boolean isSharded() {
     return kind().numbered()
         && !kind().promotable()
         && max() > 0
