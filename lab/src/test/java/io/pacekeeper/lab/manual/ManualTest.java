@@ -228,7 +228,9 @@ class ManualTest {
     try (Stream<Path> modules = Files.list(ROOT);
         Stream<Path> integrations = Files.list(ROOT.resolve("integrations"))) {
       return Stream.of(
-              modules, integrations, Stream.of("ci/compatibility", "lab/shop").map(ROOT::resolve))
+              modules,
+              integrations,
+              Stream.of("ci/compatibility", "lab/shop", "lab/simulator").map(ROOT::resolve))
           .flatMap(Function.identity())
           .flatMap(module -> Stream.of(folders).map(module::resolve))
           .filter(Files::isDirectory)
