@@ -3,23 +3,33 @@ package io.pacekeeper.core.lease;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Visits every world that can be reached, nearest first, until two instances are active at once.
- */
+/** Visits every world that can be reached, nearest first, until one is broken. */
 final class LeaseExplorer {
+  /** A state of a model, which can be written as one number. */
+  interface World<W> {
+    long code();
+
+    boolean isBroken();
+
+    /** Names each step that is possible, with the world after it. */
+    void next(BiConsumer<String, W> to);
+  }
+
   /**
    * What was found.
    *
    * @param worlds how many different worlds were visited
    * @param depth how many steps the farthest of them is away
    * @param complete whether there are no others
-   * @param overlap the steps to an overlap, or null if there is none
+   * @param overlap the steps to an overlap or another broken world, or null if there is none
    */
   record Found(int worlds, int depth, boolean complete, @Nullable List<String> overlap) {}
 
-  private final LeaseRules rules;
+  private final LongFunction<World<? extends World<?>>> decode;
   private final int limit;
   private long[] worlds = new long[1 << 16];
   private int[] parents = new int[1 << 16];
@@ -27,16 +37,22 @@ final class LeaseExplorer {
   private int count;
   private int overlap = -1;
 
-  private LeaseExplorer(LeaseRules rules, int limit) {
-    this.rules = rules;
+  private LeaseExplorer(LongFunction<World<? extends World<?>>> decode, int limit) {
+    this.decode = decode;
     this.limit = limit;
   }
 
   /** Explores until everything was visited, or as many worlds as the limit says. */
   static Found explore(LeaseRules rules, int limit) {
-    LeaseExplorer explorer = new LeaseExplorer(rules, limit);
-    explorer.visit(LeaseWorld.joined(rules), -1);
-    explorer.visit(LeaseWorld.adopted(rules), -1);
+    return explore(
+        List.of(LeaseWorld.joined(rules), LeaseWorld.adopted(rules)),
+        code -> LeaseWorld.of(rules, code),
+        limit);
+  }
+
+  static <W extends World<W>> Found explore(List<W> starts, LongFunction<W> decode, int limit) {
+    LeaseExplorer explorer = new LeaseExplorer(decode::apply, limit);
+    starts.forEach(start -> explorer.visit(start, -1));
     return explorer.run();
   }
 
@@ -50,13 +66,13 @@ final class LeaseExplorer {
         levelEnd = count;
       }
       int parent = at;
-      LeaseWorld.of(rules, worlds[at]).next((how, world) -> visit(world, parent));
+      decode.apply(worlds[at]).next((how, world) -> visit(world, parent));
       at++;
     }
     return new Found(count, depth, at == count, overlap < 0 ? null : steps(overlap));
   }
 
-  private void visit(LeaseWorld world, int parent) {
+  private void visit(World<?> world, int parent) {
     long code = world.code();
     int slot = slot(code);
     if (index[slot] != 0) {
@@ -69,7 +85,7 @@ final class LeaseExplorer {
     worlds[count] = code;
     parents[count] = parent;
     index[slot] = ++count;
-    if (overlap < 0 && world.overlaps()) {
+    if (overlap < 0 && world.isBroken()) {
       overlap = count - 1;
     }
     if (2 * count > index.length) {
@@ -95,7 +111,8 @@ final class LeaseExplorer {
     for (int at = last; parents[at] >= 0; at = parents[at]) {
       long code = worlds[at];
       List<String> names = new ArrayList<>();
-      LeaseWorld.of(rules, worlds[parents[at]])
+      decode
+          .apply(worlds[parents[at]])
           .next(
               (how, world) -> {
                 if (world.code() == code) {

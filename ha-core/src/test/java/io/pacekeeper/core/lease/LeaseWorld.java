@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * which times are relative to the clock they are of and versions to the store's, so that the worlds
  * that can be reached are finitely many however often the lease is renewed.
  */
-final class LeaseWorld {
+final class LeaseWorld implements LeaseExplorer.World<LeaseWorld> {
   private enum Reply {
     NONE,
     UNDER_WAY,
@@ -106,12 +106,14 @@ final class LeaseWorld {
   }
 
   /** Returns whether the holder and a successor may be active at once. */
-  boolean overlaps() {
+  @Override
+  public boolean isBroken() {
     return succeeded && held.isValidAt(now);
   }
 
   /** Names everything that can happen next, and the world it leads to. */
-  void next(BiConsumer<String, LeaseWorld> to) {
+  @Override
+  public void next(BiConsumer<String, LeaseWorld> to) {
     timePasses(to);
     requestsArrive(to);
     holderActs(to);
@@ -314,7 +316,8 @@ final class LeaseWorld {
   }
 
   /** Returns this world as one number. */
-  long code() {
+  @Override
+  public long code() {
     Digits digits = Digits.writing();
     code(digits);
     return digits.number();
