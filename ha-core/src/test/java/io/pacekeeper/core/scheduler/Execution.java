@@ -21,7 +21,7 @@ final class Execution {
     for (Action action : actions) {
       nodes.computeIfPresent(action.node(), (name, node) -> after(node, action));
     }
-    return new Cib(cib.options(), cib.resources(), nodes);
+    return cib.withNodes(nodes);
   }
 
   private static NodeState after(NodeState node, Action action) {

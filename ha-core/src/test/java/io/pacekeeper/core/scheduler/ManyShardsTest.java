@@ -2,9 +2,12 @@ package io.pacekeeper.core.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.scheduler.Transition.Action;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
 import java.util.ArrayList;
@@ -68,6 +71,33 @@ class ManyShardsTest {
         assertThat((long) done.size()).as("steps, seed %s", seed).isLessThanOrEqualTo(2 * fewest);
       }
       assertThat(fewestMoves(shares(cib), shards)).as("moves left, seed %s", seed).isZero();
+    }
+  }
+
+  @Test
+  void aShardThatIsSentToANodeDisplacesOneOtherHoweverTheirStepsOvertakeEachOther() {
+    Cib even = rest(cluster(3, 24));
+    for (int shard = 0; shard < 24; shard++) {
+      Random random = new Random(shard);
+      String name = "t:" + shard;
+      String target =
+          even.nodes().get("node00").resources().containsKey(name) ? "node01" : "node00";
+      Cib cib =
+          even.with(
+              List.of(
+                  new ResourceLocation(
+                      "move", name, LocationConstraint.onNode(target, Score.INFINITY), null)));
+      done.clear();
+
+      for (List<Action> ready = ready(cib); !ready.isEmpty(); ready = ready(cib)) {
+        Action next = ready.get(random.nextInt(ready.size()));
+        cib = Execution.of(cib, List.of(next));
+        done.add((ResourceAction) next);
+        assertThat(done).as("the steps for %s", name).hasSizeLessThanOrEqualTo(4);
+      }
+
+      assertThat(nodesOf(Operation.START)).contains(target);
+      assertThat(shares(cib)).containsOnly(8L);
     }
   }
 

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,15 +86,16 @@ final class ShardAssigner {
 
   void assign() {
     clone.children().forEach(this::read);
-    List<Shard> homeless = new ArrayList<>();
+    // Those with the least choice go first, so that the others see where they end up.
+    Map<Integer, List<Shard>> homeless = new TreeMap<>();
     for (Shard shard : shards.values()) {
       if (!keep(shard)) {
-        homeless.add(shard);
+        homeless.computeIfAbsent(candidates(shard).size(), any -> new ArrayList<>()).add(shard);
       }
     }
     int moves = clone.moves();
     int stopped = 0;
-    for (Shard shard : homeless) {
+    for (Shard shard : homeless.values().stream().flatMap(List::stream).toList()) {
       if (place(shard, () -> emptiest(shard, candidates(shard)), false) != null) {
         moves--;
       } else if (shard.bans().isEmpty()) {
