@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param wanted how many there should be. A stop that somebody asked for lowers it, and maintenance
  *     does not
  * @param active how many there are, as members have reported
- * @param changing how many more are being started, stopped, promoted or demoted
+ * @param changing how many more are being started, stopped, promoted or demoted. A start or
+ *     promotion does not count on a node where it has failed
  * @param remedy what to do about those that are missing, or null if none is
  */
 public record InstanceCount(

@@ -3,6 +3,7 @@ package io.pacekeeper.core.status;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.ClusterStatus.Phase;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
@@ -13,6 +14,7 @@ import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.Tickets;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -145,13 +147,15 @@ public final class WantedInstances {
         started.merge(definition.id(), Tally.ACTIVE, Tally::plus);
         if (place.role() == Role.PROMOTED) {
           promoted.merge(definition.id(), Tally.ACTIVE, Tally::plus);
-        } else if (mayBePromoted(name, place.node())) {
+        } else if (mayBePromoted(name, place.node())
+            && !hasFailed(Operation.PROMOTE, name, place.node())) {
           promoted.merge(definition.id(), Tally.CHANGING, Tally::plus);
         }
         if (definition.isGloballyUnique()) {
           return; // A number that is active twice does not make up for another.
         }
-      } else if (place.phase() == Phase.STARTING || place.phase() == Phase.STOPPING) {
+      } else if ((place.phase() == Phase.STARTING || place.phase() == Phase.STOPPING)
+          && !hasFailed(Operation.START, name, place.node())) {
         started.merge(definition.id(), Tally.CHANGING, Tally::plus);
       }
     }
@@ -165,6 +169,13 @@ public final class WantedInstances {
     }
     return InstanceName.isNumbered(name)
         && (cloning.max() == 0 || InstanceName.instance(name) < cloning.max());
+  }
+
+  /** Another attempt is no sign of recovery: slow ones may follow each other for hours. */
+  private boolean hasFailed(Operation operation, String name, String node) {
+    NodeState state = cib.nodes().get(node);
+    Failure last = state == null ? null : state.resource(name).failure();
+    return last != null && last.operation() == operation;
   }
 
   private boolean mayBePromoted(String name, String node) {

@@ -121,6 +121,18 @@ class DatabaseOutageTest {
     assertThat(attempts).isEmpty();
   }
 
+  @Test
+  void theClusterStaysFailedWhileAnotherAttemptIsUnderWay() {
+    start(outbox().start(Duration.ofMinutes(5), OnFail.RESTART));
+    pass(20);
+
+    NODES.forEach(node -> cluster.node(node).holdsOperations = true);
+    pass(40);
+
+    assertThat(view().status().toText()).contains("Starting n");
+    assertThat(view().status().health()).isEqualTo(ClusterStatus.Health.FAILED);
+  }
+
   private List<HistoryDocument.Entry> history() {
     return cluster.read(DocumentKey.HISTORY, HistoryDocument.class).entries();
   }
