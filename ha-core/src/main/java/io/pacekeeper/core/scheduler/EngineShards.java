@@ -110,7 +110,9 @@ record EngineShards(DecisionIndex decisionIndex, History history) {
     List<WorkingResource> movable =
         tokens.entrySet().stream()
             .filter(one -> !fixed.contains(one.getKey()))
-            .sorted(Map.Entry.comparingByValue())
+            .sorted(
+                Map.Entry.<WorkingResource, Long>comparingByValue()
+                    .thenComparing(one -> one.getKey().id()))
             .map(Map.Entry::getKey)
             .toList();
     clone.shard(movable, (clone.cloneMax() + ROUNDS - 1) / ROUNDS - starting.size());
