@@ -21,6 +21,7 @@ import io.pacekeeper.api.annotation.Monitor;
 import io.pacekeeper.api.annotation.Notify;
 import io.pacekeeper.api.annotation.Promotable;
 import io.pacekeeper.api.annotation.Promote;
+import io.pacekeeper.api.annotation.Shards;
 import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.StartAfter;
 import io.pacekeeper.api.annotation.Stop;
@@ -90,6 +91,16 @@ class InheritedAnnotationsTest {
     void hear(Notification notification);
   }
 
+  @HaResource("r")
+  @Shards(4)
+  interface Divided {
+    @Start
+    void begin(Activation shard);
+
+    @Stop
+    void end(Activation shard);
+  }
+
   interface Movable<S> {
     @MigrateTo(timeout = "7s")
     S pack();
@@ -136,9 +147,11 @@ class InheritedAnnotationsTest {
                 .map(Duration::toSeconds))
         .containsExactly(1L, 2L, 3L, 4L, 5L, 6L);
     assertThat(moving.handling().migration()).isNotNull();
+    assertThat(definition(inert(Divided.class)).isSharded()).isTrue();
 
     TreeSet<String> tried = new TreeSet<>(AnnotatedResource.annotationsIn(Replicated.class));
     tried.addAll(AnnotatedResource.annotationsIn(Movable.class));
+    tried.addAll(AnnotatedResource.annotationsIn(Divided.class));
     try (Stream<Path> files =
         Files.list(Path.of("../ha-api/src/main/java/io/pacekeeper/api/annotation"))) {
       assertThat(files.map(file -> "@" + file.getFileName().toString().replace(".java", "")))
