@@ -9,6 +9,7 @@ import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.TimingOptions;
 import io.pacekeeper.core.controller.roster.NodeForgetting;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.DecisionRequests;
@@ -434,15 +435,17 @@ public final class DesignatedController {
    * nothing is waited for. Only a cluster that has had a DC before knows whom to expect.
    */
   private boolean awaitsOthers(Collection<NodeFacts> facts, Moment now) {
-    long until =
-        lifecycle.joinedNanos() + self.options.settings().timing().startupDelay().toNanos();
+    Duration delay = self.options.settings().timing().startupDelay();
+    long until = lifecycle.joinedNanos() + delay.toNanos();
     boolean idle =
         facts.stream()
             .flatMap(node -> node.resources().values().stream())
             .noneMatch(state -> state.phase().isPossiblyActive());
     boolean allBack =
         term.term() > 1 && facts.stream().allMatch(node -> node.membership() == Membership.ONLINE);
-    if (!idle || allBack || now.nanos() - until >= 0) {
+    // Whoever sets a longer delay may expect nodes that the cluster has forgotten, or never seen.
+    boolean expectsMore = delay.compareTo(TimingOptions.DEFAULTS.startupDelay()) > 0;
+    if (!idle || (allBack && !expectsMore) || now.nanos() - until >= 0) {
       return false;
     }
     dueAtNanos = WakeTimes.earlier(dueAtNanos, until);

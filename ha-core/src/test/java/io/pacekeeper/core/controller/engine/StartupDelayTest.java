@@ -63,4 +63,17 @@ class StartupDelayTest {
     assertThat(cluster.node("n1").active).hasSize(1);
     assertThat(cluster.node("n2").active).hasSize(1);
   }
+
+  @Test
+  void aLongerDelayAlsoWaitsForNodesThatTheClusterDoesNotKnow() {
+    runAndStop("n1");
+    cluster.startupDelay = Duration.ofSeconds(5);
+
+    start("n1");
+    pass(3000);
+    start("n2");
+    pass(3000);
+
+    assertThat(cluster.node("n2").active).hasSize(1);
+  }
 }

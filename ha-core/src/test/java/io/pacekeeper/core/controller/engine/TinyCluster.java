@@ -71,6 +71,8 @@ final class TinyCluster {
   /** The application of the nodes that are added from now on. */
   ApplicationVersion application = new ApplicationVersion("shop", 1);
 
+  Duration startupDelay = TimingOptions.DEFAULTS.startupDelay();
+
   private long lastSession;
 
   /** One controller and what was done for it. */
@@ -336,6 +338,7 @@ final class TinyCluster {
                     .withTiming(
                         TimingOptions.DEFAULTS
                             .withDrainTimeout(Duration.ofSeconds(30))
+                            .withStartupDelay(startupDelay)
                             .withResyncInterval(Duration.ofSeconds(60)))));
     nodes.put(name, node);
     return node;
