@@ -348,7 +348,7 @@ final class NodeRun {
   }
 
   private void knows(NodeKnowledge knowledge) {
-    warmup.giveWay();
+    warmup.giveWay(knowledge.members());
     LocalView known = new LocalView(knowledge, guard::remainingNanos);
     callbacks.view().accept(known);
     callbacks.observers().hosts(settings.cluster(), known.hosted());

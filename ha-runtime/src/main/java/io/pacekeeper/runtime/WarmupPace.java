@@ -11,7 +11,7 @@ final class WarmupPace {
   private static final long QUIET = Duration.ofMillis(500).toNanos();
   private static final int REST_PER_WORK = 2;
 
-  /** A cluster that is never quiet gets no warm-up. Its own work keeps the code warm. */
+  /** In a cluster that is never quiet, the warm-up ends unfinished. */
   private static final long MAX_DURATION = Duration.ofMinutes(1).toNanos();
 
   private static final long MAX_WORK = Duration.ofSeconds(5).toNanos();

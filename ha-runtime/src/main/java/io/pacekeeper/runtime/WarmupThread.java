@@ -6,9 +6,11 @@ import io.pacekeeper.runtime.log.BackgroundLog;
 import io.pacekeeper.runtime.log.LogContext;
 import io.pacekeeper.runtime.operation.OperationWarmup;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the failover code several times in memory after a node has joined, so that the JVM has
@@ -29,6 +31,8 @@ final class WarmupThread {
   private final ClusterLayer layer;
   private final LogContext log;
   private volatile boolean closed;
+  private volatile boolean alone;
+  private volatile @Nullable Thread running;
   private volatile WarmupPace pace = new WarmupPace(System.nanoTime());
   private long worksSinceNanos;
 
@@ -52,26 +56,29 @@ final class WarmupThread {
     try {
       Thread thread = new Thread(this::run, "ha-" + log.cluster() + "-warmup");
       thread.setDaemon(true);
+      running = thread;
       thread.start();
     } catch (OutOfMemoryError e) {
       LOG.warn("the failover code could not be warmed up; the first failover will be slower", e);
     }
   }
 
-  /** Makes the thread pause, because the cluster has work to do. */
-  void giveWay() {
+  /** Makes the thread pause, because something has changed in the cluster with these members. */
+  void giveWay(Set<String> members) {
+    alone = members.size() <= (members.contains(options.node()) ? 1 : 0);
     pace.disturb(System.nanoTime());
   }
 
   /** Ends the thread soon. */
   void end() {
     closed = true;
+    LockSupport.unpark(running);
   }
 
   private void run() {
     try {
-      // The first round loads the classes, which a failover would have to do anyway.
-      if (ROUNDS.compareAndSet(0, 1)) {
+      // The first round loads the classes. It cannot wait if there is a node that could die.
+      if (!alone && ROUNDS.compareAndSet(0, 1)) {
         play(this::isWanted);
       }
       worksSinceNanos = System.nanoTime() - SLICE;
