@@ -20,7 +20,6 @@ record Store(String connectString) {
   private static final int SESSION_MILLIS = 10_000;
   private static final int CONNECT_SECONDS = 30;
   private static final int DELETED_AT_ONCE = 500;
-  private static final int DELETE_ATTEMPTS = 10;
   private static final Pattern NODE = Pattern.compile("\"node\"\\s*:\\s*\"([^\"]+)\"");
 
   /** Something to be done by a ZooKeeper client. */
@@ -74,18 +73,17 @@ record Store(String connectString) {
         });
   }
 
-  private static void delete(ZooKeeper zooKeeper, String path)
-      throws InterruptedException, KeeperException {
-    for (int attempt = 0; zooKeeper.exists(path, false) != null; attempt++) {
-      if (attempt == DELETE_ATTEMPTS) {
-        throw new IllegalStateException(
-            path + " could not be deleted: somebody still writes to it");
-      }
-      try {
-        ZKUtil.deleteRecursive(zooKeeper, path, DELETED_AT_ONCE);
-      } catch (KeeperException.NoNodeException e) {
-        // The companion of a killed JVM has deleted its member document meanwhile.
-      }
-    }
+  private static void delete(ZooKeeper zooKeeper, String path) throws Exception {
+    Waits.await(
+        "the deletion of " + path,
+        () -> {
+          try {
+            ZKUtil.deleteRecursive(zooKeeper, path, DELETED_AT_ONCE);
+          } catch (KeeperException.NoNodeException e) {
+            // A companion has deleted a member document meanwhile, or the server an empty
+            // container.
+          }
+          return zooKeeper.exists(path, false) == null;
+        });
   }
 }
