@@ -25,10 +25,10 @@ public interface Change {
    * Makes the change, and returns when no operation that it forbids can begin on any node. What
    * already runs may still be stopping: use {@link #applyAndWait} to wait for that.
    *
-   * <p>A restart, a rebalance, a cleanup and a move that is not sticky take several steps, so they
-   * always wait: 20 seconds for the answers to a cleanup, and two minutes for each other step. If a
-   * step fails or takes longer, it is withdrawn; a restart, and a start or stop that has begun, go
-   * on.
+   * <p>A restart, a rebalance, a cleanup, a switchover and a move that is not sticky take several
+   * steps, so they always wait: 20 seconds for the answers to a cleanup, and two minutes for each
+   * other step. If a step fails or takes longer, it is withdrawn; a restart, and a start or stop
+   * that has begun, go on.
    */
   Outcome apply();
 
@@ -64,7 +64,7 @@ public interface Change {
     List<String> messages();
   }
 
-  /** A move of a resource. */
+  /** A move of a resource, or of its promoted role. */
   interface Move extends Change {
     /** Returns a move that keeps the resource on its new node until it is cleared. */
     Change sticky();

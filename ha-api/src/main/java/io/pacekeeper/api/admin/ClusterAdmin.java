@@ -36,6 +36,23 @@ public interface ClusterAdmin {
   /** Moves a resource and its group to the best other node. See {@link #move(String, String)}. */
   Change.Move move(String resource);
 
+  /**
+   * Promotes the instance of a promotable resource or group on this node, in place of another. Both
+   * keep running. It is refused if that instance has a promotion score below 0.
+   *
+   * <p>It always waits for the promotion, and is withdrawn if that fails. If the scores would then
+   * take the role away again, it becomes {@linkplain Change.Move#sticky() sticky}, and its last
+   * message says so.
+   */
+  default Change.Move switchover(String resource, String node) {
+    throw new UnsupportedOperationException("only the administrators of Pacekeeper can do this");
+  }
+
+  /** Promotes the best other instance. See {@link #switchover(String, String)}. */
+  default Change.Move switchover(String resource) {
+    throw new UnsupportedOperationException("only the administrators of Pacekeeper can do this");
+  }
+
   /** Keeps a resource away from a node, until it is {@linkplain #clear cleared}. */
   Change.Ban ban(String resource, String node);
 

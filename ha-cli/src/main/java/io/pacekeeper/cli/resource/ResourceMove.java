@@ -5,6 +5,7 @@ import io.pacekeeper.cli.shared.VerbRunner;
 import io.pacekeeper.core.admin.BanResource;
 import io.pacekeeper.core.admin.ClearMoves;
 import io.pacekeeper.core.admin.MoveResource;
+import io.pacekeeper.core.admin.Switchover;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,12 @@ final class ResourceMove {
     private boolean sticky;
 
     @Option(
+        names = {"--promoted", "--master"},
+        description =
+            "A switchover: moves only the promoted role, and always waits. Becomes sticky if the role would not stay otherwise.")
+    private boolean promoted;
+
+    @Option(
         names = "--wait",
         paramLabel = "DURATION",
         arity = "0..1",
@@ -60,7 +67,11 @@ final class ResourceMove {
 
     @Override
     public Integer call() {
-      return new VerbRunner(spec, timeout).run(new MoveResource(resource, node, sticky, null));
+      return new VerbRunner(spec, timeout)
+          .run(
+              promoted
+                  ? new Switchover(resource, node, sticky, null)
+                  : new MoveResource(resource, node, sticky, null));
     }
   }
 

@@ -6,6 +6,7 @@ import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.Phase;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.FailedProbes;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.PromotionState.Stage;
@@ -79,6 +80,27 @@ public final class Activities {
         .map(resource -> of(view, resource))
         .allMatch(
             all -> all.size() == 1 && isStarted(all.get(0)) && all.get(0).node().equals(node));
+  }
+
+  /** Returns the nodes on which an instance is or could be promoted. */
+  static List<String> promotedNodes(Cib cib, String resource) {
+    return cib.nodes().values().stream()
+        .filter(node -> node.instances(resource).anyMatch(ResourceState::isPossiblyPromoted))
+        .map(NodeState::name)
+        .toList();
+  }
+
+  /** Returns whether a living node says that it has promoted all these resources. */
+  static boolean arePromotedOn(ClusterView view, List<String> resources, String node) {
+    NodeState state = view.cib().nodes().get(node);
+    return state != null
+        && state.membership() == NodeState.Membership.ONLINE
+        && resources.stream().allMatch(id -> state.instances(id).anyMatch(Activities::isPromoted));
+  }
+
+  private static boolean isPromoted(ResourceState state) {
+    return state.phase() == ResourceState.Phase.STARTED
+        && state.promotion().stage() == Stage.PROMOTED;
   }
 
   /** Returns whether a living node has yet to say if it runs this resource or its group. */

@@ -148,11 +148,51 @@ public final class MoveConstraints {
           "%s has shards, which move one by one: name one, such as %1$s:0, or run pk rebalance"
               .formatted(target.name()));
     }
+    if (target.first().isPromotable()) {
+      throw Refusals.notPossible(
+          "%s is a promotable clone, and its instances do not move; for a switchover, run pk resource move %1$s --promoted"
+              .formatted(target.name()));
+    }
     if (target.first().cloning() != null) {
       throw Refusals.notPossible(
           "%s is a clone, and its instances do not move; to keep them away from a node, run pk resource ban %s NODE"
               .formatted(target.name(), target.name()));
     }
+  }
+
+  static void requirePromotable(ResourceTarget target) {
+    if (!target.first().isPromotable()) {
+      throw Refusals.notPossible(
+          "%s is not promotable, so it has no promoted role: use a plain move or ban"
+              .formatted(target.name()));
+    }
+  }
+
+  /** Returns the only node where a resource is promoted. */
+  static String promotedHome(ClusterView view, ResourceTarget target) {
+    List<String> nodes = Activities.promotedNodes(view.cib(), target.firstId());
+    if (nodes.size() != 1) {
+      throw Refusals.notPossible(
+          "%s is promoted %s; name a node"
+              .formatted(
+                  target.name(), nodes.isEmpty() ? "nowhere" : "on " + String.join(", ", nodes)));
+    }
+    return nodes.get(0);
+  }
+
+  /** Returns where a resource will be promoted, if the promotion scores stay as they are. */
+  static List<String> promotedAtRest(ClusterView view, ResourceTarget target) {
+    Cib rest = ClusterSimulation.of(view.cib(), List.of(), view.now()).revised();
+    return Activities.promotedNodes(rest, target.firstId());
+  }
+
+  static String whyNotPromoted(ClusterView view, ResourceTarget target, String node) {
+    Explanation why = view.explain(target.firstId());
+    Explanation.NodeCase one = why.node(node);
+    Explanation.Promotion promotion = one == null ? null : one.promotion();
+    return promotion == null
+        ? sentence(why, node)
+        : withRemedy(promotion.verdict().replaceFirst("^not promoted: ", ""), promotion.remedy());
   }
 
   /** Returns what a move would do; complains if the resource would not go where it is to go. */

@@ -2,14 +2,18 @@ package io.pacekeeper.core.cib;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.CrashedStart;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Instant;
@@ -77,14 +81,52 @@ public final class CibAssembly {
             states.put(
                 name,
                 holdingBack(state(name, facts, effective.kinds(), now), effective.crashes(), now)));
+    ImmutableSortedMap<String, NodeState> known = states.build();
     return new Cib(
         effective.options(),
-        effective.definitions(),
-        states.build(),
+        withoutRefusedSwitchovers(effective, known),
+        known,
         effective.circles(),
         effective.tickets(),
         Set.of(),
         effective.shards().delayedBy(nodes.values(), effective.definitions().values(), now));
+  }
+
+  /** The INFINITY of a switchover must not outweigh the score of a replica that is behind. */
+  private static SortedMap<String, ResourceDefinition> withoutRefusedSwitchovers(
+      EffectiveResources effective, Map<String, NodeState> nodes) {
+    SortedMap<String, ResourceDefinition> definitions = effective.definitions();
+    for (ResourceLocation switchover : effective.switchovers()) {
+      NodeState node = nodes.get(String.valueOf(switchover.location().node()));
+      ResourceDefinition definition = definitions.get(switchover.resource());
+      if (node != null && definition != null && !isReady(node, definition, effective)) {
+        EditedDefinition edited = new EditedDefinition(definition);
+        edited.locations.remove(switchover.location());
+        definitions = new TreeMap<>(definitions);
+        definitions.put(definition.id(), edited.build());
+      }
+    }
+    return definitions;
+  }
+
+  /** Until all members of its group have started, nobody knows whether an instance is behind. */
+  private static boolean isReady(
+      NodeState node, ResourceDefinition first, EffectiveResources effective) {
+    return effective.definitions().values().stream()
+        .filter(
+            one ->
+                groupOrId(one).equals(groupOrId(first)) && one.targetRole() != TargetRole.STOPPED)
+        .map(ResourceDefinition::id)
+        .allMatch(
+            id ->
+                !node.refusesPromotion(id)
+                    && node.instances(id)
+                        .anyMatch(state -> state.phase() == ResourceState.Phase.STARTED));
+  }
+
+  private static String groupOrId(ResourceDefinition definition) {
+    GroupMembership group = definition.group();
+    return group == null ? definition.id() : group.name();
   }
 
   private static NodeState state(String name, NodeFacts facts, KindsInForce kinds, Instant now) {

@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param kinds whose code may run each resource
  * @param crashes the starts during which JVMs have died
  * @param shards what administrators want of single shards
+ * @param switchovers those constraints of the definitions that switchovers have made
  */
 public record EffectiveResources(
     ClusterOptions options,
@@ -51,7 +52,8 @@ public record EffectiveResources(
     SortedMap<String, TicketStatus> tickets,
     KindsInForce kinds,
     List<CrashedStart> crashes,
-    ShardPlacement shards) {
+    ShardPlacement shards,
+    List<ResourceLocation> switchovers) {
 
   public EffectiveResources {
     definitions = ImmutableSortedMap.copyOfSorted(definitions);
@@ -114,7 +116,8 @@ public record EffectiveResources(
         config.tickets(),
         KindsInForce.of(config),
         List.of(),
-        ShardPlacement.NONE);
+        ShardPlacement.NONE,
+        List.of());
   }
 
   private static EffectiveResources assemble(
@@ -181,7 +184,14 @@ public record EffectiveResources(
         config.tickets(),
         KindsInForce.of(config),
         directives.crashes(),
-        ShardPlacement.of(directives, now));
+        ShardPlacement.of(directives, now),
+        groups.placing(directives.locations()).stream()
+            .filter(
+                one ->
+                    one.holds(now)
+                        && one.location().role() == Role.PROMOTED
+                        && one.location().score() > 0)
+            .toList());
   }
 
   /** A node without support for clones could not carry out orders for them. */

@@ -3,10 +3,14 @@ package io.pacekeeper.core.cib;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.protocol.InstanceName;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -187,5 +191,19 @@ public record NodeState(
     @Nullable String obstacle = obstacle();
     SortedMap<String, Integer> capacity = capacity();
     SortedMap<String, Long> released = released();
+  }
+
+  /** Returns the state of a resource here, or those of its numbered instances. */
+  public Stream<ResourceState> instances(String id) {
+    return resources.entrySet().stream()
+        .filter(one -> InstanceName.isOf(one.getKey(), id))
+        .map(Map.Entry::getValue);
+  }
+
+  /** Returns whether an instance that runs here has set a promotion score below 0. */
+  public boolean refusesPromotion(String id) {
+    return instances(id)
+        .filter(state -> state.phase().isPossiblyActive())
+        .anyMatch(state -> Objects.requireNonNullElse(state.promotion().score(), 0) < 0);
   }
 }

@@ -21,6 +21,7 @@ import io.pacekeeper.core.admin.ResetCheckpoints;
 import io.pacekeeper.core.admin.RestartResource;
 import io.pacekeeper.core.admin.SetProperties;
 import io.pacekeeper.core.admin.SetTicket;
+import io.pacekeeper.core.admin.Switchover;
 import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.DocumentKey;
@@ -186,6 +187,17 @@ public final class Administration implements ClusterAdmin {
   @Override
   public Change.Move move(String resource) {
     return new Changes.OfMove(this, new MoveResource(resource, null, false, null));
+  }
+
+  @Override
+  public Change.Move switchover(String resource, String node) {
+    return new Changes.OfSwitchover(
+        this, new Switchover(resource, Objects.requireNonNull(node, "node"), false, null));
+  }
+
+  @Override
+  public Change.Move switchover(String resource) {
+    return new Changes.OfSwitchover(this, new Switchover(resource, null, false, null));
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.pacekeeper.core.admin.BanResource;
 import io.pacekeeper.core.admin.EndClaims;
 import io.pacekeeper.core.admin.MoveResource;
 import io.pacekeeper.core.admin.SetTicket;
+import io.pacekeeper.core.admin.Switchover;
 import io.pacekeeper.core.admin.Verb;
 import java.time.Duration;
 import java.util.List;
@@ -60,6 +61,18 @@ final class Changes {
     @Override
     public Change sticky(Duration length) {
       return new Plain(admin, new MoveResource(verb.resource(), verb.node(), true, given(length)));
+    }
+  }
+
+  record OfSwitchover(Administration admin, Switchover verb) implements OfVerb, Change.Move {
+    @Override
+    public Change sticky() {
+      return new Plain(admin, new Switchover(verb.resource(), verb.node(), true, null));
+    }
+
+    @Override
+    public Change sticky(Duration length) {
+      return new Plain(admin, new Switchover(verb.resource(), verb.node(), true, given(length)));
     }
   }
 

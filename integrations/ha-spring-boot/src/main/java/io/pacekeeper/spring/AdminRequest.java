@@ -57,6 +57,7 @@ final class AdminRequest {
   private Change ofVerb(ClusterAdmin admin, String verb) {
     return switch (verb) {
       case "move" -> onNode(admin::move, admin::move);
+      case "switchover" -> onNode(admin::switchover, admin::switchover);
       case "clear" -> onNode(admin::clear, admin::clear);
       case "ban" -> admin.ban(required("resource"), required("node"));
       case "disable" -> admin.disable(required("resource"));

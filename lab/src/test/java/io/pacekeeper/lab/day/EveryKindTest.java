@@ -129,6 +129,7 @@ class EveryKindTest {
     Set<String> ofResources =
         Set.of(
             "move",
+            "switchover",
             "ban",
             "clear",
             "disable",
@@ -252,6 +253,20 @@ class EveryKindTest {
       assertThat(cluster.activeOn("job")).hasSize(1).doesNotContain(home.name());
       back.applyAndWait(MINUTE);
       assertThat(cluster.activeOn("job")).containsExactly(home.name());
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void switchover(Kind kind) {
+    HaNode home = start(kind);
+    Change away = admin.switchover(kind.id);
+
+    if (kind == Kind.PROMOTABLE) {
+      away.apply();
+      assertThat(home.role("job")).contains(Role.UNPROMOTED);
+    } else {
+      assertThatThrownBy(away::apply).hasMessageContaining(kind.id + " is not promotable");
     }
   }
 

@@ -1,0 +1,300 @@
+package io.pacekeeper.core.admin;
+
+import com.google.common.collect.Sets;
+import io.pacekeeper.api.ChangeRefusedException;
+import io.pacekeeper.api.ClusterStatus.FailedOperation;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.LocationConstraint;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.Role;
+import io.pacekeeper.api.Score;
+import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.status.ClusterView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves the promoted role of a resource and its group to the instance on another node.
+ *
+ * <p>Unlike with a move, nobody can tell beforehand whether the role will stay there: services
+ * change their promotion scores when they are promoted and demoted. So that is checked afterwards.
+ *
+ * @param node null for the best other node
+ * @param sticky whether the constraint stays afterwards, even if it is not needed
+ * @param length how long it stays; null until it is cleared
+ */
+public record Switchover(
+    String resource, @Nullable String node, boolean sticky, @Nullable Duration length)
+    implements Verb {
+  /** How long the instances have to adapt their scores, beyond the interval of their monitors. */
+  private static final Duration NEW_SCORES = Duration.ofSeconds(2);
+
+  public Switchover {
+    Objects.requireNonNull(resource, "resource");
+    Refusals.requirePositive("duration of a switchover", length);
+    if (length != null && !sticky) {
+      throw Refusals.invalid("only a sticky switchover has a duration");
+    }
+  }
+
+  @Override
+  public boolean isEarly(ClusterView view) {
+    return Activities.isUnreported(view, resource);
+  }
+
+  @Override
+  public Plan plan(ClusterView view, Requester caller) {
+    ConfigChecks.requireDirectives(view);
+    ResourceTarget target = ResourceTarget.of(view, resource).whole(view);
+    MoveConstraints.requirePromotable(target);
+    MoveConstraints.requireWanted(target);
+    MoveConstraints.requireManaged(view, target, "switch over");
+    Instant until = Relocation.expiry(view, caller);
+    String to = node == null ? otherNode(view, caller, target, until) : node;
+    ClusterLookup.requireNode(view, to);
+    if (!sticky && Activities.arePromotedOn(view, target.ids(), to) && promotes(view, target, to)) {
+      return Plan.saying(resource + " is already promoted on " + to + "; nothing changed");
+    }
+    String unfit = whyUnfit(view, target, to);
+    if (unfit != null) {
+      throw refusal(to, unfit);
+    }
+
+    List<ResourceLocation> earlier = earlier(view, target);
+    List<ResourceLocation> added = new ArrayList<>(List.of(preference(view, target, to, until)));
+    List<String> from = Activities.promotedNodes(view.cib(), target.firstId());
+    ClusterView preferred = edit(view, caller, "", earlier, added).view();
+    if (!promotes(preferred, target, to) && from.size() == 1 && !from.contains(to)) {
+      // The old node may have INFINITY, too, such as from the stickiness of an address.
+      added.add(demotion(view, target, from.get(0), until));
+    }
+    Edits edits = edit(view, caller, " to " + to, earlier, added);
+    ClusterView after = edits.view();
+    if (!promotes(after, target, to)) {
+      throw refusal(to, MoveConstraints.whyNotPromoted(after, target, to));
+    }
+
+    List<String> messages = new ArrayList<>();
+    Sets.difference(view.forecast().assignment().keySet(), after.forecast().assignment().keySet())
+        .forEach(id -> messages.add(id + " cannot follow to " + to + ", and stops"));
+    for (ResourceLocation other : earlier) {
+      messages.add(
+          "this ends the earlier switchover of %s to %s: %s"
+              .formatted(resource, other.location().node(), other.id()));
+    }
+    messages.add("promoting " + target.name() + " on " + to);
+    Steps steps =
+        new Steps(
+            this, target, to, added, earlier.stream().filter(one -> one.holds(until)).toList());
+    return steps.undoable(
+        edits.plan(messages).awaiting(steps.promotion(view, caller), steps::settle), caller);
+  }
+
+  /**
+   * What follows the first write.
+   *
+   * @param added the temporary constraints, the preference first
+   * @param replaced the sticky switchover that an undo restores
+   */
+  private record Steps(
+      Switchover verb,
+      ResourceTarget target,
+      String to,
+      List<ResourceLocation> added,
+      List<ResourceLocation> replaced) {
+    Goal promotion(ClusterView before, Requester caller) {
+      Set<FailedOperation> known = Set.copyOf(before.status().failures());
+      return Goal.of(
+              target.ids(),
+              caller.stepTimeout(),
+              view -> Activities.arePromotedOn(view, target.ids(), to),
+              view -> Goal.late(target.name(), "promoted on " + to, caller.stepTimeout(), ""))
+          .whileWanted(
+              view ->
+                  whyFailed(view, known)
+                      .map(
+                          why ->
+                              "%s could not be promoted on %s: %s"
+                                  .formatted(target.name(), to, why)));
+    }
+
+    private Optional<String> whyFailed(ClusterView view, Set<FailedOperation> known) {
+      if (!MoveConstraints.holds(view, added.get(0))) {
+        return Optional.of("somebody else has moved or cleared it meanwhile");
+      }
+      return target.ids().stream()
+          .flatMap(id -> Activities.failures(view, id).stream())
+          .filter(failure -> failure.node().equals(to) && !known.contains(failure))
+          .filter(failure -> failure.operation() == Operation.PROMOTE)
+          .map(FailedOperation::reason)
+          .findFirst()
+          .or(() -> Optional.ofNullable(whyUnfit(view, target, to)));
+    }
+
+    /** Gives the scores time to follow the roles. Many agents set them in their monitors. */
+    Plan settle(ClusterView view, Requester caller) {
+      if (verb.sticky) {
+        return finish(view, caller);
+      }
+      Duration monitored =
+          target.members().stream()
+              .flatMap(member -> member.monitors().stream())
+              .map(monitor -> monitor.interval())
+              .max(Comparator.naturalOrder())
+              .orElse(Duration.ZERO);
+      // The constraints must not expire meanwhile.
+      Duration limit =
+          Collections.min(
+              List.of(monitored.plus(NEW_SCORES), caller.stepTimeout(), Goal.GRACE.dividedBy(2)));
+      Goal stays =
+          new Goal(
+              limit, later -> Map.of(), later -> !wouldLeave(later, caller), null, id -> false);
+      return undoable(Plan.saying().awaiting(stays, this::finish), caller);
+    }
+
+    private boolean wouldLeave(ClusterView view, Requester caller) {
+      return promotes(view, target, to)
+          && !promotes(verb.edit(view, caller, "", added, List.of()).view(), target, to);
+    }
+
+    private Plan finish(ClusterView view, Requester caller) {
+      if (!Activities.arePromotedOn(view, target.ids(), to)) {
+        throw new HaException(
+            "%s was promoted on %s, but is not any more; see pk status"
+                .formatted(target.name(), to));
+      }
+      String message = target.name() + " is promoted on " + to;
+      List<ResourceLocation> kept = List.of();
+      if (isInForce(view) && (verb.sticky || wouldLeave(view, caller))) {
+        Instant until = verb.length == null ? null : view.now().plus(verb.length);
+        kept = List.of(preference(view, target, to, until));
+        message +=
+            "; %s%s keeps it there until %s"
+                .formatted(
+                    verb.sticky ? "" : "the scores prefer another node, so ",
+                    kept.get(0).id(),
+                    until == null ? "pk resource clear " + target.name() : caller.time(until));
+      }
+      return verb.edit(view, caller, " to " + to + ": done", added, kept).plan(List.of(message));
+    }
+
+    /** Returns false if somebody has cleared the preference, or put another in its place. */
+    private boolean isInForce(ClusterView view) {
+      return MoveConstraints.directives(view).locations().contains(added.get(0));
+    }
+
+    Plan undoable(Plan step, Requester caller) {
+      return step.undoneBy(
+          (view, by) ->
+              verb.edit(
+                      view,
+                      by,
+                      " to " + to + ": taken back",
+                      added,
+                      isInForce(view) ? replaced : List.of())
+                  .plan(List.of()),
+          "the switchover was withdrawn, but a promotion or demotion that has begun goes on",
+          "the switchover stays in force until %s: end it with pk resource clear %s"
+              .formatted(caller.time(Objects.requireNonNull(added.get(0).until())), target.name()));
+    }
+  }
+
+  /** Returns the node that would be promoted in place of the present one. */
+  private String otherNode(
+      ClusterView view, Requester caller, ResourceTarget target, Instant until) {
+    String here = MoveConstraints.promotedHome(view, target);
+    List<ResourceLocation> away = List.of(demotion(view, target, here, until));
+    return MoveConstraints.promotedAtRest(
+            edit(view, caller, "", earlier(view, target), away).view(), target)
+        .stream()
+        .filter(other -> !other.equals(here))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                refusal("any node but " + here, "to see why, run pk resource explain " + resource));
+  }
+
+  /** Returns why the instance on a node must not take over, whatever the constraints; or null. */
+  private static @Nullable String whyUnfit(ClusterView view, ResourceTarget target, String node) {
+    NodeState state = view.cib().nodes().get(node);
+    if (state == null || state.membership() != NodeState.Membership.ONLINE) {
+      return "that node is not online";
+    }
+    for (String id : target.ids()) {
+      if (Activities.of(view, id).stream().noneMatch(at -> at.node().equals(node))) {
+        return "no instance of %s runs there; to see why, run pk resource explain %1$s"
+            .formatted(id);
+      } else if (state.refusesPromotion(id)) {
+        return "the promotion score of %s there is below 0, as that of a replica that is behind"
+            .formatted(id);
+      }
+    }
+    return null;
+  }
+
+  private ChangeRefusedException refusal(String where, String why) {
+    return Refusals.notPossible(
+        "nothing changed: %s cannot be promoted on %s: %s".formatted(resource, where, why));
+  }
+
+  private static boolean promotes(ClusterView view, ResourceTarget target, String node) {
+    return MoveConstraints.promotedAtRest(view, target).contains(node);
+  }
+
+  private static List<ResourceLocation> earlier(ClusterView view, ResourceTarget target) {
+    return MoveConstraints.directives(view).locations().stream()
+        .filter(one -> one.id().equals(Moves.moveId(target.name())) && one.holds(view.now()))
+        .toList();
+  }
+
+  private static ResourceLocation preference(
+      ClusterView view, ResourceTarget target, String node, @Nullable Instant until) {
+    return new ResourceLocation(
+        Moves.moveId(target.name()),
+        target.holder(view),
+        new LocationConstraint(node, null, Score.INFINITY, Role.PROMOTED),
+        until);
+  }
+
+  /** Has an id of its own, so that it does not replace a ban. */
+  private static ResourceLocation demotion(
+      ClusterView view, ResourceTarget target, String node, Instant until) {
+    return new ResourceLocation(
+        Moves.shortened("cli-demote-" + target.name() + "-on-" + node),
+        target.holder(view),
+        new LocationConstraint(node, null, -Score.INFINITY, Role.PROMOTED),
+        until);
+  }
+
+  /** Exchanges constraints, as one entry of the history. */
+  private Edits edit(
+      ClusterView view,
+      Requester caller,
+      String what,
+      List<ResourceLocation> removed,
+      List<ResourceLocation> added) {
+    ChangeNote note = caller.note(view, "switchover of " + resource + what);
+    Edits edits = new Edits(view);
+    edits.directives(
+        before -> {
+          DirectivesDocument after = MoveConstraints.without(before, removed::contains, note);
+          for (ResourceLocation one : added) {
+            after = MoveConstraints.with(after, one, note);
+          }
+          return after.equals(before) ? before : before.withLocations(after.locations(), note);
+        });
+    return edits;
+  }
+}
