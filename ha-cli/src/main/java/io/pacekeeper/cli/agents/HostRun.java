@@ -141,7 +141,7 @@ public final class HostRun implements Callable<Integer> {
       throw new HaException(
           "the cluster has no name: use --cluster NAME, or set PACEKEEPER_CLUSTER");
     }
-    String name = node == null ? LocalHost.name() : node;
+    String name = node == null ? LocalHost.nodeName() : node;
     if (name == null) {
       throw new HaException("the name of this host is unknown: give one with --node");
     }
