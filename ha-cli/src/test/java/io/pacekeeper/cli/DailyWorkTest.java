@@ -235,8 +235,8 @@ class DailyWorkTest {
   @Test
   @Tag("thorough")
   void aPropertyThatIsNotPossibleChangesNothing() {
-    assertThat(shop.refusedWithoutTrace("property", "set", "stonith-enabled=false"))
-        .startsWith("unknown property stonith-enabled; known properties: batch-limit, ");
+    assertThat(shop.refusedWithoutTrace("property", "set", "load-threshold=false"))
+        .startsWith("unknown property load-threshold; known properties: batch-limit, ");
     assertThat(shop.refusedWithoutTrace("property", "set", "history-limit=7", "max-lease=soon"))
         .isEqualTo("invalid value max-lease=soon: it must be a duration such as 500ms, 20s or 5m");
     assertThat(shop.refusedWithoutTrace("property", "set", "max-lease=5s"))

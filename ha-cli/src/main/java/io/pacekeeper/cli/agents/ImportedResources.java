@@ -238,8 +238,9 @@ record ImportedResources(PacemakerCluster cib, ConfigEdit edit) {
               throw new HaException("only the first monitor of each role is imported");
             }
             settings.putAll(limits);
-            if (!operation.parameters().isEmpty()
-                || Words.interval(own.getOrDefault("start-delay", "0")) > 0) {
+            Map<String, String> parameters = cib.values(operation.parameters(), cib.context());
+            parameters.remove("depth", "0");
+            if (!parameters.isEmpty() || Words.interval(own.getOrDefault("start-delay", "0")) > 0) {
               throw new HaException("it runs without its own parameters and start-delay");
             }
           });

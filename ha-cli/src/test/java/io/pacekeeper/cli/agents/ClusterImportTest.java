@@ -152,6 +152,16 @@ score='1' | expression attribute='zone' operation='eq' value='WEST' | another re
             "agent of power: fence_absent is not installed");
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, 0", "10, 1"})
+  void onlyTheDefaultDepthOfAMonitorIsSupported(int depth, int unsupported) throws IOException {
+    String resource =
+        "<primitive id='app' class='systemd' type='app'><operations><op id='o' name='monitor' interval='10s'><instance_attributes id='i'><nvpair id='d' name='depth' value='%s'/></instance_attributes></op></operations></primitive>"
+            .formatted(depth);
+
+    assertThat(read(resource, "").cib().unsupported()).hasSize(unsupported);
+  }
+
   private static String unit(String id) {
     return "<primitive id='%1$s' class='systemd' type='%1$s'/>".formatted(id);
   }

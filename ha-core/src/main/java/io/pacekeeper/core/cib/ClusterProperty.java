@@ -6,6 +6,7 @@ import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.FencingDocument.Means;
 import io.pacekeeper.core.document.NoQuorumPolicy;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -44,6 +45,10 @@ public final class ClusterProperty {
    */
   public static ClusterProperty of(String name) {
     ClusterProperty property = ALL.get(name);
+    if (name.equals("stonith-enabled")) {
+      throw new IllegalArgumentException(
+          "there is no stonith-enabled, so leave it out: a lost node is always fenced, and without a device the resources of its agents wait for pk fence confirm");
+    }
     if (property == null) {
       throw new IllegalArgumentException(
           "unknown property " + name + "; known properties: " + String.join(", ", ALL.keySet()));
@@ -193,13 +198,22 @@ public final class ClusterProperty {
         (edited, value) -> edited.historyLimit = AttributeValue.number(value));
   }
 
+  private static FencingAction fencingAction(String value) {
+    return switch (value.trim().toLowerCase(Locale.ROOT)) {
+      case "reboot" -> FencingAction.REBOOT;
+      case "off", "poweroff" -> FencingAction.OFF;
+      default ->
+          throw new IllegalArgumentException("stonith-action is off or reboot, not " + value);
+    };
+  }
+
   private static void addFencing(SortedMap<String, ClusterProperty> all) {
     add(
         all,
         "stonith-action",
         "What a fencing device does to the host of a node: reboot or off.",
         options -> AttributeValue.wordOf(options.fencing().action()),
-        (edited, value) -> edited.fencingAction = AttributeValue.word(FencingAction.class, value));
+        (edited, value) -> edited.fencingAction = fencingAction(value));
     add(
         all,
         "stonith-timeout",

@@ -83,9 +83,8 @@ class ClusterPropertyTest {
         "it must be off, or the thresholds for yellow and red, such as 80%,95%");
     assertWrong("node-health-heap", "95,80", "yellow, from 95%, must begin before red, from 80%");
     assertWrong("node-health-heap", "101%", "a heap threshold must not be above 100%");
-    assertThatThrownBy(() -> ClusterProperty.of("stonith-enabled"))
-        .hasMessageStartingWith(
-            "unknown property stonith-enabled; known properties: batch-limit, ");
+    assertThatThrownBy(() -> ClusterProperty.of("load-threshold"))
+        .hasMessageStartingWith("unknown property load-threshold; known properties: batch-limit, ");
   }
 
   private static void assertWrong(String name, String value, String reason) {
