@@ -13,6 +13,8 @@ import io.pacekeeper.cli.fence.FenceCommand;
 import io.pacekeeper.cli.fence.TokenCommand;
 import io.pacekeeper.cli.node.MaintenanceCommand;
 import io.pacekeeper.cli.node.NodeCommand;
+import io.pacekeeper.cli.pcs.PcsWait;
+import io.pacekeeper.cli.pcs.PcsWords;
 import io.pacekeeper.cli.resource.CheckpointCommand;
 import io.pacekeeper.cli.resource.JobCommand;
 import io.pacekeeper.cli.resource.RebalanceCommand;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -143,16 +146,36 @@ public final class Pk extends RootCommand {
           "pk: an argument has characters that the locale does not know: write it in UTF-8, and set LC_ALL=C.UTF-8");
       return ExitStatus.NOT_UNDERSTOOD;
     }
-    Pk pk = new Pk(environment, prompt);
-    return pk.parser(List.of(args))
+    List<List<String>> lines;
+    try {
+      lines =
+          PcsWords.translate(
+              CommandSpec.forAnnotatedObject(new Pk(environment, prompt)), List.of(args));
+    } catch (IllegalArgumentException otherWay) {
+      err.println("pk: " + otherWay.getMessage());
+      return ExitStatus.NOT_UNDERSTOOD;
+    }
+    for (List<String> line : lines) {
+      int status = new Pk(environment, prompt).execute(line, out, err);
+      if (status != ExitStatus.DONE) {
+        return status;
+      }
+    }
+    return ExitStatus.DONE;
+  }
+
+  private int execute(List<String> line, PrintWriter out, PrintWriter err) {
+    CommandLine parser = parser(line);
+    return parser
+        .setAllowSubcommandsAsOptionParameters(true) // A cluster may be called web.
+        .setExecutionStrategy(PcsWait::execute)
         .setOut(out)
         .setErr(err)
         .setUsageHelpWidth(HELP_WIDTH)
         .setParameterExceptionHandler(ErrorMessages::notUnderstood)
         .setExecutionExceptionHandler(
-            (failure, commandLine, parsed) ->
-                ErrorMessages.failed(failure, commandLine, pk.isDebug()))
-        .execute(args);
+            (failure, commandLine, parsed) -> ErrorMessages.failed(failure, commandLine, isDebug()))
+        .execute(PcsWait.withoutNeedless(parser.getCommandSpec(), line).toArray(String[]::new));
   }
 
   /**
@@ -170,6 +193,7 @@ public final class Pk extends RootCommand {
       // Given only the class, Picocli would not apply the model transformers.
       parser.addSubcommand(new CommandLine(command));
     }
+    PcsWait.addTo(parser.getCommandSpec());
     return parser;
   }
 }

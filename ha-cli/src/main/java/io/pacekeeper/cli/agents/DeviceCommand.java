@@ -9,11 +9,13 @@ import io.pacekeeper.cli.shared.ConfigEdit;
 import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.fencing.FencingSetup;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -77,7 +79,7 @@ public final class DeviceCommand extends CommandGroup {
                 DeviceSettings.read(
                     id,
                     agent,
-                    CommandInput.pairs(settings),
+                    settings(),
                     name -> {
                       throw new HaException(
                           name + " is not supported: docs/agents.md lists the settings of devices");
@@ -95,6 +97,21 @@ public final class DeviceCommand extends CommandGroup {
             }
             edit.fencing((devices, topologies) -> devices.put(id, device));
           });
+    }
+
+    /** Returns the settings, with the monitor as pcs writes it. */
+    private Map<String, String> settings() {
+      List<String> words = new ArrayList<>(settings);
+      int op = Collections.indexOfSubList(words, List.of("op", "monitor"));
+      if (op >= 0 && op + 3 == words.size() && words.get(op + 2).startsWith("interval=")) {
+        words.subList(op, op + 2).clear();
+        words.set(op, "monitor-" + words.get(op));
+      }
+      if (words.contains("op") || words.contains("meta")) {
+        throw new HaException(
+            "a device is no resource here: after its settings it takes only op monitor interval=DURATION");
+      }
+      return CommandInput.pairs(words);
     }
   }
 
@@ -152,15 +169,43 @@ public final class DeviceCommand extends CommandGroup {
         description = "The levels, in order.")
     private List<String> levels = new ArrayList<>();
 
+    @Option(
+        names = "--add",
+        paramLabel = "LEVEL",
+        description = "Adds one level of all these devices, with the next number.")
+    private @Nullable Integer added;
+
+    private List<List<String>> wanted(ConfigEdit edit) {
+      List<List<String>> given =
+          levels.stream().map(level -> List.of(level.split(",", -1))).toList();
+      if (added == null) {
+        return given;
+      }
+      List<List<String>> all = new ArrayList<>();
+      for (FencingTopology topology : edit.config().administered().fencing().topologies()) {
+        if (topology.target().equals(node)) {
+          all.addAll(topology.levels());
+        }
+      }
+      if (given.isEmpty()) {
+        throw new HaException("the new level is empty: name the devices after the node");
+      } else if (added != all.size() + 1) {
+        throw new HaException(
+            "the next level of %s is %s: add that, or set all with pk fence device level %1$s"
+                .formatted(node, all.size() + 1));
+      }
+      all.add(given.stream().flatMap(List::stream).toList());
+      return all;
+    }
+
     @Override
     public Integer call() {
-      List<List<String>> wanted =
-          levels.stream().map(level -> List.of(level.split(",", -1))).toList();
       return ConfigEdit.apply(
           spec,
           "set the fencing levels of " + node,
           (edit, view) -> {
             ClusterLookup.requireNode(view, node);
+            List<List<String>> wanted = wanted(edit);
             SortedMap<String, FencingDeviceDefinition> known =
                 FencingSetup.of(edit.config()).devices();
             for (String id : wanted.stream().flatMap(List::stream).toList()) {

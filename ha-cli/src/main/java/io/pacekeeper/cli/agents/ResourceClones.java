@@ -2,7 +2,6 @@ package io.pacekeeper.cli.agents;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ConfigEdit;
 import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.cib.DefinitionChanges;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,6 +25,7 @@ public final class ResourceClones {
 
   private static int clone(
       CommandSpec spec, String resource, boolean promotable, List<String> words) {
+    Map<String, String> given = ResourceWords.ofClone(resource, words);
     return ConfigEdit.apply(
         spec,
         resource + (promotable ? " is promotable" : " is cloned"),
@@ -36,7 +37,7 @@ public final class ResourceClones {
                   resource
                       + " is already cloned: change it with pk resource meta, or unclone it first");
             }
-            Map<String, String> settings = CommandInput.pairs(words);
+            Map<String, String> settings = new TreeMap<>(given);
             AgentAdvice advice = AgentAdvice.of(Objects.requireNonNull(before.agent()));
             ResourceDefinition cloned = advice.cloned(before, promotable, settings);
             if (cloned.isGloballyUnique()) {

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -54,8 +55,10 @@ public final class ResourceCreate implements Callable<Integer> {
   @Option(
       names = "--group",
       paramLabel = "GROUP",
-      description = "Adds it to the end of this group.")
+      description = "Adds it to this group, by default at the end.")
   private @Nullable String group;
+
+  @Mixin private ResourceGroups.Position position;
 
   @Option(names = "--disabled", description = "Does not start it before pk resource enable.")
   private boolean disabled;
@@ -67,12 +70,21 @@ public final class ResourceCreate implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ResourceWords parsed = ResourceWords.parse(words);
+    if (group == null && position.isGiven()) {
+      throw new HaException("--before and --after name a place in a group: add --group GROUP");
+    }
+    ResourceWords parsed = ResourceWords.parse(id, words);
     SortedMap<String, String> settings = new TreeMap<>(parsed.settings());
     if (disabled) {
       settings.put("target-role", "Stopped");
     }
     ResourceDefinition definition = CommandInput.checked(() -> definition(parsed, settings));
+    if (!definition.isPromotable()
+        && settings.keySet().stream().anyMatch(name -> name.matches("op\\.(promote|demote).*"))) {
+      throw new HaException(
+          id
+              + " has operations of the promoted role: add the word promotable and the settings of the clone to this line, instead of a later pk resource promotable");
+    }
     UnsupportedAgents.warn(spec, definition);
     return ConfigEdit.apply(
         spec,
@@ -85,7 +97,7 @@ public final class ResourceCreate implements Callable<Integer> {
           edit.put(definition);
           set(edit, id, settings);
           if (group != null) {
-            ResourceGroups.add(edit, view, group, List.of(id), null);
+            ResourceGroups.add(edit, view, group, List.of(id), position);
           }
         });
   }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -31,21 +32,48 @@ import picocli.CommandLine.Spec;
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {ResourceGroups.Add.class, ResourceGroups.Remove.class})
 public final class ResourceGroups extends CommandGroup {
-  /** Adds members at the end of a group, or before one of its members. */
+  /** Where in a group new members go; by default to its end. */
+  static final class Position {
+    @Option(
+        names = "--before",
+        paramLabel = "MEMBER",
+        description = "Before this member of the group.")
+    private @Nullable String before;
+
+    @Option(
+        names = "--after",
+        paramLabel = "MEMBER",
+        description = "After this member of the group.")
+    private @Nullable String after;
+
+    boolean isGiven() {
+      return before != null || after != null;
+    }
+
+    private int in(String group, List<String> members) {
+      String member = before == null ? after : before;
+      if (member == null) {
+        return members.size();
+      } else if (before != null && after != null) {
+        throw new HaException("give either --before or --after");
+      } else if (!members.contains(member)) {
+        throw new HaException(
+            member + " is not in the group " + group + ": name one of its other members");
+      }
+      return members.indexOf(member) + (after == null ? 0 : 1);
+    }
+  }
+
+  /** Adds members to a group. */
   static void add(
-      ConfigEdit edit, ClusterView view, String group, List<String> ids, @Nullable String before) {
+      ConfigEdit edit, ClusterView view, String group, List<String> ids, Position where) {
     ResourceTarget existing = ResourceTarget.orNull(view, group);
     if (existing != null && !(existing.isGroup() && existing.name().equals(group))) {
       throw new HaException(group + " is a resource: give the group another name");
     }
     List<String> members = new ArrayList<>(existing == null ? List.of() : existing.ids());
     members.removeAll(ids);
-    int at = before == null ? members.size() : members.indexOf(before);
-    if (at < 0) {
-      throw new HaException(
-          before + " is not in the group " + group + ": name one of its other members");
-    }
-    members.addAll(at, ids);
+    members.addAll(where.in(group, members), ids);
     for (String id : ids) {
       ResourceTarget moved = ResourceTarget.orNull(view, id);
       ResourceTarget former = moved == null ? null : moved.whole(view);
@@ -142,11 +170,7 @@ public final class ResourceGroups extends CommandGroup {
         description = "The resources.")
     private List<String> resources = new ArrayList<>();
 
-    @Option(
-        names = "--before",
-        paramLabel = "MEMBER",
-        description = "Adds them before this member.")
-    private @Nullable String before;
+    @Mixin private Position position;
 
     @Override
     public Integer call() {
@@ -155,7 +179,7 @@ public final class ResourceGroups extends CommandGroup {
           "added " + String.join(", ", resources) + " to the group " + group,
           (edit, view) -> {
             resources.forEach(id -> ClusterLookup.resource(view, id));
-            add(edit, view, group, resources, before);
+            add(edit, view, group, resources, position);
           });
     }
   }

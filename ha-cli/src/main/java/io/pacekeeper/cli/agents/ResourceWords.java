@@ -27,7 +27,8 @@ public record ResourceWords(
     SortedMap<String, String> parameters,
     SortedMap<String, String> settings,
     @Nullable String cloning) {
-  public static ResourceWords parse(List<String> words) {
+  /** Reads the words after the name of this resource. */
+  public static ResourceWords parse(String resource, List<String> words) {
     Deque<String> left = new ArrayDeque<>(words);
     SortedMap<String, String> parameters = pairs(left);
     List<String> settings = new ArrayList<>();
@@ -37,9 +38,12 @@ public record ResourceWords(
       String word = left.remove();
       if (word.equals("op") && !left.isEmpty() && !left.element().contains("=")) {
         section = word;
-      } else if (Set.of("meta", "clone", "promotable").contains(word)) {
+      } else if (Set.of("meta", "clone", "promotable", "master").contains(word)) {
         section = word;
-        cloning = word.equals("meta") ? cloning : word;
+        if (!word.equals("meta")) {
+          cloning = word.equals("clone") ? word : "promotable";
+          skipCloneId(resource, left);
+        }
         pairs(left).forEach((name, value) -> settings.add(name + "=" + value));
       } else if (section.equals("op") && !left.isEmpty() && left.element().contains("=")) {
         operation(word, pairs(left)).forEach((name, value) -> settings.add(name + "=" + value));
@@ -50,12 +54,48 @@ public record ResourceWords(
                 + "': write NAME=VALUE, op OPERATION NAME=VALUE, or meta NAME=VALUE");
       }
     }
-    return new ResourceWords(parameters, CommandInput.pairs(settings), cloning);
+    return new ResourceWords(parameters, meta(settings), cloning);
+  }
+
+  /** Reads the words after {@code pk resource clone RESOURCE}. */
+  static SortedMap<String, String> ofClone(String resource, List<String> words) {
+    Deque<String> left = new ArrayDeque<>(words);
+    skipCloneId(resource, left);
+    left.remove("meta");
+    return meta(List.copyOf(left));
+  }
+
+  private static void skipCloneId(String resource, Deque<String> left) {
+    String word = left.peek();
+    if (word != null
+        && !word.contains("=")
+        && !word.matches("op|meta|clone|promotable")
+        && !left.remove().equals(resource + "-clone")) {
+      throw new HaException(
+          "unexpected word '%s': write NAME=VALUE; a clone has no id of its own, so name only the resource, and later call the clone RESOURCE or RESOURCE-clone"
+              .formatted(word));
+    }
+  }
+
+  /** Reads meta attributes, also in the words of older versions of Pacemaker. */
+  public static SortedMap<String, String> meta(List<String> words) {
+    return CommandInput.pairs(
+        words.stream()
+            .map(word -> word.replaceFirst("^master-(?=(node-)?max=)", "promoted-"))
+            .map(word -> word.replaceFirst("^target-role=(?i)master$", "target-role=Promoted"))
+            .map(word -> word.replaceFirst("^target-role=(?i)slave$", "target-role=Unpromoted"))
+            .toList());
+  }
+
+  /** Returns whether a word sets a meta attribute that only clones have. */
+  public static boolean isOfClone(String word) {
+    return word.matches("((clone|promoted|master)-(node-)?max|clone-min|interleave|ordered)=.*");
   }
 
   /** Returns the limits of an operation as overrides. */
   static SortedMap<String, String> operation(String name, Map<String, String> limits) {
     Map<String, String> rest = new TreeMap<>(limits);
+    rest.remove("depth", "0"); // The default, which recipes copy from the advice of agents.
     String role = name.equals("monitor") ? rest.remove("role") : null;
     boolean promoted =
         role != null && CommandInput.value("role", role, ResourceWords::role) == Role.PROMOTED;

@@ -22,6 +22,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -55,17 +56,25 @@ final class ResourceConfig implements Callable<Integer> {
   @Option(names = "--json", description = "Prints JSON. See docs/pk.md.")
   private boolean json;
 
+  @Option(
+      names = "--devices",
+      description = "Shows only fencing devices and levels, or the devices that you name.")
+  private boolean onlyDevices;
+
   @Override
   public Integer call() {
     try (ClusterClient client = parent.connectToAny()) {
       ClusterView view = client.view();
       ConfigDocument config = ClusterLookup.config(view);
       GroupSettings groups = view.groups();
-      List<ResourceTarget> targets = ResourceList.targets(view, resources);
-      List<FencingConfig> devices = resources == null ? FencingConfig.of(config) : List.of();
+      List<ResourceTarget> targets =
+          onlyDevices ? List.of() : ResourceList.targets(view, resources);
+      List<FencingConfig> devices = resources == null || onlyDevices ? devices(config) : List.of();
       PrintWriter out = spec.commandLine().getOut();
       if (json) {
         out.println(StatusJson.pretty(json(config, groups, targets, devices)));
+      } else if (onlyDevices && devices.isEmpty()) {
+        out.println("There are no fencing devices.");
       } else {
         targets.forEach(target -> show(config, groups, target, out));
         devices.forEach(device -> device.show(out));
@@ -73,6 +82,21 @@ final class ResourceConfig implements Callable<Integer> {
       out.flush();
     }
     return ExitStatus.DONE;
+  }
+
+  private List<FencingConfig> devices(ConfigDocument config) {
+    List<FencingConfig> all = FencingConfig.of(config);
+    List<String> named = resources;
+    if (named == null) {
+      return all;
+    }
+    List<String> known = all.stream().map(FencingConfig::id).toList();
+    for (String id : named) {
+      if (!known.contains(id)) {
+        throw ClusterLookup.unknown("device", id, new TreeSet<>(known));
+      }
+    }
+    return all.stream().filter(one -> named.contains(one.id())).toList();
   }
 
   private static void show(

@@ -24,6 +24,7 @@ import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -38,6 +39,8 @@ import picocli.CommandLine.Spec;
 
 /** The commands that change a resource: their settings override what its code declares. */
 public final class ResourceEdit {
+  private static final String MANAGED = "is-managed";
+
   private ResourceEdit() {}
 
   /** Changes overrides of a resource, and shows them. An empty value removes one. */
@@ -179,7 +182,58 @@ public final class ResourceEdit {
     @Override
     public Integer call() {
       return change(
-          parent, spec, resource, CommandInput.pairs(settings == null ? List.of() : settings));
+          parent, spec, resource, ResourceWords.meta(settings == null ? List.of() : settings));
+    }
+  }
+
+  /** A command that changes {@code is-managed}. */
+  private abstract static class Managing implements Callable<Integer> {
+    @Spec private CommandSpec spec;
+    @ParentCommand private ResourceCommand parent;
+
+    @Parameters(arity = "1..*", paramLabel = "RESOURCE", description = "The resources or groups.")
+    private List<String> resources;
+
+    abstract String value(ClusterView view, ResourceTarget target);
+
+    @Override
+    public Integer call() {
+      try (ClusterClient client = parent.connectToAny()) {
+        ClusterView view = client.view();
+        for (ResourceTarget target : ResourceList.targets(view, resources)) {
+          change(parent, spec, target.name(), new TreeMap<>(Map.of(MANAGED, value(view, target))));
+        }
+      }
+      return ExitStatus.DONE;
+    }
+  }
+
+  /** {@code pk resource unmanage}. */
+  @Command(
+      name = "unmanage",
+      sortOptions = false,
+      description = "Sets is-managed=false: the cluster neither starts nor stops these resources.")
+  static final class Unmanage extends Managing {
+    @Override
+    String value(ClusterView view, ResourceTarget target) {
+      return "false";
+    }
+  }
+
+  /** {@code pk resource manage}. */
+  @Command(name = "manage", sortOptions = false, description = "Ends pk resource unmanage.")
+  static final class Manage extends Managing {
+    /** Leaves no setting behind, unless the code or a default says otherwise. */
+    @Override
+    String value(ClusterView view, ResourceTarget target) {
+      ConfigDocument without =
+          view.groups().withOverrides(target.holders(view), Map.of(MANAGED, ""));
+      return ResourceTarget.of(view.with(DocumentKey.CONFIG, without), target.name())
+              .members()
+              .stream()
+              .allMatch(ResourceDefinition::managed)
+          ? ""
+          : "true";
     }
   }
 
@@ -299,7 +353,10 @@ public final class ResourceEdit {
         words.add(operation);
       }
       words.addAll(values);
-      ResourceWords parsed = ResourceWords.parse(words);
+      if (resource.endsWith("-clone") && ResourceWords.isOfClone(word)) {
+        words.add(0, "meta"); // In pcs a clone has no parameters, so the word is optional.
+      }
+      ResourceWords parsed = ResourceWords.parse(resource, words);
       if (parsed.cloning() != null) {
         throw new HaException("update does not clone: use pk resource " + parsed.cloning());
       }

@@ -51,6 +51,12 @@ final class ResourceMove {
     private boolean sticky;
 
     @Option(
+        names = "--for",
+        paramLabel = "DURATION",
+        description = "Makes it sticky for this long, such as 30m or 2h.")
+    private @Nullable String duration;
+
+    @Option(
         names = {"--promoted", "--master"},
         description =
             "A switchover: moves only the promoted role, and always waits. Becomes sticky if the role would not stay otherwise.")
@@ -67,11 +73,13 @@ final class ResourceMove {
 
     @Override
     public Integer call() {
+      Duration length = duration == null ? null : CommandInput.duration("--for", duration);
+      boolean stays = sticky || length != null;
       return new VerbRunner(spec, timeout)
           .run(
               promoted
-                  ? new Switchover(resource, node, sticky, null)
-                  : new MoveResource(resource, node, sticky, null));
+                  ? new Switchover(resource, node, stays, length)
+                  : new MoveResource(resource, node, stays, length));
     }
   }
 

@@ -10,11 +10,15 @@ import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.ClusterFollower;
 import java.io.PrintWriter;
 import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
@@ -24,7 +28,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = "Shows the nodes, where resources run, and what failed.",
     synopsisSubcommandLabel = "[COMMAND]",
-    subcommands = StatusCommand.MembershipCommand.class,
+    subcommands = {StatusCommand.NodesCommand.class, StatusCommand.MembershipCommand.class},
     footer = {
       "",
       "Exit status: 0 healthy; 3 degraded (all resources are active or starting, but something"
@@ -115,6 +119,40 @@ public final class StatusCommand implements Callable<Integer> {
     // Print it in one call, so that the screen does not flicker.
     out.print(text);
     out.flush();
+  }
+
+  /** {@code pk status nodes}. */
+  @Command(name = "nodes", description = "Lists the nodes by their state.")
+  static final class NodesCommand implements Callable<Integer> {
+    @Spec private CommandSpec spec;
+    @ParentCommand private StatusCommand parent;
+
+    @Override
+    public Integer call() {
+      if (parent.json || parent.watch) {
+        throw new ParameterException(
+            parent.spec.commandLine(), "with --json or --watch, leave out the word nodes");
+      }
+      Map<String, String> lines = new LinkedHashMap<>();
+      List.of("Online", "Standby", "Maintenance", "Offline").forEach(state -> lines.put(state, ""));
+      try (ClusterClient client = parent.pk.connect()) {
+        client
+            .status()
+            .nodes()
+            .forEach(node -> lines.merge(state(node), " " + node.name(), String::concat));
+      }
+      lines.forEach((state, names) -> spec.commandLine().getOut().println(state + ":" + names));
+      return ExitStatus.DONE;
+    }
+
+    private static String state(ClusterStatus.NodeStatus node) {
+      return switch (node.membership()) {
+        case ONLINE -> node.maintenance() ? "Maintenance" : node.standby() ? "Standby" : "Online";
+        case PENDING -> "Pending";
+        case UNCLEAN -> "Unclean";
+        case OFFLINE -> "Offline";
+      };
+    }
   }
 
   /** {@code pk status membership}. */

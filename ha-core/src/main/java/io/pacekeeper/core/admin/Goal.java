@@ -62,7 +62,7 @@ public record Goal(
    * Returns the goal of a change that can affect anything: nothing is left to do. It reports what
    * fails meanwhile.
    */
-  static Goal rest(Duration timeout) {
+  public static Goal rest(Duration timeout) {
     return new Goal(
         timeout,
         view -> Activities.lines(view.status().failures()),
