@@ -192,7 +192,9 @@ public final class MoveConstraints {
     Explanation.Promotion promotion = one == null ? null : one.promotion();
     return promotion == null
         ? sentence(why, node)
-        : withRemedy(promotion.verdict().replaceFirst("^not promoted: ", ""), promotion.remedy());
+        : withRemedy(
+            promotion.verdict().replaceFirst("^not promoted: ", ""),
+            promotion.remedy() == null ? null : "to change that: " + promotion.remedy());
   }
 
   /** Returns what a move would do; complains if the resource would not go where it is to go. */
