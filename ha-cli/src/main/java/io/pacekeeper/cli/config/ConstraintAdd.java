@@ -3,9 +3,7 @@ package io.pacekeeper.cli.config;
 import io.pacekeeper.api.ColocationConstraint;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.Names;
-import io.pacekeeper.api.OrderConstraint;
 import io.pacekeeper.api.OrderKind;
-import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.cli.resource.ResourceEdit;
 import io.pacekeeper.cli.shared.CommandAuthor;
@@ -17,6 +15,10 @@ import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.cib.GroupSettings;
+import io.pacekeeper.core.constraint.ActionOrder;
+import io.pacekeeper.core.constraint.ConstraintOptions;
+import io.pacekeeper.core.constraint.DetailedColocation;
+import io.pacekeeper.core.constraint.ExtendedConstraint;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.status.ClusterView;
@@ -44,18 +46,18 @@ final class ConstraintAdd {
    * @param right the words after the keyword
    * @param settings the settings, by name
    */
-  private record Phrase(List<String> left, List<String> right, SortedMap<String, String> settings) {
+  private record Phrase(List<String> left, List<String> right, ConstraintOptions settings) {
     static Phrase of(CommandSpec spec, List<String> words, String between, List<String> names) {
       List<String> plain = new ArrayList<>(words);
       List<String> texts = words.stream().filter(word -> word.contains("=")).toList();
       plain.removeAll(texts);
-      SortedMap<String, String> settings = CommandInput.pairs(texts);
-      for (String name : settings.keySet()) {
+      for (String name : CommandInput.pairs(texts).keySet()) {
         if (!names.contains(name)) {
           throw refusal(
               spec, "unknown setting '%s'; settings: %s".formatted(name, String.join(", ", names)));
         }
       }
+      ConstraintOptions settings = new ConstraintOptions(texts);
       int middle = plain.indexOf(between);
       if (middle < 1 || middle > 2 || middle == plain.size() - 1) {
         throw refusal(spec, "expected two resources with the word '" + between + "' between them");
@@ -74,7 +76,7 @@ final class ConstraintAdd {
     }
 
     String setting(String name, String absent) {
-      return settings.getOrDefault(name, absent);
+      return settings.text(name, absent);
     }
   }
 
@@ -89,7 +91,8 @@ final class ConstraintAdd {
       description = {
         "Starts a resource or group after another one, and stops it before: pk constraint order add"
             + " database then billing",
-        "promote database then start billing: waits for the promotion."
+        "promote database then start billing: waits for the promotion.",
+        "An ACTION is start, stop, promote or demote."
       })
   static final class Order implements Callable<Integer> {
     @Spec private CommandSpec spec;
@@ -98,7 +101,7 @@ final class ConstraintAdd {
         arity = "1..*",
         paramLabel = "WORD",
         description =
-            "[start|promote] RESOURCE then [start] RESOURCE [kind=mandatory|optional|serialize]"
+            "[ACTION] RESOURCE then [ACTION] RESOURCE [kind=mandatory|optional|serialize]"
                 + " [symmetrical=false] [id=ID]")
     private List<String> words;
 
@@ -108,30 +111,27 @@ final class ConstraintAdd {
     }
 
     static int add(CommandSpec spec, List<String> words) {
+      return CommandInput.checked(() -> addOrder(spec, words));
+    }
+
+    private static int addOrder(CommandSpec spec, List<String> words) {
       Phrase phrase = Phrase.of(spec, words, "then", List.of("kind", "symmetrical", "id"));
-      String action = Phrase.before(phrase.left(), "start");
-      if (!List.of("start", "promote").contains(action)
-          || !Phrase.before(phrase.right(), "start").equals("start")
-          || phrase.right().size() > 2) {
-        throw refusal(
-            spec, "the first action must be start or promote, and the second must be start");
+      if (phrase.right().size() > 2) {
+        throw refusal(spec, "unexpected argument '" + Phrase.last(phrase.right()) + "'");
       }
       String first = Phrase.last(phrase.left());
       String then = Phrase.last(phrase.right());
-      OrderKind kind =
-          CommandInput.checked(
-              () -> AttributeValue.word(OrderKind.class, phrase.setting("kind", "mandatory")));
-      String symmetrical = String.valueOf(kind != OrderKind.SERIALIZE);
-      OrderConstraint order =
-          CommandInput.checked(
-              () ->
-                  new OrderConstraint(
-                      first,
-                      kind,
-                      AttributeValue.flag(phrase.setting("symmetrical", symmetrical)),
-                      action.equals("promote") ? Role.PROMOTED : Role.STARTED));
-      String id = "order-%s-%s-%s".formatted(first, then, AttributeValue.wordOf(kind));
-      put(spec, then, first, phrase.setting("id", id), new AddedConstraint(order, null));
+      OrderKind kind = phrase.settings().word("kind", OrderKind.MANDATORY);
+      ActionOrder order =
+          new ActionOrder(
+              List.of(first),
+              ConstraintOptions.action(Phrase.before(phrase.left(), "start")),
+              ConstraintOptions.action(Phrase.before(phrase.right(), "start")),
+              kind,
+              phrase.settings().flag("symmetrical", kind != OrderKind.SERIALIZE));
+      String id =
+          "order-%s-%s-%s%s".formatted(first, then, AttributeValue.wordOf(kind), actions(order));
+      put(spec, then, first, phrase.setting("id", id), order);
       spec.commandLine().getOut().println(ConstraintEntry.describe(then, order));
       return ExitStatus.DONE;
     }
@@ -153,41 +153,60 @@ final class ConstraintAdd {
     @Parameters(
         arity = "1..*",
         paramLabel = "WORD",
-        description = "[ROLE] RESOURCE with [ROLE] RESOURCE [SCORE] [score=SCORE] [id=ID]")
+        description =
+            "[ROLE] RESOURCE with [ROLE] RESOURCE [SCORE] [score=SCORE] [id=ID]"
+                + " [node-attribute=NAME] [influence=false]")
     private List<String> words;
 
     @Override
     public Integer call() {
-      Phrase phrase = Phrase.of(spec, words, "with", List.of("score", "id"));
+      return CommandInput.checked(this::add);
+    }
+
+    private int add() {
+      Phrase phrase =
+          Phrase.of(spec, words, "with", List.of("score", "id", "node-attribute", "influence"));
       List<String> right = new ArrayList<>(phrase.right());
-      String score = phrase.setting("score", "INFINITY");
+      String score = "INFINITY";
       if (right.size() > 1 && Phrase.last(right).matches("[+-]?(\\d+|INFINITY)")) {
         score = right.remove(right.size() - 1);
+        if (!phrase.setting("score", score).equals(score)) {
+          throw refusal(spec, "there are two scores: remove one");
+        }
       }
       if (right.size() > 2) {
         throw refusal(spec, "unexpected argument '" + Phrase.last(right) + "'");
       }
       String of = Phrase.last(phrase.left());
       String with = Phrase.last(right);
-      String wanted = score;
-      ColocationConstraint colocation =
-          CommandInput.checked(
-              () ->
-                  new ColocationConstraint(
-                      with,
-                      AttributeValue.score(wanted),
-                      AttributeValue.word(Role.class, Phrase.before(phrase.left(), "started")),
-                      AttributeValue.word(Role.class, Phrase.before(right, "started"))));
-      String id = "colocation-%s-%s-%s".formatted(of, with, Score.format(colocation.score()));
-      put(spec, of, with, phrase.setting("id", id), new AddedConstraint(null, colocation));
-      spec.commandLine().getOut().println(ConstraintEntry.describe(of, colocation));
+      ColocationConstraint basic =
+          new ColocationConstraint(
+              with,
+              phrase.settings().score(score),
+              ConstraintOptions.role(Phrase.before(phrase.left(), "started")),
+              ConstraintOptions.role(Phrase.before(right, "started")));
+      String id =
+          phrase.setting(
+              "id", "colocation-%s-%s-%s".formatted(of, with, Score.format(basic.score())));
+      DetailedColocation colocation = DetailedColocation.of(basic, phrase.settings());
+      put(spec, of, with, id, colocation);
+      spec.commandLine()
+          .getOut()
+          .println(ConstraintEntry.describe(of, basic) + colocation.details());
       return ExitStatus.DONE;
     }
   }
 
+  /** Returns what tells the id of an order from that of the order of starts. */
+  static String actions(ActionOrder order) {
+    return order.plain() != null
+        ? ""
+        : "-" + AttributeValue.wordOf(order.first()) + "-" + AttributeValue.wordOf(order.then());
+  }
+
   /** Stores a constraint of one resource on another. */
   private static void put(
-      CommandSpec spec, String of, String on, String id, AddedConstraint added) {
+      CommandSpec spec, String of, String on, String id, ExtendedConstraint added) {
     CommandInput.checked(() -> Names.requireValid("constraint", id));
     RootCommand pk = (RootCommand) spec.root().userObject();
     try (ClusterClient client = pk.connectToUpToDate()) {
@@ -195,7 +214,9 @@ final class ConstraintAdd {
       ResourceTarget target = ResourceTarget.of(view, of);
       ResourceTarget whole = target.whole(view);
       // Use the real name, because the user may have named a clone as pcs does.
-      String value = added.format().replaceFirst(" \\S+", " " + ResourceTarget.of(view, on).name());
+      String value =
+          AddedConstraint.stored(added)
+              .replaceFirst(" \\S+", " " + ResourceTarget.of(view, on).name());
       if (whole.ids().stream().anyMatch(ResourceTarget.of(view, on).ids()::contains)) {
         throw new HaException(
             of.equals(on)
@@ -220,7 +241,7 @@ final class ConstraintAdd {
                 GroupSettings.of(before).withOverrides(List.of(holder), override);
             return after.equals(before)
                 ? before
-                : ConfigChecks.withoutNewWarnings(before, after)
+                : ConfigChecks.withoutNewWarnings(before, ConfigChecks.features(after))
                     .with(CommandAuthor.note(spec, "constraint " + id));
           });
     }

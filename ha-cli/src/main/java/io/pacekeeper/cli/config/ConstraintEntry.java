@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.api.ColocationConstraint;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.LocationConstraint;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.OrderConstraint;
 import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.ResourceDefinition;
@@ -16,6 +17,11 @@ import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.admin.MoveConstraints;
 import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.cib.AttributeValue;
+import io.pacekeeper.core.constraint.ActionOrder;
+import io.pacekeeper.core.constraint.DetailedColocation;
+import io.pacekeeper.core.constraint.ExtendedConstraint;
+import io.pacekeeper.core.constraint.RuleLocation;
+import io.pacekeeper.core.constraint.RuleText;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.status.ClusterView;
@@ -98,6 +104,9 @@ record ConstraintEntry(
 
   private static ConstraintEntry added(String resource, String id, String value) {
     try {
+      if (ExtendedConstraint.isOne(AddedConstraint.PREFIX, value)) {
+        return extended(resource, id, ExtendedConstraint.parse(value));
+      }
       AddedConstraint one = AddedConstraint.parse(value);
       OrderConstraint order = one.order();
       ColocationConstraint colocation = one.colocation();
@@ -122,6 +131,47 @@ record ConstraintEntry(
         "resource '%s' %s (ignored, because this version does not know it)"
             .formatted(resource, value),
         JsonNodeFactory.instance.objectNode());
+  }
+
+  private static ConstraintEntry extended(String of, String id, ExtendedConstraint constraint) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    Kind kind;
+    String text;
+    if (constraint instanceof ActionOrder one) {
+      kind = Kind.ORDER;
+      text = describe(of, one);
+      json.put("first", one.others().get(0))
+          .put("firstRole", one.first() == Operation.PROMOTE ? "promoted" : "started");
+      json.put("orderKind", AttributeValue.wordOf(one.kind()))
+          .put("symmetrical", one.symmetrical());
+      json.put("firstAction", AttributeValue.wordOf(one.first()))
+          .put("thenAction", AttributeValue.wordOf(one.then()));
+      one.others().forEach(json.putArray("anyOf")::add);
+    } else if (constraint instanceof DetailedColocation one) {
+      kind = Kind.COLOCATION;
+      text = describe(of, one.basic()) + one.details();
+      json.setAll(colocation(of, one.basic(), id, ADMINISTRATOR, null).json());
+      json.put("nodeAttribute", one.attribute()).put("influence", one.influence());
+    } else {
+      RuleLocation one = (RuleLocation) constraint;
+      kind = Kind.LOCATION;
+      text = describe(of, one);
+      json.putNull("node").put("rule", RuleText.format(one.rule()));
+      json.put("score", one.scoreAttribute() == null ? Score.format(one.score()) : null);
+      json.put("role", AttributeValue.wordOf(one.role()))
+          .put("scoreAttribute", one.scoreAttribute());
+      json.put("resourceDiscovery", AttributeValue.wordOf(one.discovery()))
+          .put("timeZone", one.zone().getId());
+    }
+    return new ConstraintEntry(kind, id, of, ADMINISTRATOR, null, null, text, json);
+  }
+
+  /** Returns the other resources and groups that it names. */
+  List<String> others() {
+    List<String> names =
+        new ArrayList<>(List.of(json.path("with").asText(), json.path("first").asText()));
+    json.path("anyOf").forEach(name -> names.add(name.asText()));
+    return names;
   }
 
   private static void addDeclared(
@@ -213,14 +263,28 @@ record ConstraintEntry(
     json.put("orderKind", AttributeValue.wordOf(one.kind()));
     json.put("symmetrical", one.symmetrical());
     return new ConstraintEntry(
-        Kind.ORDER, id, of, source, application, null, describe(of, one), json);
+        Kind.ORDER, id, of, source, application, null, describe(of, ActionOrder.of(one)), json);
   }
 
-  static String describe(String of, OrderConstraint one) {
-    return "%s resource '%s' then start resource '%s'%s%s"
+  static String describe(String of, RuleLocation one) {
+    return "resource '%s' %s nodes where '%s' with %s%s%s"
         .formatted(
-            one.firstRole() == Role.PROMOTED ? "promote" : "start",
-            one.first(),
+            of,
+            one.score() < 0 ? "avoids" : "prefers",
+            RuleText.format(one.rule()),
+            one.scoreAttribute() == null
+                ? "score " + Score.format(Math.abs(one.score()))
+                : "score-attribute=" + one.scoreAttribute(),
+            one.details(),
+            role(", only for the role ", one.role()));
+  }
+
+  static String describe(String of, ActionOrder one) {
+    return "%s resource '%s' then %s resource '%s'%s%s"
+        .formatted(
+            AttributeValue.wordOf(one.first()),
+            String.join("' or '", one.others()),
+            AttributeValue.wordOf(one.then()),
             of,
             one.kind() == OrderKind.MANDATORY ? "" : " kind=" + AttributeValue.wordOf(one.kind()),
             one.symmetrical() ? "" : " symmetrical=false");

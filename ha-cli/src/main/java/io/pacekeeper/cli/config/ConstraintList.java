@@ -89,8 +89,7 @@ final class ConstraintList implements Callable<Integer> {
             one ->
                 InstanceName.isOfAny(one.resource(), names)
                     || group.equals(one.resource())
-                    || names.contains(one.json().path("with").asText())
-                    || names.contains(one.json().path("first").asText()))
+                    || one.others().stream().anyMatch(names::contains))
         .toList();
   }
 }

@@ -8,6 +8,8 @@ import io.pacekeeper.api.fencing.FencingTopology;
 import io.pacekeeper.core.admin.ConfigChecks;
 import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.cib.GroupSettings;
+import io.pacekeeper.core.constraint.ActionOrder;
+import io.pacekeeper.core.constraint.ExtendedConstraint;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
@@ -164,6 +166,18 @@ public final class ConfigEdit {
                           && value.matches("(after|with) " + Pattern.quote(name) + "( .*)?")) {
                         set(resource, Map.of(key, ""));
                       }
+                      ExtendedConstraint extended = ExtendedConstraint.orNull(key, value);
+                      if (extended != null && extended.others().contains(name)) {
+                        set(resource, Map.of(key, without(extended, name)));
+                      }
                     }));
+  }
+
+  /** An order after any of several resources stays for the rest. */
+  private static String without(ExtendedConstraint constraint, String name) {
+    List<String> rest = constraint.others().stream().filter(one -> !one.equals(name)).toList();
+    return constraint instanceof ActionOrder order && !rest.isEmpty()
+        ? AddedConstraint.stored(order.withOthers(rest))
+        : "";
   }
 }

@@ -8,6 +8,9 @@ import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TicketConstraint;
+import io.pacekeeper.core.constraint.ActionOrder;
+import io.pacekeeper.core.constraint.DetailedColocation;
+import io.pacekeeper.core.constraint.ExtendedConstraint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -28,7 +31,7 @@ public record AddedConstraint(
     @Nullable ColocationConstraint colocation,
     @Nullable TicketConstraint ticket) {
   /** The prefix of the override; the id of the constraint follows. */
-  public static final String PREFIX = "constraint.";
+  public static final String PREFIX = ExtendedConstraint.PREFIX;
 
   private static final String FORM =
       "it must be 'after RESOURCE', with kind, symmetrical or role, or 'with RESOURCE', with score,"
@@ -84,6 +87,16 @@ public record AddedConstraint(
       throw new IllegalArgumentException(FORM);
     }
     return read;
+  }
+
+  /** Returns the value of an override, in a form that older nodes know if there is one. */
+  public static String stored(ExtendedConstraint constraint) {
+    if (constraint instanceof ActionOrder order && order.plain() != null) {
+      return new AddedConstraint(order.plain(), null).format();
+    } else if (constraint instanceof DetailedColocation one && one.details().isEmpty()) {
+      return new AddedConstraint(null, one.basic()).format();
+    }
+    return constraint.format();
   }
 
   private static OrderConstraint order(

@@ -89,7 +89,8 @@ public final class CibAssembly {
         effective.circles(),
         effective.tickets(),
         Set.of(),
-        effective.shards().delayedBy(nodes.values(), effective.definitions().values(), now));
+        effective.shards().delayedBy(nodes.values(), effective.definitions().values(), now),
+        effective.extended());
   }
 
   /** The INFINITY of a switchover must not outweigh the score of a replica that is behind. */

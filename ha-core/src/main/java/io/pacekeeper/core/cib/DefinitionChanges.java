@@ -3,11 +3,13 @@ package io.pacekeeper.core.cib;
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.GroupMembership;
+import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.MonitorDefinition;
 import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,17 @@ public final class DefinitionChanges {
       ResourceDefinition definition, ResourceConstraints constraints) {
     EditedDefinition edited = new EditedDefinition(definition);
     edited.constraints = constraints;
+    return edited.build();
+  }
+
+  /** Returns a copy with more locations. */
+  public static ResourceDefinition withLocations(
+      ResourceDefinition definition, List<LocationConstraint> more) {
+    if (more.isEmpty()) {
+      return definition;
+    }
+    EditedDefinition edited = new EditedDefinition(definition);
+    edited.locations.addAll(more);
     return edited.build();
   }
 

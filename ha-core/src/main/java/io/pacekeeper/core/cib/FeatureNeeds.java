@@ -1,6 +1,7 @@
 package io.pacekeeper.core.cib;
 
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.constraint.ExtendedConstraint;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.protocol.FeatureSet;
@@ -29,6 +30,11 @@ public final class FeatureNeeds {
 
   /** Returns the lowest {@link FeatureSet} that supports everything in a configuration. */
   public static int of(ConfigDocument config) {
+    if (config.overrides().values().stream()
+        .flatMap(all -> all.entrySet().stream())
+        .anyMatch(one -> ExtendedConstraint.isOne(one.getKey(), one.getValue()))) {
+      return FeatureSet.EXTENDED_CONSTRAINTS;
+    }
     if (config.applications().containsKey(ConfigDocument.ADMINISTRATOR)
         || config.overrides().containsKey(ConfigDocument.ADMINISTRATOR)
         || config.overrides().values().stream()

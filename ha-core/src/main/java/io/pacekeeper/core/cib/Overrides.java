@@ -4,6 +4,8 @@ import io.pacekeeper.api.MultipleActive;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.ResourceNeeds;
 import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.core.constraint.DetailedColocation;
+import io.pacekeeper.core.constraint.ExtendedConstraint;
 import io.pacekeeper.core.document.ConfigDocument;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -81,6 +83,11 @@ public final class Overrides {
         if (name.startsWith(UTILIZATION)) {
           String of = name.substring(UTILIZATION.length());
           edited.utilization.put(of, ResourceNeeds.requireAmount(of, AttributeValue.number(value)));
+        } else if (ExtendedConstraint.isOne(name, value)) {
+          // ConstraintAssembly puts the rest in force.
+          if (ExtendedConstraint.parse(value) instanceof DetailedColocation one) {
+            edited.constraints = new AddedConstraint(null, one.basic()).in(edited.constraints);
+          }
         } else if (name.startsWith(AddedConstraint.PREFIX)) {
           edited.constraints = AddedConstraint.parse(value).in(edited.constraints);
         } else {

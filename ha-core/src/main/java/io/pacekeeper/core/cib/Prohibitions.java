@@ -8,6 +8,7 @@ import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Rule;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TicketConstraint;
+import io.pacekeeper.core.constraint.ExtendedConstraints;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.MemberDocument;
@@ -72,6 +73,13 @@ public final class Prohibitions {
       GroupMembership group = definition.group();
       if (group != null) {
         groups.computeIfAbsent(group.name(), name -> new ArrayList<>()).add(definition);
+      }
+    }
+    for (ExtendedConstraints.Preference one : effective.extended().on(node, attributes)) {
+      if (one.location().score() == -Score.INFINITY) {
+        result.add(
+            Objects.requireNonNull(effective.definitions().get(one.resource())),
+            one.location().role() == Role.PROMOTED ? PROMOTION : RUNNING);
       }
     }
     groups.values().forEach(members -> result.addGroup(members, tickets, attributes));

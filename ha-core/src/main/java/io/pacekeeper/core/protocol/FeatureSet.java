@@ -71,6 +71,9 @@ public final class FeatureSet {
   /** The first feature set in which claims, overrides and constraints may name a group. */
   public static final int GROUP_SETTINGS = 10;
 
+  /** The first feature set with the constraints that only administrators can make. */
+  public static final int EXTENDED_CONSTRAINTS = 10;
+
   /** The first feature set in which every DC finishes a restart without its caller. */
   public static final int RESTARTS = 10;
 

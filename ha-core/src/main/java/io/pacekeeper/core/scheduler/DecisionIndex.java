@@ -1,5 +1,7 @@
 package io.pacekeeper.core.scheduler;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.LocationConstraint;
@@ -7,10 +9,12 @@ import io.pacekeeper.api.MultipleActive;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Rule;
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.DefinitionChanges;
 import io.pacekeeper.core.cib.MultiplyActive;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.cib.ShardPlacement;
+import io.pacekeeper.core.constraint.ExtendedConstraints;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.ResourceState.Phase;
@@ -49,6 +53,11 @@ final class DecisionIndex {
 
   final SortedMap<String, TicketStatus> tickets;
   final ShardPlacement shards;
+  final ExtendedConstraints extended;
+
+  /** The source of each location that stands for an extended one on a single node. */
+  final IdentityHashMap<LocationConstraint, ExtendedConstraints.Preference> preferences =
+      new IdentityHashMap<>();
 
   /** Why nothing may start if too few nodes are online, and otherwise null. */
   final @Nullable String lackOfMembers;
@@ -74,6 +83,7 @@ final class DecisionIndex {
     this.circles = cib.circles();
     this.tickets = cib.tickets();
     this.shards = cib.shards();
+    this.extended = cib.extended();
     this.lackOfMembers = cib.lackOfMembers();
     this.activeTwice = MultiplyActive.with(MultipleActive.BLOCK, cib);
     this.nodes = nodes;
@@ -86,6 +96,7 @@ final class DecisionIndex {
     for (int r = 0; r < declared.size(); r++) {
       resourceNumbers.put(declared.get(r).id(), r);
     }
+    addPreferences();
     addOrphans();
     this.code = code();
     this.lacking =
@@ -101,6 +112,20 @@ final class DecisionIndex {
     List<ResourceDefinition> resources = new ArrayList<>(cib.resources().values());
     resources.sort(Comparator.comparing(ResourceDefinition::id));
     return new DecisionIndex(cib, nodes, resources);
+  }
+
+  private void addPreferences() {
+    if (extended.locations().isEmpty()) {
+      return;
+    }
+    ListMultimap<String, LocationConstraint> more = ArrayListMultimap.create();
+    for (NodeState node : nodes) {
+      for (ExtendedConstraints.Preference one : extended.on(node.name(), node.attributes())) {
+        more.put(one.resource(), one.location());
+        preferences.put(one.location(), one);
+      }
+    }
+    resources.replaceAll(one -> DefinitionChanges.withLocations(one, more.get(one.id())));
   }
 
   private void addOrphans() {

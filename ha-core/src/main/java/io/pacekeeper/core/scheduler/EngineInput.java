@@ -14,6 +14,8 @@ import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.TicketConstraint;
 import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.cib.NodeHealth;
+import io.pacekeeper.core.constraint.DetailedColocation;
+import io.pacekeeper.core.constraint.ExtendedConstraints;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.HealthOptions;
 import io.pacekeeper.core.document.HealthStrategy;
@@ -23,7 +25,6 @@ import io.pacekeeper.core.policy.model.Attribute;
 import io.pacekeeper.core.policy.model.AttributeSet;
 import io.pacekeeper.core.policy.model.CloneDefinition;
 import io.pacekeeper.core.policy.model.ClusterHeader;
-import io.pacekeeper.core.policy.model.ColocationDefinition;
 import io.pacekeeper.core.policy.model.ConstraintDefinition;
 import io.pacekeeper.core.policy.model.GroupDefinition;
 import io.pacekeeper.core.policy.model.LocationDefinition;
@@ -39,8 +40,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -313,7 +316,7 @@ final class EngineInput {
         // A group is promoted as a whole, so the target role of one member holds for all.
         banPromotion(UNPROMOTED, r);
       }
-      for (ColocationConstraint colocation : definition.constraints().colocations()) {
+      for (DetailedColocation colocation : decisionIndex.extended.colocationsOf(definition)) {
         addColocation(r, colocation);
       }
       // Of several orders after the same resource the engine takes the first: the strongest.
@@ -322,6 +325,11 @@ final class EngineInput {
       for (OrderConstraint order : orders) {
         addOrder(r, order);
       }
+    }
+    UnaryOperator<String> names =
+        name -> Objects.requireNonNullElse(decisionIndex.engineRef(name), name);
+    for (ExtendedConstraints.HeldOrder held : decisionIndex.extended.orders()) {
+      constraints.add(held.order().forEngine(nextId("order"), held.holder(), names));
     }
     for (EnginePins.Ban ban : pins.bans()) {
       addLocation(PINNED, ban.resource(), ban.nodes(), -Score.INFINITY, ban.role());
@@ -418,7 +426,8 @@ final class EngineInput {
     }
   }
 
-  private void addColocation(int r, ColocationConstraint colocation) {
+  private void addColocation(int r, DetailedColocation detailed) {
+    ColocationConstraint colocation = detailed.basic();
     String with = decisionIndex.engineRef(colocation.with());
     boolean counts = history.supposed().hasSay(r, colocation);
     // The colocation of a member also places the rest of its group, so it cannot be left out.
@@ -427,19 +436,7 @@ final class EngineInput {
         && !history.stuck().staysWithout(r, colocation.with())
         && (counts || decisionIndex.groupOf(r) != null)) {
       constraints.add(
-          new ColocationDefinition(
-              nextId("colocation"),
-              decisionIndex.engineTop(r),
-              with,
-              Score.format(colocation.score()),
-              word(colocation.role()),
-              word(colocation.withRole()),
-              null,
-              counts ? null : "false",
-              null,
-              null,
-              List.of(),
-              List.of()));
+          detailed.forEngine(nextId("colocation"), decisionIndex.engineTop(r), with, counts));
     }
   }
 

@@ -64,7 +64,7 @@ final class IndependentResources {
   }
 
   private void choose() {
-    Set<String> tied = new HashSet<>();
+    Set<String> tied = new HashSet<>(decisionIndex.extended.ordered());
     for (ResourceDefinition one : decisionIndex.resources) {
       if (hasTies(one)) {
         one.constraints().orders().forEach(order -> tied.add(order.first()));

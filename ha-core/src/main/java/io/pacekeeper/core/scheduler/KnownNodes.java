@@ -1,9 +1,11 @@
 package io.pacekeeper.core.scheduler;
 
+import com.google.common.collect.Iterables;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.NodeHealth;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.constraint.DetailedColocation;
 import io.pacekeeper.core.document.HealthStrategy;
 import io.pacekeeper.core.document.PlacementOptions;
 import io.pacekeeper.core.document.PromotionState;
@@ -146,11 +148,25 @@ final class KnownNodes {
         !maintenance && !status.isAvailable(n),
         maintenance,
         decisionIndex.options.transition().shutdownLock() && node.leaving(),
-        health(decisionIndex.options.placement(), node.attributes()),
+        attributes(node.attributes()),
         known.resources,
         known.failCounts,
         known.promotionScores,
         known.locks);
+  }
+
+  /**
+   * Returns the attributes that the engine needs. Others could have a meaning of their own there.
+   */
+  private Map<String, String> attributes(Map<String, String> all) {
+    Map<String, String> needed = new HashMap<>(health(decisionIndex.options.placement(), all));
+    for (DetailedColocation one : Iterables.concat(decisionIndex.extended.colocations().values())) {
+      String value = all.get(one.attribute());
+      if (value != null) {
+        needed.put(one.attribute(), value);
+      }
+    }
+    return needed;
   }
 
   /** Returns the health attributes of a node; empty if the cluster ignores health. */

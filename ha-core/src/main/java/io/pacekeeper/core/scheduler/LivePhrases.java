@@ -3,6 +3,7 @@ package io.pacekeeper.core.scheduler;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.constraint.ExtendedConstraints;
 import io.pacekeeper.core.document.CrashedStart;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceLocation;
@@ -80,6 +81,10 @@ final class LivePhrases implements Phrases {
       }
       boolean orphan = decisionIndex.isOrphan(number(resource));
       return new Cause("no code for it", orphan ? null : "deploy its code on " + node.name());
+    }
+    ExtendedConstraints.Preference preference = decisionIndex.preferences.get(location);
+    if (preference != null) {
+      return new Cause(preference.describe(), "pk constraint remove " + preference.source().id());
     }
     String words =
         location.rule() == null ? "location " + location.node() : "rule " + location.rule();

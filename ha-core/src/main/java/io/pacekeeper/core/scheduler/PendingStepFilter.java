@@ -1,5 +1,7 @@
 package io.pacekeeper.core.scheduler;
 
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.OrderConstraint;
@@ -10,6 +12,8 @@ import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.constraint.ActionOrder;
+import io.pacekeeper.core.constraint.ExtendedConstraints.Wait;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState;
@@ -51,7 +55,13 @@ final class PendingStepFilter {
   /** The number of instances to promote. */
   private final Map<Integer, Integer> promotions = new HashMap<>();
 
+  /** The extended orders, by the resource that acts second. */
+  private final ListMultimap<Integer, Wait> waits;
+
   PendingStepFilter(DecisionIndex decisionIndex, History history) {
+    this.waits =
+        Multimaps.index(
+            decisionIndex.extended.waits(), wait -> decisionIndex.resource(wait.then()));
     this.decisionIndex = decisionIndex;
     this.history = history;
     for (int r = 0; r < decisionIndex.resources.size(); r++) {
@@ -161,6 +171,11 @@ final class PendingStepFilter {
         return true;
       }
     }
+    for (Wait wait : waits.get(r)) {
+      if (wait.thenAction() == step.operation() && isOpen(wait, step)) {
+        return true;
+      }
+    }
     Place own = history.place(r, step.name(), step.node());
     if ((own != null && isUnsure(r, own)) || history.blocked().holds(step, own)) {
       return true;
@@ -174,6 +189,39 @@ final class PendingStepFilter {
               || (decisionIndex.resources.get(r).isGloballyUnique() && waitsForMember(step));
       default -> false;
     };
+  }
+
+  /**
+   * Returns whether a start or promotion that an extended order puts first is still to come. A stop
+   * or demotion needs no such care: it is a step of each decision until it is done.
+   */
+  private boolean isOpen(Wait wait, Step step) {
+    if (!ActionOrder.activates(wait.firstAction())) {
+      return false;
+    }
+    Role role = wait.firstAction() == Operation.PROMOTE ? Role.PROMOTED : Role.STARTED;
+    ClonePolicy cloning = decisionIndex.resources.get(step.resource()).cloning();
+    boolean here = cloning != null && cloning.interleave();
+    int first = decisionIndex.resource(wait.first());
+    if (!ActionOrder.activates(step.operation())) {
+      // An operation has a timeout. A stop must not wait for anything that has none.
+      return history.of(first).active().stream()
+          .anyMatch(
+              place ->
+                  (!here || place.node() == step.node())
+                      && (role == Role.PROMOTED
+                          ? place.promotion().stage() == Stage.PROMOTING
+                          : place.phase() == Phase.STARTING));
+    } else if (wait.alternatives().isEmpty()) {
+      return isAwaited(first, role, here, step.node()) || (wait.needed() && isMissing(first, role));
+    }
+    return wait.alternatives().stream()
+        .allMatch(
+            all ->
+                all.stream()
+                    .map(decisionIndex::resource)
+                    .anyMatch(
+                        one -> isAwaited(one, role, here, step.node()) || isMissing(one, role)));
   }
 
   /**

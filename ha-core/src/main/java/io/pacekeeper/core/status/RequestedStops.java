@@ -5,6 +5,7 @@ import com.google.common.collect.ListMultimap;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.ColocationConstraint;
 import io.pacekeeper.api.GroupMembership;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.OrderConstraint;
 import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.ResourceDefinition;
@@ -14,6 +15,7 @@ import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.TicketConstraint;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.Tickets;
+import io.pacekeeper.core.constraint.ExtendedConstraints;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -64,6 +66,13 @@ final class RequestedStops {
     }
     if (!disabled.isEmpty() || !withoutTicket.isEmpty()) {
       cib.resources().values().forEach(this::addNeeds);
+      for (ExtendedConstraints.Wait wait : cib.extended().waits()) {
+        if (wait.needed()) {
+          dependents.put(
+              new InRole(wait.first(), wait.firstAction() == Operation.PROMOTE),
+              new InRole(wait.then(), wait.thenAction() == Operation.PROMOTE));
+        }
+      }
       spread(disabled, Cause.TARGET_ROLE);
       spread(withoutTicket, Cause.TICKET);
     }

@@ -83,6 +83,7 @@ final class Incidents {
   /** Returns what may have to stop or move when a resource or group does. */
   private static Multimap<String, String> effects(EffectiveResources effective) {
     Multimap<String, String> effects = ArrayListMultimap.create();
+    effective.extended().waits().forEach(wait -> effects.put(wait.first(), wait.then()));
     for (ResourceDefinition one : effective.definitions().values()) {
       one.constraints().orders().forEach(order -> effects.put(order.first(), one.id()));
       one.constraints().colocations().forEach(other -> tie(one.id(), other.with(), effects));

@@ -28,6 +28,7 @@ import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.scheduler.Transition;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -217,6 +218,7 @@ record RestingCluster(
         && ids.size() <= MAX_ACTIONS
         && options.batchLimit() == 0
         && options.nodeActionLimit() == 0
+        && Collections.disjoint(ids, effective.extended().ordered())
         && ids.stream().allMatch(id -> stopsAlone(effective.definitions().get(id)))
         && effective.definitions().values().stream()
             .flatMap(one -> one.constraints().orders().stream())

@@ -214,7 +214,7 @@ public final class Leaving {
   private void drain(Moment now, LocalResources.Conditions given) {
     Drain drain =
         services.drain(
-            documents.effective().definitions().values(),
+            documents.effective().forStops(),
             given.withLeftAlone(one -> isDcUnableToDecide() || isFrozen(one)));
     if (drain.moves().size() > MANY) {
       lookAtNanos = now.nanos() + LOOK_EVERY;

@@ -4,17 +4,25 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.constraint.ExtendedConstraints;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.ReportDocument.Probe;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param everything whether it also runs those that its application does not declare
  * @param resources those that it probes and runs, by id
  * @param others those that it cannot probe, with what it reports of them
+ * @param excluded those that {@code resource-discovery} keeps it from probing
+ * @param attributes the attributes of the node from which that follows
  * @param stopRanks see {@link StopOrder#ranks}
  * @param effective the cluster's resources from which all this follows
  * @param declarations the version of the node's declarations from which all this follows
@@ -33,17 +43,30 @@ record ExternalDuties(
     boolean everything,
     SortedMap<String, ResourceDefinition> resources,
     Map<String, Probe> others,
+    Set<String> excluded,
+    Map<String, String> attributes,
     Map<String, Integer> stopRanks,
     @Nullable EffectiveResources effective,
     long declarations) {
   static final ExternalDuties NONE =
       new ExternalDuties(
-          "", Machine.UNKNOWN, false, ImmutableSortedMap.of(), Map.of(), Map.of(), null, 0);
+          "",
+          Machine.UNKNOWN,
+          false,
+          ImmutableSortedMap.of(),
+          Map.of(),
+          Set.of(),
+          Map.of(),
+          Map.of(),
+          null,
+          0);
 
   // The resources are made anew after each change, so the same object says that nothing changed.
   @SuppressWarnings("ReferenceEquality")
   ExternalDuties updated(NodeIdentity self, ClusterDocuments documents, NodeProfile profile) {
-    return documents.effective() == effective && profile.declarations() == declarations
+    return documents.effective() == effective
+            && profile.declarations() == declarations
+            && attributes.equals(attributesOf(self, documents))
         ? this
         : of(self, documents, profile);
   }
@@ -69,6 +92,13 @@ record ExternalDuties(
     SortedMap<String, ResourceDefinition> all = documents.effective().definitions();
     SortedMap<String, ResourceDefinition> resources = new TreeMap<>();
     Map<String, Probe> others = new HashMap<>();
+    Map<String, String> attributes = attributesOf(self, documents);
+    Set<String> unwanted =
+        documents.effective().extended().on(self.node(), attributes).stream()
+            .filter(one -> !one.probed())
+            .map(ExtendedConstraints.Preference::resource)
+            .collect(Collectors.toSet());
+    Set<String> excluded = new HashSet<>();
     for (ResourceDefinition own : profile.declared().values()) {
       if (own.agent() != null && !all.containsKey(own.id())) {
         others.put(own.id(), Probe.PENDING);
@@ -80,7 +110,11 @@ record ExternalDuties(
         continue;
       }
       ResourceDefinition own = profile.declared().get(definition.id());
-      if (allowed && (own == null ? everything : runs(own, agent))) {
+      boolean able = allowed && (own == null ? everything : runs(own, agent));
+      if (able && unwanted.contains(definition.id())) {
+        excluded.add(definition.id());
+        others.put(definition.id(), Probe.MISSING);
+      } else if (able) {
         resources.put(definition.id(), definition);
       } else if (everything) {
         others.put(definition.id(), Probe.MISSING);
@@ -92,7 +126,9 @@ record ExternalDuties(
         everything,
         resources,
         others,
-        resources.isEmpty() ? Map.of() : StopOrder.ranks(all.values()),
+        excluded,
+        attributes,
+        resources.isEmpty() ? Map.of() : StopOrder.ranks(documents.effective().forStops()),
         documents.effective(),
         profile.declarations());
   }
@@ -103,5 +139,24 @@ record ExternalDuties(
   private static boolean runs(ResourceDefinition own, AgentDefinition agent) {
     AgentDefinition declared = own.agent();
     return declared != null && declared.name().equals(agent.name());
+  }
+
+  private static Map<String, String> attributesOf(NodeIdentity self, ClusterDocuments documents) {
+    if (documents.effective().extended().locations().isEmpty()) {
+      return Map.of();
+    }
+    MemberDocument member = documents.get(self.memberKey, MemberDocument.class);
+    NodeDocument settings = documents.get(DocumentKey.node(self.node()), NodeDocument.class);
+    Map<String, String> all =
+        new HashMap<>(member == null ? self.options.settings().attributes() : member.attributes());
+    if (settings != null) {
+      all.putAll(settings.attributes());
+    }
+    return all;
+  }
+
+  /** Returns the cluster's definition of an excluded resource. */
+  ResourceDefinition definition(String id) {
+    return Objects.requireNonNull(Objects.requireNonNull(effective).definitions().get(id));
   }
 }

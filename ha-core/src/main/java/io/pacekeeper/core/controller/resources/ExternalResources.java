@@ -101,6 +101,12 @@ public final class ExternalResources {
     }
     formerDuties.replaceAll((id, definition) -> duties.newest(definition));
     formerDuties.keySet().removeIf(id -> !duties.isLeftToOthers(id));
+    // An administrator vouches for an excluded resource, but not for what a JVM has run here.
+    formerDuties.keySet().removeAll(duties.excluded());
+    leftRunning.stream()
+        .map(InstanceName::resource)
+        .filter(duties.excluded()::contains)
+        .forEach(id -> formerDuties.put(id, duties.definition(id)));
   }
 
   /** Returns the resources that this node probes. */

@@ -2,6 +2,8 @@ package io.pacekeeper.core.controller.roster;
 
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.Rule;
+import io.pacekeeper.core.constraint.ExtendedConstraint;
+import io.pacekeeper.core.constraint.RuleLocation;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DirectivesDocument;
@@ -13,6 +15,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.node.Documents;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -38,6 +41,10 @@ final class NamedNodes {
                 named.add(node);
               }
             });
+    config
+        .overrides()
+        .values()
+        .forEach(all -> all.forEach((name, value) -> named.addAll(nodesOf(name, value))));
     Application made = config.administered();
     Stream.concat(
             Stream.concat(config.constraints().stream(), directives.locations().stream())
@@ -69,5 +76,11 @@ final class NamedNodes {
         }
       }
     }
+  }
+
+  private static List<String> nodesOf(String override, String value) {
+    return ExtendedConstraint.orNull(override, value) instanceof RuleLocation one
+        ? one.nodes()
+        : List.of();
   }
 }

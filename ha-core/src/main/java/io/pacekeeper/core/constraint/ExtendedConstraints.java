@@ -1,0 +1,153 @@
+package io.pacekeeper.core.constraint;
+
+import io.pacekeeper.api.ColocationConstraint;
+import io.pacekeeper.api.LocationConstraint;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Score;
+import io.pacekeeper.core.policy.rule.Rule;
+import io.pacekeeper.core.policy.rule.RuleContext;
+import io.pacekeeper.core.policy.rule.RuleTime;
+import io.pacekeeper.core.policy.rule.Words;
+import io.pacekeeper.core.policy.working.Discovery;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@linkplain ExtendedConstraint extended constraints} that are in force at one moment.
+ *
+ * @param waits the orders as pairs of resources, with the reverse of the symmetrical ones
+ * @param colocations by the resource in whose definition they are as basic colocations
+ */
+public record ExtendedConstraints(
+    List<HeldOrder> orders,
+    List<Wait> waits,
+    Map<String, List<DetailedColocation>> colocations,
+    List<HeldLocation> locations) {
+  /** No constraints. */
+  public static final ExtendedConstraints NONE =
+      new ExtendedConstraints(List.of(), List.of(), Map.of(), List.of());
+
+  private static final RuleContext ANY_TIME =
+      RuleContext.timeOnly(new RuleTime(0, ZoneOffset.UTC), seconds -> {});
+
+  /** An order with the resource or group that acts second. */
+  public record HeldOrder(String holder, ActionOrder order) {}
+
+  /**
+   * An action of one resource that comes after an action of another.
+   *
+   * @param alternatives lists of resources, of which one has to be done; empty if this one has to
+   * @param needed whether the second action is impossible without the first
+   */
+  public record Wait(
+      String first,
+      Operation firstAction,
+      String then,
+      Operation thenAction,
+      List<List<String>> alternatives,
+      boolean needed) {}
+
+  /**
+   * A location with the resources that it is for.
+   *
+   * @param settled its rule, with the dates evaluated
+   */
+  public record HeldLocation(String id, List<String> members, RuleLocation location, Rule settled) {
+    private @Nullable Integer score(Map<String, String> attributes) {
+      if (!ANY_TIME.withNode(attributes).holds(settled)) {
+        return null;
+      } else if (location.scoreAttribute() == null) {
+        return location.score();
+      }
+      String value = attributes.get(location.scoreAttribute());
+      return Words.isScore(value) ? Words.score(value) : null;
+    }
+  }
+
+  /**
+   * What a location means for one resource on one node.
+   *
+   * @param probed whether the node may probe the resource
+   */
+  public record Preference(
+      String resource, LocationConstraint location, HeldLocation source, boolean probed) {
+    /** Returns the cause in words. */
+    public String describe() {
+      boolean elsewhere = !probed && source.location().discovery() == Discovery.EXCLUSIVE;
+      return "%s %s (%s)"
+          .formatted(
+              elsewhere ? "resource-discovery is exclusive to" : "rule",
+              RuleText.format(source.location().rule()),
+              source.id());
+    }
+  }
+
+  public ExtendedConstraints {
+    orders = List.copyOf(orders);
+    waits = List.copyOf(waits);
+    colocations = Map.copyOf(colocations);
+    locations = List.copyOf(locations);
+  }
+
+  /** Returns what the locations mean for a node with these attributes. */
+  public List<Preference> on(String node, Map<String, String> own) {
+    Map<String, String> attributes = new HashMap<>(own);
+    attributes.put(RuleText.NODE_NAME, node);
+    attributes.put("#kind", "cluster");
+    List<Preference> all = new ArrayList<>();
+    Map<String, HeldLocation> exclusive = new TreeMap<>();
+    Set<String> admitted = new HashSet<>();
+    for (HeldLocation held : locations) {
+      Integer score = held.score(attributes);
+      Discovery discovery = held.location().discovery();
+      if (discovery == Discovery.EXCLUSIVE) {
+        held.members().forEach(id -> exclusive.putIfAbsent(id, held));
+        admitted.addAll(score == null ? List.of() : held.members());
+      }
+      if (score != null) {
+        LocationConstraint here = new LocationConstraint(node, null, score, held.location().role());
+        // A ban of a group holds for each member; a preference must count only once.
+        for (String id : score <= -Score.INFINITY ? held.members() : held.members().subList(0, 1)) {
+          all.add(new Preference(id, here, held, discovery != Discovery.NEVER));
+        }
+      }
+    }
+    exclusive.keySet().removeAll(admitted);
+    exclusive.forEach(
+        (id, held) ->
+            all.add(
+                new Preference(id, LocationConstraint.onNode(node, -Score.INFINITY), held, false)));
+    return all;
+  }
+
+  /** Returns all colocations of a resource, each with its further options. */
+  public List<DetailedColocation> colocationsOf(ResourceDefinition resource) {
+    if (resource.constraints().colocations().isEmpty()) {
+      return List.of();
+    }
+    List<DetailedColocation> left =
+        new ArrayList<>(colocations.getOrDefault(resource.id(), List.of()));
+    List<DetailedColocation> all = new ArrayList<>();
+    for (ColocationConstraint basic : resource.constraints().colocations()) {
+      boolean detailed = !left.isEmpty() && left.get(0).basic().equals(basic);
+      all.add(detailed ? left.remove(0) : new DetailedColocation(basic));
+    }
+    return all;
+  }
+
+  /** Returns the resources that take part in an order. */
+  public Set<String> ordered() {
+    Set<String> ids = new HashSet<>();
+    waits.forEach(wait -> Collections.addAll(ids, wait.first(), wait.then()));
+    return ids;
+  }
+}
