@@ -2,22 +2,29 @@ package io.pacekeeper.cli.config;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.LocationConstraint;
+import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.CommandInput;
+import io.pacekeeper.cli.shared.ConfigEdit;
 import io.pacekeeper.cli.shared.Confirmations;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.cib.AttributeValue;
+import io.pacekeeper.core.constraint.ConstraintOptions;
+import io.pacekeeper.core.constraint.RuleLocation;
+import io.pacekeeper.core.constraint.RuleText;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.policy.working.Discovery;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterClient;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -73,7 +80,8 @@ public final class ConstraintCommand extends CommandGroup {
       description = {
         "Adds and removes location constraints, also in the words of pcs:",
         "RESOURCE prefers|avoids NODE[=SCORE]... [role=promoted]",
-        "RESOURCE rule [score=SCORE] [role=promoted] EXPRESSION"
+        "RESOURCE rule [score=SCORE] [role=promoted] EXPRESSION",
+        "A rule also takes id, score-attribute, resource-discovery and time-zone."
       },
       synopsisSubcommandLabel = "COMMAND",
       subcommands = {ConstraintCommand.Add.class, ConstraintRemove.class})
@@ -95,11 +103,7 @@ public final class ConstraintCommand extends CommandGroup {
       name = "order",
       description = "Adds and removes orders: which resource starts after which.",
       synopsisSubcommandLabel = "COMMAND",
-      subcommands = {
-        ConstraintAdd.Order.class,
-        ConstraintForms.Chain.class,
-        ConstraintRemove.class
-      })
+      subcommands = {ConstraintAdd.Order.class, ConstraintSets.class, ConstraintRemove.class})
   static final class Order implements Callable<Integer> {
     @Spec private CommandSpec spec;
 
@@ -117,11 +121,7 @@ public final class ConstraintCommand extends CommandGroup {
       name = "colocation",
       description = "Adds and removes colocations: which resources share a node, or avoid that.",
       synopsisSubcommandLabel = "COMMAND",
-      subcommands = {
-        ConstraintAdd.Colocation.class,
-        ConstraintForms.Chain.class,
-        ConstraintRemove.class
-      })
+      subcommands = {ConstraintAdd.Colocation.class, ConstraintSets.class, ConstraintRemove.class})
   static final class Colocation extends CommandGroup {}
 
   /** {@code pk constraint location add}. */
@@ -149,6 +149,13 @@ public final class ConstraintCommand extends CommandGroup {
         description = "A whole number, INFINITY or -INFINITY.")
     private String score;
 
+    @Parameters(
+        index = "4",
+        arity = "0..1",
+        paramLabel = "OPTION",
+        description = "resource-discovery=always|never|exclusive")
+    private @Nullable String option;
+
     @Option(
         names = "--for",
         paramLabel = "DURATION",
@@ -159,6 +166,10 @@ public final class ConstraintCommand extends CommandGroup {
     public Integer call() {
       // Validate the arguments before connecting, which may prompt for credentials.
       location(id, Instant.now());
+      Discovery discovery = CommandInput.checked(this::discovery);
+      if (discovery != Discovery.ALWAYS) {
+        return addWith(discovery);
+      }
       try (ClusterClient client = parent.parent.pk.connectToUpToDate()) {
         ClusterView view = client.view();
         String of = ResourceTarget.of(view, resource).holder(view);
@@ -173,6 +184,37 @@ public final class ConstraintCommand extends CommandGroup {
         Confirmations.await(spec, client, List.of(node));
       }
       return ExitStatus.DONE;
+    }
+
+    private Discovery discovery() {
+      ConstraintOptions options =
+          new ConstraintOptions(option == null ? List.of() : List.of(option));
+      Discovery discovery = options.word("resource-discovery", Discovery.ALWAYS);
+      options.requireNoOthers();
+      return discovery;
+    }
+
+    private int addWith(Discovery discovery) {
+      if (duration != null) {
+        throw new HaException("resource-discovery does not end by itself: leave --for out");
+      }
+      RuleLocation location =
+          CommandInput.checked(
+              () ->
+                  new RuleLocation(
+                      RuleText.ofNode(node),
+                      score(),
+                      null,
+                      Role.STARTED,
+                      discovery,
+                      ZoneOffset.UTC));
+      return ConfigEdit.apply(
+          spec,
+          ConstraintEntry.describe(resource, location),
+          (edit, view) -> {
+            ClusterLookup.requireNode(view, node);
+            ConstraintForms.add(edit, view, resource, id, location.format());
+          });
     }
 
     private ResourceLocation location(String of, Instant now) {
@@ -201,7 +243,7 @@ public final class ConstraintCommand extends CommandGroup {
 
     private int score() {
       try {
-        return AttributeValue.score(score);
+        return AttributeValue.score(score.replaceFirst("^score=", ""));
       } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException("invalid score " + score + ": " + e.getMessage(), e);
       }

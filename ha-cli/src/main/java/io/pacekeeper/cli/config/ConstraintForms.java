@@ -13,28 +13,38 @@ import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.cib.GroupTickets;
+import io.pacekeeper.core.constraint.ConstraintOptions;
+import io.pacekeeper.core.constraint.RuleLocation;
+import io.pacekeeper.core.constraint.RuleText;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.status.ClusterView;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The further forms of constraints that pcs has: preferences, rules, sets and tickets. */
+/** The further forms of constraints that pcs has: preferences, rules and tickets. */
 final class ConstraintForms {
   private static final String PREFIX = "location-";
 
   private ConstraintForms() {}
 
   static int location(CommandSpec spec, List<String> words) {
-    List<String> settings = words.stream().filter(word -> word.matches("(role|score)=.*")).toList();
+    List<String> settings =
+        words.stream()
+            .filter(
+                word ->
+                    word.matches("(role|score|id|score-attribute|resource-discovery|time-zone)=.*"))
+            .toList();
     List<String> rest = words.stream().skip(2).filter(word -> !settings.contains(word)).toList();
     if (rest.isEmpty() || !Set.of("prefers", "avoids", "rule").contains(words.get(1))) {
       throw new ParameterException(
@@ -47,19 +57,19 @@ final class ConstraintForms {
         "added the location " + String.join(" ", words),
         (edit, view) -> {
           ResourceTarget target = ResourceTarget.of(view, words.get(0));
-          Role role =
-              CommandInput.value(
-                  "role",
-                  values.getOrDefault("role", "started"),
-                  word -> AttributeValue.word(Role.class, word));
+          Role role = ConstraintOptions.role(values.getOrDefault("role", "started"));
           if (role != Role.STARTED && !target.first().isPromotable()) {
             throw new HaException(words.get(0) + " is not promotable: leave the role out");
           }
           String score = values.getOrDefault("score", "INFINITY");
           if (words.get(1).equals("rule")) {
-            Rule rule = Rule.parse(String.join(" ", rest));
-            add(edit, view, target, new LocationConstraint(null, rule, score(score), role));
+            addRule(edit, view, target, String.join(" ", rest), values);
             return;
+          }
+          if (!Set.of("role", "score").containsAll(values.keySet())) {
+            throw new HaException(
+                words.get(1)
+                    + " takes only role and score: for more, use a rule or pk constraint location add");
           }
           for (String word : rest) {
             String[] parts = word.split("=", 2);
@@ -73,6 +83,53 @@ final class ConstraintForms {
                     parts[0], null, words.get(1).equals("avoids") ? -wanted : wanted, role));
           }
         });
+  }
+
+  private static void addRule(
+      ConfigEdit edit,
+      ClusterView view,
+      ResourceTarget target,
+      String text,
+      Map<String, String> values) {
+    Rule plain = Set.of("role", "score").containsAll(values.keySet()) ? plainRule(text) : null;
+    Role role = ConstraintOptions.role(values.getOrDefault("role", "started"));
+    if (plain != null) {
+      add(
+          edit,
+          view,
+          target,
+          new LocationConstraint(
+              null, plain, score(values.getOrDefault("score", "INFINITY")), role));
+      return;
+    }
+    var rule = RuleText.parse(text);
+    Map<String, String> settings = new TreeMap<>(values);
+    if (settings.putIfAbsent("time-zone", ZoneId.systemDefault().getId()) != null
+        && !RuleText.hasDates(rule)) {
+      throw new HaException("the rule has no date: leave time-zone out");
+    }
+    ConstraintOptions options =
+        new ConstraintOptions(settings.entrySet().stream().map(Object::toString).toList());
+    String hash =
+        Integer.toHexString(
+            (RuleText.format(rule) + role + options.text("score-attribute")).hashCode());
+    String id = options.text("id", PREFIX + target.name() + "-rule-" + hash);
+    add(edit, view, target.name(), id, RuleLocation.of(rule, options).format());
+  }
+
+  /** Returns a rule as code would declare it, which older nodes know, too; or null. */
+  private static @Nullable Rule plainRule(String text) {
+    try {
+      Rule rule = Rule.parse(text);
+      return rule.expressions().stream()
+              .anyMatch(
+                  one ->
+                      one.attribute().matches("date|\\(.*|#kind|#id|#is_dc|#(site|cluster)-name"))
+          ? null
+          : rule;
+    } catch (IllegalArgumentException notPlain) {
+      return null;
+    }
   }
 
   private static int score(String text) {
@@ -114,11 +171,14 @@ final class ConstraintForms {
         + (location.role() == Role.STARTED ? "" : "-" + AttributeValue.wordOf(location.role()));
   }
 
-  private static void add(
-      ConfigEdit edit, ClusterView view, String resource, String id, String text) {
+  /** Stores a constraint as an override. */
+  static void add(ConfigEdit edit, ClusterView view, String resource, String id, String value) {
+    List<ConstraintEntry> added = ConstraintEntry.added(edit.config());
+    if (added.stream().anyMatch(one -> id.equals(one.id()))) {
+      throw ConstraintEntry.taken(id);
+    }
     ConstraintEntry.requireNew(view, Names.requireValid("constraint", id), null);
-    requireRoom(ConstraintEntry.added(edit.config()).size());
-    String value = CommandInput.value("constraint", text, AddedConstraint::parse).format();
+    requireRoom(added.size());
     edit.set(
         ResourceTarget.of(view, resource).holder(view), Map.of(AddedConstraint.PREFIX + id, value));
   }
@@ -127,47 +187,6 @@ final class ConstraintForms {
     if (constraints >= ConstraintCommand.MAX_CONSTRAINTS) {
       throw new HaException(
           "there can be at most " + ConstraintCommand.MAX_CONSTRAINTS + " constraints");
-    }
-  }
-
-  /** {@code pk constraint order|colocation set}. */
-  @Command(
-      name = "set",
-      sortOptions = false,
-      description = {"Adds a constraint between each resource and the one before it."})
-  static final class Chain implements Callable<Integer> {
-    @Spec private CommandSpec spec;
-
-    @Parameters(
-        index = "0..*",
-        arity = "2..*",
-        paramLabel = "WORD",
-        description = "RESOURCE RESOURCE... [NAME=VALUE]...")
-    private List<String> words = new ArrayList<>();
-
-    @Override
-    public Integer call() {
-      String kind = spec.parent().name();
-      List<String> names = words.stream().filter(word -> !word.contains("=")).toList();
-      String settings =
-          words.stream().filter(word -> word.contains("=")).collect(Collectors.joining(" "));
-      if (names.size() < 2) {
-        throw new ParameterException(spec.commandLine(), "expected at least two resources");
-      }
-      return ConfigEdit.apply(
-          spec,
-          "added the " + kind + " of " + String.join(", ", names),
-          (edit, view) -> {
-            for (int i = 1; i < names.size(); i++) {
-              String first = ResourceTarget.of(view, names.get(i - 1)).name();
-              add(
-                  edit,
-                  view,
-                  names.get(i),
-                  String.join("-", kind, first, names.get(i)),
-                  String.join(" ", kind.equals("order") ? "after" : "with", first, settings));
-            }
-          });
     }
   }
 
@@ -211,7 +230,11 @@ final class ConstraintForms {
                   view,
                   resource,
                   GroupTickets.id(ticket, resource),
-                  "ticket " + ticket + " " + String.join(" ", settings)));
+                  CommandInput.value(
+                          "constraint",
+                          "ticket " + ticket + " " + String.join(" ", settings),
+                          AddedConstraint::parse)
+                      .format()));
     }
   }
 }

@@ -9,6 +9,7 @@ import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TicketConstraint;
 import io.pacekeeper.core.constraint.ActionOrder;
+import io.pacekeeper.core.constraint.ConstraintOptions;
 import io.pacekeeper.core.constraint.DetailedColocation;
 import io.pacekeeper.core.constraint.ExtendedConstraint;
 import java.util.ArrayList;
@@ -61,7 +62,7 @@ public record AddedConstraint(
       }
       settings.put(words[i].substring(0, equals), words[i].substring(equals + 1));
     }
-    Role role = AttributeValue.word(Role.class, taken(settings, "role", "started"));
+    Role role = ConstraintOptions.role(taken(settings, "role", "started"));
     AddedConstraint read =
         switch (words[0]) {
           case "after" -> new AddedConstraint(order(words[1], settings, role), null);
@@ -72,7 +73,7 @@ public record AddedConstraint(
                       words[1],
                       AttributeValue.score(taken(settings, "score", "INFINITY")),
                       role,
-                      AttributeValue.word(Role.class, taken(settings, "with-role", "started"))));
+                      ConstraintOptions.role(taken(settings, "with-role", "started"))));
           case "ticket" ->
               new AddedConstraint(
                   null,
