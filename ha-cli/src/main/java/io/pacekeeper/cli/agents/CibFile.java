@@ -23,24 +23,42 @@ import java.util.regex.Pattern;
 
 /** Reads the file of a CIB for an import, with the sections that no decision depends on. */
 final class CibFile {
+  private static final String ACLS = "ACLs: give roles with pk access";
+
+  /**
+   * What the reader leaves out of the header and the status, and the sections that are read here.
+   */
+  private static final Pattern BOOKKEEPING =
+      Pattern.compile(".*<(cib|node_state|ticket_state|lrm\\w*|acls|alerts|fencing-topology)>");
+
   private static final Map<String, String> SECTIONS =
       Map.of(
           "alert",
           "alerts: only the builder of a node can add them",
           "acl_role",
-          "ACLs: give roles with pk access");
+          ACLS,
+          "acl_target",
+          ACLS,
+          "acl_group",
+          ACLS);
 
   private CibFile() {}
 
   static ImportedCluster read(Path file, Instant now) {
     ListMultimap<String, Map<String, String>> entries = LinkedListMultimap.create();
     List<String> warnings = new ArrayList<>();
+    List<String> leftOut = new ArrayList<>();
     try (InputStream in = Files.newInputStream(file)) {
       PacemakerCluster cib =
           PacemakerCluster.of(
-              new CibReader(CibLimits.DEFAULT, entries::put).read(in, any -> {}, warnings::add),
+              new CibReader(CibLimits.DEFAULT, entries::put).read(in, leftOut::add, warnings::add),
               now);
       cib.differences().addAll(warnings);
+      leftOut.removeIf(BOOKKEEPING.asMatchPredicate());
+      for (String what : leftOut) {
+        (what.contains(" description ") ? cib.differences() : cib.unsupported())
+            .add(what + " is not imported");
+      }
       entries.keySet().stream()
           .map(SECTIONS::get)
           .filter(Objects::nonNull)
@@ -64,6 +82,16 @@ final class CibFile {
   private static List<FencingTopology> topologies(
       PacemakerCluster cib, List<Map<String, String>> levels) {
     List<FencingTopology> topologies = new ArrayList<>();
+    for (Map<String, String> level : levels) {
+      if (cib.decided().nodes().stream()
+          .noneMatch(node -> node.name().equals(level.get("target")))) {
+        cib.differences()
+            .add(
+                "the fencing level "
+                    + level.get("id")
+                    + " holds only for the nodes that it matches now");
+      }
+    }
     for (WorkingNode node : cib.decided().nodes()) {
       List<Map<String, String>> named =
           levels.stream().filter(level -> node.name().equals(level.get("target"))).toList();

@@ -6,6 +6,7 @@ import io.pacekeeper.core.cib.CibAssembly;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.PromotionState;
@@ -17,6 +18,7 @@ import io.pacekeeper.core.policy.working.ResourceFlag;
 import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingResource;
+import io.pacekeeper.core.policy.working.WorkingSet;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.whatif.ClusterSimulation;
 import java.time.Instant;
@@ -41,8 +43,10 @@ record ImportPreview(
     SortedMap<String, List<String>> ours, SortedMap<String, List<String>> pacemakers) {
   static ImportPreview of(ImportedCluster imported) {
     PacemakerCluster cib = imported.cib();
-    EffectiveResources effective = EffectiveResources.of(imported.config());
+
     Instant now = Instant.ofEpochSecond(cib.decided().now());
+    EffectiveResources effective =
+        EffectiveResources.of(imported.config(), DirectivesDocument.EMPTY, now);
     SortedMap<String, NodeFacts> facts = new TreeMap<>();
     for (WorkingNode node : Unpacking.unpack(cib.input(), cib.decided().time()).working().nodes()) {
       if (imported.nodes().containsKey(node.name())) {
@@ -66,13 +70,18 @@ record ImportPreview(
                 }
               });
     }
-    for (WorkingResource top : Simulation.outcome(cib.input(), cib.decided().time()).resources()) {
+    addRunning(Simulation.outcome(cib.input(), cib.decided().time()), theirs);
+    return new ImportPreview(ours, theirs);
+  }
+
+  /** Adds where the resources run that the map has. */
+  static void addRunning(WorkingSet cluster, Map<String, List<String>> theirs) {
+    for (WorkingResource top : cluster.resources()) {
       for (WorkingPrimitive one : PacemakerCluster.primitives(top)) {
         one.runningOn()
             .forEach(node -> add(theirs, one.definition().id(), node.name(), isPromoted(one)));
       }
     }
-    return new ImportPreview(ours, theirs);
   }
 
   private static void add(

@@ -6,6 +6,7 @@ import io.pacekeeper.cli.shared.ConfigEdit;
 import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.cib.OtherMeanings;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
@@ -29,10 +30,10 @@ import org.jspecify.annotations.Nullable;
  */
 record ImportedCluster(
     PacemakerCluster cib, ConfigDocument config, SortedMap<String, NodeDocument> nodes) {
-  /** Properties that only describe or tune Pacemaker's own daemons. */
+  /** Properties that Pacemaker writes itself. */
   private static final Pattern IRRELEVANT =
       Pattern.compile(
-          "dc-.*|cluster-(infrastructure|name|recheck-interval)|last-lrm-refresh|have-watchdog|pe-.*-max|expected-quorum-votes");
+          "dc-version|cluster-(infrastructure|name)|last-lrm-refresh|have-watchdog|expected-quorum-votes");
 
   static ImportedCluster of(PacemakerCluster cib, List<FencingTopology> topologies) {
     ConfigEdit edit = new ConfigEdit(ConfigDocument.EMPTY);
@@ -45,6 +46,8 @@ record ImportedCluster(
                         setProperty(cib, edit, name.replaceFirst("^fencing-", "stonith-"), value)));
     new ImportedResources(cib, edit).addAll();
     new ImportedConstraints(cib, edit).addAll();
+    new ImportRemainder(cib).name();
+    cib.differences().addAll(OtherMeanings.between(ConfigDocument.EMPTY, edit.config()));
     edit.fencing((devices, levels) -> levels.addAll(topologies));
     for (TicketState ticket : cib.input().tickets()) {
       TicketStatus status =

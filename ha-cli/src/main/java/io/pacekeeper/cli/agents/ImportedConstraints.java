@@ -5,18 +5,22 @@ import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.LossPolicy;
-import io.pacekeeper.api.OrderConstraint;
 import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
-import io.pacekeeper.api.Rule;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TicketConstraint;
 import io.pacekeeper.cli.shared.ConfigEdit;
+import io.pacekeeper.cli.shared.ResourceSets;
 import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.cib.GroupTickets;
 import io.pacekeeper.core.cib.Overrides;
+import io.pacekeeper.core.constraint.DetailedColocation;
+import io.pacekeeper.core.constraint.ExtendedConstraint;
+import io.pacekeeper.core.constraint.ExtendedConstraints;
+import io.pacekeeper.core.constraint.RuleLocation;
+import io.pacekeeper.core.constraint.RuleText;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.policy.model.ConstraintDefinition;
 import io.pacekeeper.core.policy.model.LocationDefinition;
@@ -24,11 +28,15 @@ import io.pacekeeper.core.policy.model.OrderDefinition;
 import io.pacekeeper.core.policy.model.ResourceSetDefinition;
 import io.pacekeeper.core.policy.model.Tag;
 import io.pacekeeper.core.policy.model.TicketDefinition;
+import io.pacekeeper.core.policy.rule.Rule;
 import io.pacekeeper.core.policy.rule.Words;
 import io.pacekeeper.core.policy.working.Colocation;
+import io.pacekeeper.core.policy.working.Discovery;
 import io.pacekeeper.core.policy.working.Location;
 import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingResource;
+import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,9 +53,6 @@ final class ImportedConstraints {
   private final PacemakerCluster cib;
   private final ConfigEdit edit;
   private final Set<String> ids = new HashSet<>();
-
-  /** One side of an order. */
-  private record Step(WorkingResource resource, String action) {}
 
   ImportedConstraints(PacemakerCluster cib, ConfigEdit edit) {
     this.cib = cib;
@@ -86,28 +91,44 @@ final class ImportedConstraints {
       if (rules.isEmpty()) {
         for (int n = 0; n < location.nodes().length; n++) {
           String node = cib.decided().nodes().get(location.nodes()[n]).name();
-          addLocation(source, location, node, null, location.scores()[n]);
+          if (location.discovery() == Discovery.ALWAYS) {
+            addLocation(source, location, node, location.scores()[n]);
+          } else {
+            addRule(source, location, RuleText.ofNode(node), location.scores()[n], null);
+          }
         }
       } else {
         // For each resource, the engine has made one location of each rule, in order.
         ImportedRule rule = rules.get(i % rules.size());
         cib.attempt(
             "constraint " + source.id(),
-            () -> addLocation(source, location, null, rule.translate(location), rule.score()));
+            () -> addRule(source, location, rule.translate(), rule.score(), rule.scoreAttribute()));
       }
-    }
-    if (source.discovery() != null && !source.discovery().equals("always")) {
-      throw new HaException(
-          "resource-discovery is ignored: every host is probed, and may be chosen");
     }
   }
 
-  private void addLocation(
+  private void addRule(
       LocationDefinition source,
       Location location,
-      @Nullable String node,
-      @Nullable Rule rule,
-      int score) {
+      Rule rule,
+      int score,
+      @Nullable String attribute) {
+    Role role = role(location.role().name());
+    ResourceDefinition owner = owner(location.resource());
+    if (owner == null || (role != Role.STARTED && !owner.isPromotable())) {
+      return;
+    }
+    ZoneId zone = cib.decided().time().zone();
+    RuleLocation imported = new RuleLocation(rule, score, attribute, role, Discovery.ALWAYS, zone);
+    try {
+      imported = new RuleLocation(rule, score, attribute, role, location.discovery(), zone);
+    } catch (IllegalArgumentException e) {
+      cib.unsupported().add("constraint " + source.id() + ": " + e.getMessage());
+    }
+    add(source.id(), location.resource(), imported);
+  }
+
+  private void addLocation(LocationDefinition source, Location location, String node, int score) {
     Role role = role(location.role().name());
     // A ban of a group holds for each member; a preference must count only once.
     long most = score <= -Score.INFINITY ? Long.MAX_VALUE : 1;
@@ -117,96 +138,87 @@ final class ImportedConstraints {
             new ResourceLocation(
                 newId(source.id()),
                 owner.id(),
-                new LocationConstraint(node, rule, score, role),
+                new LocationConstraint(node, null, score, role),
                 null));
       }
     }
   }
 
   private void addColocation(Colocation one) {
-    if (one.attribute() != null && !one.attribute().equals("#uname")) {
-      throw new HaException("resources can share a node, but not a node-attribute");
-    }
-    ResourceDefinition owner = owner(one.dependent());
-    ResourceDefinition primary = owner(one.primary());
-    if (owner != null && primary != null) {
+    if (owner(one.primary()) != null) {
       add(
           one.id(),
-          owner,
-          new AddedConstraint(
-              null,
+          one.dependent(),
+          new DetailedColocation(
               new ColocationConstraint(
                   PacemakerCluster.name(one.primary()),
                   one.score(),
                   role(one.dependentRole().name()),
-                  role(one.primaryRole().name()))));
-    }
-    if (!one.influence()) {
-      throw new HaException("influence=false is ignored");
+                  role(one.primaryRole().name())),
+              Objects.requireNonNullElse(one.attribute(), RuleText.NODE_NAME),
+              one.influence()));
     }
   }
 
   private void addOrders(OrderDefinition order) {
-    String action = Objects.requireNonNullElse(order.firstAction(), "start");
-    addOrders(
-        order,
-        steps(order.first(), action),
-        steps(order.then(), Objects.requireNonNullElse(order.thenAction(), action)));
-    List<Step> before = List.of();
-    boolean any = !Words.truth(order.requireAll(), true);
-    for (ResourceSetDefinition set : order.sets()) {
-      List<Step> steps =
-          set.members().stream()
-              .flatMap(id -> steps(id, Objects.requireNonNullElse(set.action(), "start")).stream())
-              .toList();
-      List<List<Step>> stages =
-          Objects.equals(set.sequential(), false)
-              ? List.of(steps)
-              : steps.stream().map(List::of).toList();
-      for (List<Step> stage : stages) {
-        addOrders(order, before, stage);
-        before = stage;
-      }
-      any |= Objects.equals(set.requireAll(), false);
-    }
-    if (any) {
-      throw new HaException("require-all=false is ignored, so all must have started");
-    }
-  }
-
-  private void addOrders(OrderDefinition order, List<Step> firsts, List<Step> thens) {
-    for (Step first : firsts) {
-      for (Step then : thens) {
-        cib.attempt("constraint " + order.id(), () -> addOrder(order, first, then));
-      }
-    }
-  }
-
-  private void addOrder(OrderDefinition order, Step first, Step then) {
     String byScore =
         order.score() != null && Words.score(order.score()) == 0 ? "optional" : "mandatory";
     OrderKind kind =
         AttributeValue.word(OrderKind.class, Objects.requireNonNullElse(order.kind(), byScore));
-    boolean symmetrical = kind != OrderKind.SERIALIZE && Words.truth(order.symmetrical(), true);
-    if (symmetrical && first.action().equals("stop") && then.action().matches("stop|demote")) {
-      addOrder(
-          order,
-          new Step(then.resource(), then.action().equals("stop") ? "start" : "promote"),
-          new Step(first.resource(), "start"));
-      return;
-    } else if (!first.action().matches("start|promote") || !then.action().equals("start")) {
-      throw new HaException("only orders from a start or a promotion to a start are supported");
+    String action = Objects.requireNonNullElse(order.firstAction(), "start");
+    List<ResourceSetDefinition> sets =
+        order.sets().isEmpty()
+            ? List.of(
+                side(order.first(), action),
+                side(order.then(), Objects.requireNonNullElse(order.thenAction(), action)))
+            : order.sets();
+    Map<String, WorkingResource> named = new HashMap<>();
+    List<ResourceSetDefinition> resolved = sets.stream().map(set -> resolved(set, named)).toList();
+    for (ExtendedConstraints.HeldOrder held :
+        ResourceSets.orders(resolved, kind, Words.truth(order.symmetrical(), true))) {
+      cib.attempt(
+          "constraint " + order.id(),
+          () -> add(order.id(), Objects.requireNonNull(named.get(held.holder())), held.order()));
     }
-    ResourceDefinition owner = owner(then.resource());
-    if (owner != null && owner(first.resource()) != null) {
-      Role role = first.action().equals("start") ? Role.STARTED : Role.PROMOTED;
-      add(
-          order.id(),
-          owner,
-          new AddedConstraint(
-              new OrderConstraint(PacemakerCluster.name(first.resource()), kind, symmetrical, role),
-              null));
+    if (!Words.truth(order.requireAll(), true)) {
+      throw new HaException("require-all=false counts only in a set: give the clone clone-min=1");
     }
+  }
+
+  private static ResourceSetDefinition side(@Nullable String id, String action) {
+    return new ResourceSetDefinition(
+        "",
+        false,
+        null,
+        null,
+        action,
+        null,
+        null,
+        null,
+        null,
+        id == null ? List.of() : List.of(id));
+  }
+
+  /** Returns a set with the names of the imported resources, which it also adds to the map. */
+  private ResourceSetDefinition resolved(
+      ResourceSetDefinition set, Map<String, WorkingResource> named) {
+    List<WorkingResource> members =
+        set.members().stream()
+            .flatMap(id -> resources(id).stream())
+            .filter(one -> owner(one) != null)
+            .toList();
+    members.forEach(one -> named.put(PacemakerCluster.name(one), one));
+    return new ResourceSetDefinition(
+        set.id(),
+        set.sequential(),
+        set.requireAll(),
+        null,
+        set.action(),
+        null,
+        null,
+        set.kind(),
+        set.symmetrical(),
+        members.stream().map(PacemakerCluster::name).toList());
   }
 
   private void addTickets(TicketDefinition ticket) {
@@ -248,6 +260,18 @@ final class ImportedConstraints {
     edit.set(owner.id(), Map.of(name, constraint.format()));
   }
 
+  private void add(String id, WorkingResource resource, ExtendedConstraint constraint) {
+    ResourceDefinition owner = owner(resource);
+    if (owner != null) {
+      String name = AddedConstraint.PREFIX + newId(id);
+      String value = AddedConstraint.stored(constraint);
+      Overrides.apply(owner, name, value);
+      edit.set(
+          ExtendedConstraint.isOne(name, value) ? PacemakerCluster.name(resource) : owner.id(),
+          Map.of(name, value));
+    }
+  }
+
   private String newId(String wanted) {
     String valid = wanted.replaceAll("[^\\w.-]", "-").replaceFirst("^[_.-]", "c$0");
     String stem = valid.substring(0, Math.min(valid.length(), MAX_ID));
@@ -256,10 +280,6 @@ final class ImportedConstraints {
       id = stem + "-" + number;
     }
     return id;
-  }
-
-  private List<Step> steps(@Nullable String id, String action) {
-    return resources(id).stream().map(resource -> new Step(resource, action)).toList();
   }
 
   /** Returns a resource, or those of a tag or template. */

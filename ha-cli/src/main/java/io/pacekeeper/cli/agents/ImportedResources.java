@@ -33,8 +33,7 @@ import java.util.TreeMap;
 record ImportedResources(PacemakerCluster cib, ConfigEdit edit) {
   private static final List<String> SAME_NAME =
       List.of("is-managed", "maintenance", "priority", "allow-unhealthy-nodes", "multiple-active");
-  private static final List<String> OPERATIONS =
-      List.of("start", "stop", "promote", "demote", "notify");
+  static final List<String> OPERATIONS = List.of("start", "stop", "promote", "demote", "notify");
 
   void addAll() {
     cib.noteRules(cib.input().resourceDefaults());
@@ -180,12 +179,17 @@ record ImportedResources(PacemakerCluster cib, ConfigEdit edit) {
         .utilization()
         .forEach((name, amount) -> settings.put(Overrides.UTILIZATION + name, amount.toString()));
     String id = primitive.definition().id();
+    if (primitive.stickiness() < 0) {
+      cib.differences().add("the negative stickiness of " + id + " counts as 0");
+    }
     if (primitive.has(ResourceFlag.ALLOW_MIGRATE)) {
       cib.differences().add(id + " is stopped and started when it moves: agents do not migrate");
     }
     for (String name : List.of("requires", "container", "critical")) {
       String value = primitive.meta(name);
-      if (value != null && !value.matches("fencing|true")) {
+      // Outside a group, critical is only the default influence of colocations.
+      boolean carried = name.equals("critical") && !(primitive.parent() instanceof WorkingGroup);
+      if (value != null && !value.matches("fencing|true") && !carried) {
         cib.unsupported().add("setting " + name + " of " + id);
       }
     }

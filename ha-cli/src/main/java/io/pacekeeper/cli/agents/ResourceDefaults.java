@@ -96,7 +96,7 @@ public final class ResourceDefaults implements Callable<Integer> {
       sortOptions = false,
       description = {
         "Sets timeout or on-fail for the resources that administrators make.",
-        "A default timeout replaces what the agent advises. on-fail does not apply to stops."
+        "A longer timeout that an agent advises stays, unless it is 20s. on-fail does not apply to stops."
       })
   static final class OperationDefaults implements Callable<Integer> {
     @Spec private CommandSpec spec;

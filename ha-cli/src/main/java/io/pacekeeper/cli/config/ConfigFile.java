@@ -10,11 +10,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.LocationConstraint;
+import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Rule;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.cib.DeclaredProperties;
+import io.pacekeeper.core.constraint.ConstraintOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.runtime.file.FileProblem;
@@ -143,7 +145,7 @@ record ConfigFile(
 
   private static ResourceLocation constraint(String where, JsonNode json) {
     ObjectNode one = object(where, json);
-    requireOnly(where, one, Set.of("id", "resource", "node", "rule", "score", "until"));
+    requireOnly(where, one, Set.of("id", "resource", "node", "rule", "score", "role", "until"));
     String rule = textOrNull(where + ".rule", one.get("rule"));
     String until = textOrNull(where + ".until", one.get("until"));
     return new ResourceLocation(
@@ -152,7 +154,10 @@ record ConfigFile(
         new LocationConstraint(
             textOrNull(where + ".node", one.get("node")),
             rule == null ? null : Rule.parse(rule),
-            AttributeValue.score(text(where + ".score", one.path("score")))),
+            AttributeValue.score(text(where + ".score", one.path("score"))),
+            one.has("role")
+                ? ConstraintOptions.role(text(where + ".role", one.path("role")))
+                : Role.STARTED),
         until == null ? null : Instant.parse(until));
   }
 
@@ -250,6 +255,9 @@ record ConfigFile(
         one.put("rule", String.valueOf(location.rule()));
       }
       one.put("score", Score.format(location.score()));
+      if (location.role() != Role.STARTED) {
+        one.put("role", AttributeValue.wordOf(location.role()));
+      }
       if (constraint.until() != null) {
         one.put("until", constraint.until().toString());
       }
@@ -268,7 +276,9 @@ record ConfigFile(
       String until = of.until() == null ? "" : ", until " + of.until();
       lines.put(
           "constraint " + of.id(),
-          ConstraintCommand.describe(of.resource(), of.location()) + until);
+          ConstraintCommand.describe(of.resource(), of.location())
+              + ConstraintEntry.role(", only for the role ", of.location().role())
+              + until);
     }
     return lines;
   }

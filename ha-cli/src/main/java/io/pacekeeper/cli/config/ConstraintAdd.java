@@ -115,13 +115,23 @@ final class ConstraintAdd {
     }
 
     private static int addOrder(CommandSpec spec, List<String> words) {
-      Phrase phrase = Phrase.of(spec, words, "then", List.of("kind", "symmetrical", "id"));
+      Phrase phrase = Phrase.of(spec, words, "then", List.of("kind", "symmetrical", "id", "score"));
       if (phrase.right().size() > 2) {
         throw refusal(spec, "unexpected argument '" + Phrase.last(phrase.right()) + "'");
       }
       String first = Phrase.last(phrase.left());
       String then = Phrase.last(phrase.right());
-      OrderKind kind = phrase.settings().word("kind", OrderKind.MANDATORY);
+      if (phrase.settings().text("kind") != null && phrase.settings().text("score") != null) {
+        throw refusal(spec, "score is the older way to give the kind: remove one");
+      }
+      OrderKind kind =
+          phrase
+              .settings()
+              .word(
+                  "kind",
+                  phrase.settings().score("INFINITY") == 0
+                      ? OrderKind.OPTIONAL
+                      : OrderKind.MANDATORY);
       ActionOrder order =
           new ActionOrder(
               List.of(first),

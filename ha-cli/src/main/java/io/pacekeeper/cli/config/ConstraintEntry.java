@@ -290,7 +290,7 @@ record ConstraintEntry(
             one.symmetrical() ? "" : " symmetrical=false");
   }
 
-  private static String role(String before, Role role) {
+  static String role(String before, Role role) {
     return role(before, role, "");
   }
 

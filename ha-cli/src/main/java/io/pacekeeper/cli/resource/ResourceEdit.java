@@ -14,6 +14,7 @@ import io.pacekeeper.core.admin.ConfigChecks;
 import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.cib.GroupSettings;
+import io.pacekeeper.core.cib.OtherMeanings;
 import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -78,6 +79,8 @@ public final class ResourceEdit {
       ClusterView after = client.view();
       GroupSettings inForce = GroupSettings.of(ClusterLookup.config(after));
       members.forEach(member -> show(command, member.id(), inForce.overrides(member.id())));
+      OtherMeanings.between(ClusterLookup.config(view), ClusterLookup.config(after))
+          .forEach(line -> command.commandLine().getOut().println("Warning: " + line));
       if (wanted.containsKey("target-role")) {
         members.forEach(member -> warnIfDisabled(command, after, member.id()));
       }

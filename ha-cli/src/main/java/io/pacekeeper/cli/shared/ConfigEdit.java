@@ -8,6 +8,7 @@ import io.pacekeeper.api.fencing.FencingTopology;
 import io.pacekeeper.core.admin.ConfigChecks;
 import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.cib.GroupSettings;
+import io.pacekeeper.core.cib.OtherMeanings;
 import io.pacekeeper.core.constraint.ActionOrder;
 import io.pacekeeper.core.constraint.ExtendedConstraint;
 import io.pacekeeper.core.document.ChangeNote;
@@ -53,6 +54,7 @@ public final class ConfigEdit {
       CommandSpec spec, String what, BiConsumer<ConfigEdit, ClusterView> change) {
     try (ClusterClient client = connect(spec)) {
       Set<String> dissolved = new TreeSet<>();
+      Set<String> warnings = new TreeSet<>();
       boolean changed =
           client.change(
               DocumentKey.CONFIG,
@@ -63,6 +65,7 @@ public final class ConfigEdit {
                         ConfigEdit edit = new ConfigEdit(before);
                         change.accept(edit, client.view());
                         dissolved.addAll(edit.dropDissolvedGroups(before));
+                        warnings.addAll(OtherMeanings.between(before, edit.config));
                         return edit.config.equals(before)
                             ? before
                             : ConfigChecks.withoutNewWarnings(
@@ -81,6 +84,7 @@ public final class ConfigEdit {
             before -> before.without(group, note));
       }
       spec.commandLine().getOut().println(changed ? what : "already set; nothing changed");
+      warnings.forEach(line -> spec.commandLine().getOut().println("Warning: " + line));
       Confirmations.await(spec, client);
     }
     return ExitStatus.DONE;

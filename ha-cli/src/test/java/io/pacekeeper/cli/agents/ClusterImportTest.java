@@ -2,11 +2,14 @@ package io.pacekeeper.cli.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pacekeeper.api.LocationConstraint;
+import io.pacekeeper.core.constraint.ExtendedConstraint;
+import io.pacekeeper.core.constraint.RuleLocation;
+import io.pacekeeper.core.constraint.RuleText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,8 +61,7 @@ class ClusterImportTest {
 
     assertThat(locations(imported))
         .containsExactlyInAnyOrder(
-            "app STARTED -1000000 zone ne west",
-            "log STARTED -1000000 zone ne west",
+            "g STARTED -1000000 zone ne west",
             "db STARTED -1000000 zone ne west",
             "db PROMOTED 50 #uname eq b");
     assertThat(imported.cib().differences()).noneMatch(line -> line.contains("a rule uses"));
@@ -71,14 +73,10 @@ class ClusterImportTest {
       quoteCharacter = '"',
       textBlock =
 """
-score-attribute='zone' | expression attribute='zone' operation='defined' | score from an attribute
-score='-INFINITY' | date_expression operation='lt' end='2030-01-01' | a date
-score='1' | expression attribute='os' operation='gt' value='1.10' type='version' | type version
-score='1' | expression attribute='os' operation='gt' value='10' type='string' | type string
+score='1' | date_expression operation='lt' end='08:00' | invalid date
 score='1' | expression attribute='os' operation='eq' value='os' value-source='param' | value-source
 score='1' | expression attribute='#is_dc' operation='eq' value='true' | #is_dc
 score='1' | expression attribute='zone' operation='eq' value='far west' | not one word
-score='1' | expression attribute='zone' operation='eq' value='WEST' | another result for a
 """)
   void anyOtherRuleIsNamedAndLeftOut(String score, String expression, String reason)
       throws IOException {
@@ -93,6 +91,41 @@ score='1' | expression attribute='zone' operation='eq' value='WEST' | another re
         .singleElement()
         .asString()
         .contains("constraint l: its rule r is left out", reason);
+  }
+
+  @Test
+  void whatIsNotCarriedOverIsNamed() throws IOException {
+    ImportedCluster imported =
+        read(
+"""
+<clone id='all'><primitive id='app' class='systemd' type='app' description='x'>
+  <meta_attributes id='m'><nvpair id='v' name='invented' value='1'/></meta_attributes>
+  <instance_attributes id='i'><nvpair id='w' name='port' value='1'/></instance_attributes>
+  <operations>
+    <op id='o' name='monitor' interval='5s' on-fail='fence' interval-origin='02:00'/>
+    <op id='p' name='monitor' interval='0' timeout='1m'/>
+    <op id='q' name='reload' interval='0' timeout='1m'/>
+  </operations>
+</primitive></clone>
+""",
+"""
+<rsc_location id='l' rsc-pattern='a.*' node='a' score='5' resource-discovery='never' colour='red'/>
+<rsc_ticket id='t' rsc='all' rsc-instance='0' ticket='site'/>
+""");
+
+    assertThat(imported.cib().differences().toString())
+        .contains(
+            "description of app",
+            "invented of app",
+            "port of app",
+            "interval-origin",
+            "monitor with interval 0",
+            "operation reload",
+            "on-fail=fence on the monitor of app",
+            "all is named app-clone",
+            "pattern of l");
+    assertThat(imported.cib().unsupported().toString())
+        .contains("colour", "resource-discovery=never", "t: it names one instance");
   }
 
   @Test
@@ -167,14 +200,23 @@ score='1' | expression attribute='zone' operation='eq' value='WEST' | another re
   }
 
   private static List<String> locations(ImportedCluster imported) {
-    return imported.config().constraints().stream()
-        .map(
-            one -> {
-              LocationConstraint where = one.location();
-              return "%s %s %s %s"
-                  .formatted(one.resource(), where.role(), where.score(), where.rule());
-            })
-        .toList();
+    assertThat(imported.config().constraints()).isEmpty();
+    List<String> rules = new ArrayList<>();
+    imported
+        .config()
+        .overrides()
+        .forEach(
+            (holder, all) ->
+                all.forEach(
+                    (name, value) -> {
+                      if (ExtendedConstraint.orNull(name, value) instanceof RuleLocation one) {
+                        rules.add(
+                            "%s %s %s %s"
+                                .formatted(
+                                    holder, one.role(), one.score(), RuleText.format(one.rule())));
+                      }
+                    }));
+    return rules;
   }
 
   private ImportedCluster read(String resources, String constraints) throws IOException {

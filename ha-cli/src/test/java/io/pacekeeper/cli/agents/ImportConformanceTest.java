@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("thorough")
 class ImportConformanceTest {
-  private static final Path SCENARIOS =
+  static final Path SCENARIOS =
       Path.of(System.getProperty("pacemaker.oracle", "../../shared/pacemaker-3"), "xml");
   private static final Instant NOW = Instant.parse("2026-06-01T00:00:00Z");
 
@@ -90,7 +90,7 @@ class ImportConformanceTest {
   }
 
   /** Returns a cluster that starts from nothing, has no devices, and lists everything by name. */
-  private static PolicyInput withoutDeviations(PacemakerCluster cib) {
+  static PolicyInput withoutDeviations(PacemakerCluster cib) {
     PolicyInput in = cib.input();
     Map<String, String> options = cib.values(in.options(), cib.context());
     options.putAll(Map.of("fencing-enabled", "false", "stonith-enabled", "false"));

@@ -3,9 +3,12 @@ package io.pacekeeper.core.admin;
 import io.pacekeeper.api.ChangeRefusedException.Reason;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.cib.DeclaredProperties;
+import io.pacekeeper.core.cib.OtherMeanings;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.status.ClusterView;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -50,10 +53,10 @@ public record SetProperties(SortedMap<String, String> values) implements Verb {
               .collect(Collectors.joining(" "));
       edits.config(any -> ConfigChecks.options(view.stored(), after).with(caller.note(view, what)));
     }
-    return edits
-        .plan(values.keySet().stream().map(name -> outcome(name, before, after)).toList())
-        .confirmedBy(node -> true)
-        .awaitingIfAsked(caller, Goal::rest);
+    List<String> lines = new ArrayList<>();
+    values.keySet().forEach(name -> lines.add(outcome(name, before, after)));
+    OtherMeanings.between(before, after).forEach(line -> lines.add("Warning: " + line));
+    return edits.plan(lines).confirmedBy(node -> true).awaitingIfAsked(caller, Goal::rest);
   }
 
   private static String outcome(String name, ConfigDocument before, ConfigDocument after) {

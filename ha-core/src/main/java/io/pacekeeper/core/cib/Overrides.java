@@ -1,18 +1,24 @@
 package io.pacekeeper.core.cib;
 
+import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.MultipleActive;
+import io.pacekeeper.api.OperationDefinition;
+import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.ResourceNeeds;
+import io.pacekeeper.api.Role;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.constraint.DetailedColocation;
 import io.pacekeeper.core.constraint.ExtendedConstraint;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Applies the meta attributes and limits of an administrator to the definition of a resource. */
 public final class Overrides {
@@ -28,7 +34,48 @@ public final class Overrides {
   public static ResourceDefinition withDefaults(
       ResourceDefinition definition, ConfigDocument config) {
     Map<String, String> defaults = config.overrides().get(ConfigDocument.ADMINISTRATOR);
-    return defaults == null ? definition : apply(definition, defaults, new ArrayList<>());
+    if (defaults == null) {
+      return definition;
+    }
+    Map<String, String> fitting = new TreeMap<>(defaults);
+    if (config.featureSet() >= FeatureSet.ADVISED_TIMEOUTS) {
+      timeouts(definition)
+          .forEach(
+              (operation, advised) ->
+                  fitting.computeIfPresent(
+                      OPERATION + operation + ".timeout",
+                      (name, value) -> shortens(value, advised) ? null : value));
+    }
+    return apply(definition, fitting, new ArrayList<>());
+  }
+
+  /** A stop that gets less time than its agent advises may time out, and have its host fenced. */
+  private static boolean shortens(String timeout, Duration advised) {
+    try {
+      return !advised.equals(OperationDefinition.DEFAULT_TIMEOUT)
+          && AttributeValue.duration(timeout).compareTo(advised) < 0;
+    } catch (IllegalArgumentException unreadable) {
+      return false;
+    }
+  }
+
+  private static Map<String, Duration> timeouts(ResourceDefinition definition) {
+    Map<String, Duration> all = new TreeMap<>();
+    all.put("start", definition.start().timeout());
+    all.put("stop", definition.stop().timeout());
+    definition
+        .monitors()
+        .forEach(
+            one ->
+                all.put(
+                    one.role() == Role.PROMOTED ? "promoted-monitor" : "monitor", one.timeout()));
+    ClonePolicy cloning = definition.cloning();
+    PromotionPolicy promotion = cloning == null ? null : cloning.promotion();
+    if (promotion != null) {
+      all.put("promote", promotion.promote().timeout());
+      all.put("demote", promotion.demote().timeout());
+    }
+    return all;
   }
 
   /** Returns the definition with the overrides applied. Each invalid one adds a warning. */

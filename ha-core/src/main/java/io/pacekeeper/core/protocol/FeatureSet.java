@@ -74,6 +74,11 @@ public final class FeatureSet {
   /** The first feature set with the constraints that only administrators can make. */
   public static final int EXTENDED_CONSTRAINTS = 10;
 
+  /**
+   * The first feature set in which a default does not shorten the timeout that an agent advises.
+   */
+  public static final int ADVISED_TIMEOUTS = 10;
+
   /** The first feature set in which every DC finishes a restart without its caller. */
   public static final int RESTARTS = 10;
 
