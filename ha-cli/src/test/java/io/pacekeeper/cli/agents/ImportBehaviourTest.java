@@ -51,6 +51,7 @@ class ImportBehaviourTest {
     assumeTrue(CrmSimulate.installed(), CrmSimulate.absence());
   }
 
+  @Tag("slow")
   @Test
   void rulesSetsAndZonesGoOnWorking() throws Exception {
     Path file = Path.of(Resources.getResource(getClass(), "constraints.xml").toURI());

@@ -329,7 +329,9 @@ final class EngineInput {
     UnaryOperator<String> names =
         name -> Objects.requireNonNullElse(decisionIndex.engineRef(name), name);
     for (ExtendedConstraints.HeldOrder held : decisionIndex.extended.orders()) {
-      constraints.add(held.order().forEngine(nextId("order"), held.holder(), names));
+      if (!history.hasMet(held.order(), decisionIndex)) {
+        constraints.add(held.order().forEngine(nextId("order"), held.holder(), names));
+      }
     }
     for (EnginePins.Ban ban : pins.bans()) {
       addLocation(PINNED, ban.resource(), ban.nodes(), -Score.INFINITY, ban.role());

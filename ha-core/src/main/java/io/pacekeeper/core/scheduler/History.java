@@ -3,12 +3,14 @@ package io.pacekeeper.core.scheduler;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
 import io.pacekeeper.api.OnFail;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.FailedProbes;
 import io.pacekeeper.core.cib.FailureTimeout;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.cib.Tickets;
+import io.pacekeeper.core.constraint.ActionOrder;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ResourceState;
@@ -440,5 +442,18 @@ final class History {
     return failure == null
         ? "a failure"
         : "a failed " + failure.operation().name().toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * Returns whether a one-way order has no stop or demotion left to wait for. The engine, as
+   * Pacemaker, would block its second action, because a stopped clone cannot be demoted.
+   */
+  boolean hasMet(ActionOrder order, DecisionIndex decisionIndex) {
+    return !order.symmetrical()
+        && !ActionOrder.activates(order.first())
+        && order.others().stream()
+            .flatMap(name -> decisionIndex.members(name).stream())
+            .flatMap(r -> of(r).active().stream())
+            .noneMatch(place -> order.first() == Operation.STOP || place.isPromoted());
   }
 }

@@ -191,18 +191,20 @@ final class PendingStepFilter {
     };
   }
 
-  /**
-   * Returns whether a start or promotion that an extended order puts first is still to come. A stop
-   * or demotion needs no such care: it is a step of each decision until it is done.
-   */
+  /** Returns whether the action that an extended order puts first is still to come. */
   private boolean isOpen(Wait wait, Step step) {
+    int first = decisionIndex.resource(wait.first());
     if (!ActionOrder.activates(wait.firstAction())) {
-      return false;
+      // On a living node it is a step of each decision until it is done. On a lost one it is none.
+      ResourceStatus status = history.of(first);
+      return ActionOrder.activates(step.operation())
+          && (status.isUnsure()
+              || status.unclean().stream()
+                  .anyMatch(place -> wait.firstAction() == Operation.STOP || place.promoted()));
     }
     Role role = wait.firstAction() == Operation.PROMOTE ? Role.PROMOTED : Role.STARTED;
     ClonePolicy cloning = decisionIndex.resources.get(step.resource()).cloning();
     boolean here = cloning != null && cloning.interleave();
-    int first = decisionIndex.resource(wait.first());
     if (!ActionOrder.activates(step.operation())) {
       // An operation has a timeout. A stop must not wait for anything that has none.
       return history.of(first).active().stream()

@@ -11,6 +11,7 @@ import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.controller.engine.TinyHosts.Trouble;
+import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -110,10 +111,22 @@ class ExtendedConstraintsTest {
 
     heal();
     assertThat(isPromoted("n1")).isTrue();
+  }
 
-    set("disk", "target-role", "Stopped");
-    assertThat(isPromoted("n1")).isFalse();
-    assertThat(hosts.running).containsExactly("db@n1", "db@n2");
+  @Test
+  void aStartThatFollowsAStopWaitsUntilALostHostIsFenced() {
+    hosts.declare(agent("old").avoids("n1"), service("next").targetRole(TargetRole.STOPPED));
+    hosts.start("n1", "n2");
+    set("next", "constraint.o", "order old first-action=stop symmetrical=false");
+    hosts.kill("n2", LeaseDocument.Host.UNKNOWN);
+
+    set("next", "target-role", "Started");
+    assertThat(hosts.running).containsExactly("old@n2");
+
+    hosts.cluster.write(
+        DocumentKey.lease("n2"), hosts.cluster.lease("n2").dead(LeaseDocument.Host.OFF));
+    hosts.pass(3);
+    assertThat(hosts.running).contains("next@n1");
   }
 
   @Test
