@@ -131,7 +131,10 @@ record ImportPreview(
 
   private static ResourceState state(WorkingPrimitive primitive, WorkingNode node) {
     String score =
-        Stream.of(primitive.historyName(), primitive.id(), primitive.definition().id())
+        Stream.of(
+                primitive.historyName(),
+                primitive.id(),
+                primitive.has(ResourceFlag.UNIQUE) ? primitive.id() : primitive.definition().id())
             .map(name -> node.attribute("master-" + name))
             .filter(Objects::nonNull)
             .findFirst()

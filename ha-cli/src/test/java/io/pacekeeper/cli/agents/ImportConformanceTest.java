@@ -66,7 +66,7 @@ class ImportConformanceTest {
 
     // docs/conformance.md explains these.
     assertThat(results.get("different"))
-        .containsExactly("ticket-promoted-21.xml", "ticket-promoted-9.xml", "unmanaged-stop-2.xml");
+        .containsExactly("ticket-promoted-21.xml", "ticket-promoted-9.xml");
     assertThat(results.get("equal")).hasSizeGreaterThan(200);
   }
 
