@@ -28,10 +28,17 @@ public record AgentResult(Found found, Recovery recovery, boolean timedOut) {
     STARTED,
     /** It is promoted. */
     PROMOTED,
-    /** It is active with former parameters, and has to restart to use the new ones. */
+    /** It is active with former parameters. If a reload says so, it has to restart. */
     OUTDATED,
     /** The node has started it or found it running before, and now its probe fails. */
-    FAILED;
+    FAILED,
+    /** A probe has found it promoted, with former parameters. */
+    OUTDATED_PROMOTED;
+
+    /** Returns whether the resource is known to be promoted. */
+    public boolean isPromoted() {
+      return this == PROMOTED || this == OUTDATED_PROMOTED;
+    }
 
     /** Returns whether the resource is or could be active. */
     public boolean isPossiblyActive() {

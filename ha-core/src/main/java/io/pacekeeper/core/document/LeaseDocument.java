@@ -42,7 +42,7 @@ public record LeaseDocument(
     HELD,
     /** It cannot be renewed any more, and will be revoked. */
     ENDING,
-    /** Its incarnation has stopped everything and released it. */
+    /** Its incarnation has released it. It has stopped everything, unless {@link Host#KEPT}. */
     RELEASED,
     /** It was revoked after it had expired. */
     REVOKED,
@@ -67,7 +67,9 @@ public record LeaseDocument(
      * Nothing runs on the host. A fencing device or an administrator has confirmed that, or the DC
      * has found it before it forgot the node.
      */
-    OFF
+    OFF,
+    /** The node has left some of them running on purpose. Needs feature set 10. */
+    KEPT
   }
 
   /** Creates a lease that says nothing of the host. */

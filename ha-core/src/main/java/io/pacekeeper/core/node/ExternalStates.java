@@ -101,6 +101,7 @@ public final class ExternalStates {
       // A join writes both together, so the report has not been read again since.
       candidates = external(config);
     } else if (lease != null
+        && lease.host() != Host.KEPT
         && (lease.host() == Host.STOPPED || lease.state() == LeaseDocument.State.RELEASED)) {
       // Neither a JVM nor its companion stops what was never probed.
       candidates =

@@ -70,8 +70,11 @@ public final class OpenRuns {
     ReportDocument report = documents.get(DocumentKey.report(node), ReportDocument.class);
     RunLog log = report == null ? null : report.log();
     Stamp stamp = log == null ? null : log.stamp();
-    if (report == null || log == null || stamp == null) {
-      return log;
+    if (report == null || log == null) {
+      return null;
+    }
+    if (stamp == null) {
+      return withLeftRunning(report, log, log.runs(), now);
     }
     OpenRuns open = new OpenRuns(documents, node, report, log, stamp, now);
     if (lost) {
@@ -79,11 +82,14 @@ public final class OpenRuns {
     } else {
       open.addLiving();
     }
-    report
-        .probes()
-        .leftRunning()
-        .forEach(id -> open.runs.add(Run.possible(id, Instant.EPOCH, now)));
-    return new RunLog(log.begun(), log.completeFrom(), open.runs, log.leaseStops(), null);
+    return withLeftRunning(report, log, open.runs, now);
+  }
+
+  private static RunLog withLeftRunning(
+      ReportDocument report, RunLog log, List<Run> known, Instant now) {
+    List<Run> all = new ArrayList<>(known);
+    report.probes().leftRunning().forEach(id -> all.add(Run.possible(id, Instant.EPOCH, now)));
+    return new RunLog(log.begun(), log.completeFrom(), all, log.leaseStops(), null);
   }
 
   private void addLiving() {

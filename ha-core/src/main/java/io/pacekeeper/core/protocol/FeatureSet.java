@@ -68,6 +68,9 @@ public final class FeatureSet {
   /** The first feature set in which every write tells a lease from an earlier one of its name. */
   public static final int DELETED_LEASES = 9;
 
+  /** The first feature set in which the resources of agents keep running in maintenance. */
+  public static final int KEPT_RESOURCES = 10;
+
   /** The first feature set in which claims, overrides and constraints may name a group. */
   public static final int GROUP_SETTINGS = 10;
 

@@ -43,9 +43,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
   /** The resources that this node has code for, by id. */
   private final Map<String, Resource> resources = new ConcurrentHashMap<>();
 
-  /**
-   * The resources that may be active, from the order of their start until their stop has succeeded.
-   */
+  /** What may be active, from the order of its start until its stop has succeeded. */
   private final Map<String, ActiveResource> active = new ConcurrentHashMap<>();
 
   private final Map<Long, OperationCall> calls = new ConcurrentHashMap<>();
@@ -115,6 +113,9 @@ public final class ThreadedOperationRunner implements OperationRunner {
   public void run(Effect.RunOperation operation, Consumer<? super Input> mailbox) {
     OperationCall call = new OperationCall(operation);
     calls.put(operation.id(), call);
+    if (operation.callback() instanceof Callback.Probe) {
+      active.remove(operation.resource()); // An earlier incarnation may have left it running.
+    }
     if (activates(operation)) {
       // Created here, not on the operation's thread, so that a revocation finds it from now on.
       active.computeIfAbsent(
@@ -252,7 +253,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
       active.remove(probe.resource());
     } else if (found != Found.FAILED) {
       shown.started(probe.resource(), probed.activation);
-      if (found == Found.PROMOTED) {
+      if (found.isPromoted()) {
         Effect.Right right = new Effect.Right(Role.PROMOTED, probe.token(), true);
         LeasedActivation promotion =
             activation(

@@ -34,6 +34,7 @@ import io.pacekeeper.core.fencing.FencingRequests.Victim;
 import io.pacekeeper.core.fencing.FencingSetup;
 import io.pacekeeper.core.fencing.PriorityFencingDelay;
 import io.pacekeeper.core.node.ExternalStates;
+import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -237,7 +238,9 @@ final class FencingCoordinator {
   private @Nullable String lossReason(
       String node, LeaseDocument lease, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
     NodeTracker.Entry entry = nodes.get(node);
-    if (entry == null || entry.facts().membership() != Membership.UNCLEAN) {
+    if (entry == null
+        || entry.facts().membership() != Membership.UNCLEAN
+        || isLeftAlone(node, entry)) {
       return null;
     }
     if (lease.state().isOver()) {
@@ -255,6 +258,13 @@ final class FencingCoordinator {
     return setup.options().startup() || wasHeardOf(node)
         ? "it is not a member any more, and does not renew its lease"
         : null;
+  }
+
+  /** While the whole cluster is in maintenance, fencing would only end what has to keep running. */
+  private boolean isLeftAlone(String node, NodeTracker.Entry entry) {
+    return documents.effective().options().maintenanceMode()
+        && configured.featureSet() >= FeatureSet.KEPT_RESOURCES
+        && !tracker.revoked(node, entry).reading().leftovers().isEmpty();
   }
 
   /** Returns why the host of a dead JVM is to be fenced, or null if that has to wait. */

@@ -37,7 +37,6 @@ import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
-import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
@@ -462,10 +461,7 @@ public final class Controller {
 
   private LocalResources.Conditions conditions(Moment now) {
     FailureRules rules = FailureRules.of(documents.config());
-    NodeDocument said = documents.get(DocumentKey.node(self.node()), NodeDocument.class);
-    boolean alone =
-        documents.effective().options().maintenanceMode()
-            || (said != null && said.isMaintenance(now.wall()));
+    boolean alone = documents.isInMaintenance(self.node());
     return new LocalResources.Conditions(
         lifecycle.mayAct(now),
         rules,

@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller.membership;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.resources.LocalResources;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
@@ -33,6 +34,7 @@ final class AdmissionWait {
   private final Outbox out;
   private final ReadState reads;
   private final NodeLifecycle lifecycle;
+  private final LocalResources services;
   private final DocumentKey hostKey;
   private boolean underWay;
 
@@ -47,12 +49,14 @@ final class AdmissionWait {
       ClusterDocuments documents,
       Outbox out,
       ReadState reads,
-      NodeLifecycle lifecycle) {
+      NodeLifecycle lifecycle,
+      LocalResources services) {
     this.self = self;
     this.documents = documents;
     this.out = out;
     this.reads = reads;
     this.lifecycle = lifecycle;
+    this.services = services;
     this.hostKey = DocumentKey.host(self.node());
   }
 
@@ -95,7 +99,7 @@ final class AdmissionWait {
         && lease != null
         && !lease.state().isOver()
         && lifecycle.hasLived(lease.incarnation())) {
-      LeaseDocument released = lease.with(LeaseDocument.State.RELEASED);
+      LeaseDocument released = services.kept().released(lease);
       steps.add(new Transaction.Set(self.leaseKey, stored.version(), released));
     }
     Stored member = documents.get(self.memberKey);

@@ -7,6 +7,7 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.Tickets;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.ExternalResources;
+import io.pacekeeper.core.controller.resources.LocalResources;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
@@ -55,7 +56,8 @@ final class HostTakeover {
    *
    * @return why the node has to wait, or null if it may join
    */
-  @Nullable String attempt(@Nullable Stored stored, ExternalResources external, Moment now) {
+  @Nullable String attempt(@Nullable Stored stored, LocalResources services, Moment now) {
+    ExternalResources external = services.external();
     SortedSet<String> left =
         NodeReading.of(
                 documents,
@@ -88,7 +90,8 @@ final class HostTakeover {
     }
 
     boolean sameJvm = lease != null && lifecycle.hasLived(lease.incarnation());
-    String unticketed = sameJvm ? withoutTicket(only(open, before.leftRunning())) : null;
+    Set<String> managed = Sets.filter(open, id -> !services.kept().contains(id));
+    String unticketed = sameJvm ? withoutTicket(only(managed, before.leftRunning())) : null;
     if (unticketed != null) {
       // A join would call off the fencing, only for the probe to fail and the lease to end again.
       return ("%s may run on its host although its ticket is revoked, and this JVM cannot check that:"

@@ -101,7 +101,7 @@ public final class Joining {
     this.notices = notices;
     this.services = services;
     this.keeper = keeper;
-    this.admissionWait = new AdmissionWait(self, documents, out, reads, lifecycle);
+    this.admissionWait = new AdmissionWait(self, documents, out, reads, lifecycle, services);
     this.takeover = new HostTakeover(self, documents, lifecycle, profile);
     this.vanished = new VanishedCluster(self, documents, lifecycle);
   }
@@ -194,7 +194,7 @@ public final class Joining {
         || !lifecycle.hasLived(lease.incarnation())) {
       return;
     }
-    LeaseDocument released = lease.with(LeaseDocument.State.RELEASED);
+    LeaseDocument released = services.kept().released(lease);
     put(new Transaction.Set(self.leaseKey, stored.version(), released));
   }
 
@@ -314,7 +314,7 @@ public final class Joining {
   }
 
   private void join(@Nullable Stored stored, @Nullable LeaseDocument ended, Moment now) {
-    String obstacle = takeover.attempt(stored, services.external(), now);
+    String obstacle = takeover.attempt(stored, services, now);
     if (obstacle != null) {
       waitsForConfirmation = true;
       delayed(obstacle);

@@ -123,6 +123,10 @@ public final class LeaseKeeper {
     }
     threads.advance(now);
     HeldLease lease = lifecycle.lease();
+    if (lease == null || lifecycle.hasLease(now)) {
+      // Past the lease, the end of a maintenance would arm the guard, which halts the JVM at once.
+      services.kept().follow(documents);
+    }
     if (lease == null) {
       return;
     }
@@ -144,6 +148,9 @@ public final class LeaseKeeper {
     }
     if (ending) {
       renew(lease, now);
+    }
+    if (lifecycle.phase() == NodeLifecycle.Phase.LOST) {
+      services.kept().letGo(now);
     }
   }
 
@@ -183,6 +190,9 @@ public final class LeaseKeeper {
 
   /** Returns what happens to a resource when the lease ends. */
   private LocalResources.End end(LocalResource service, NoQuorumPolicy policy) {
+    if (services.kept().contains(service)) {
+      return LocalResources.End.NONE;
+    }
     ResourceDefinition definition = stricter(service.resource);
     if (policy == NoQuorumPolicy.STOP || policy == NoQuorumPolicy.SUICIDE) {
       return LocalResources.End.STOPPED;
@@ -218,7 +228,7 @@ public final class LeaseKeeper {
 
   private void stopAll(String reason, Moment now) {
     out.publish(new ClusterEvent.LeaseEnding(self.node(), reason));
-    services.runs().leaseEnds(reason, service -> LocalResources.End.STOPPED, now.wall());
+    services.runs().leaseEnds(reason, services::stopUnlessKept, now.wall());
     services.stopAll(reason);
   }
 

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Leaves the cluster: asks the DC to move the resources away, stops what the cluster leaves alone
  * and what is left after the drain timeout, and then releases the lease. If a resource cannot be
- * stopped, the JVM is halted.
+ * stopped, the JVM is halted. The last report names the resources of agents that keep running.
  *
  * <p>A resource whose callback has called {@code System.exit} cannot be stopped either, but ends
  * with the JVM. The node lets the JVM end, and keeps the lease until then.
@@ -155,7 +155,7 @@ public final class Leaving {
 
   private void leave(String reason, Moment now, LocalResources.Conditions given) {
     HeldLease lease = lifecycle.lease();
-    boolean drained = !services.isArmed() && services.isQuiet();
+    boolean drained = services.kept().areAllThatRuns() && services.isQuiet();
     if (stopping && now.nanos() - drainUntilNanos > 0) {
       // A stop may outlast the drain timeout, and must not use up the time for the release.
       releaseUntilNanos = now.nanos() + self.options.lease().length().toNanos();
@@ -176,6 +176,7 @@ public final class Leaving {
     if (lifecycle.isReleasing() && read != null && read.state() == LeaseDocument.State.RELEASED) {
       finish(reason);
     } else if (now.nanos() - releaseUntilNanos >= 0 || isOver(lease, now)) {
+      services.kept().letGo(now);
       finish(reason + "; its lease could not be released and will expire");
     } else if (lease != null
         && reads.isConnected()
@@ -308,6 +309,7 @@ public final class Leaving {
   }
 
   private void release(HeldLease lease, Stored stored, String reason, Moment now) {
+    services.kept().letGo(now);
     List<Transaction.Step> steps = new ArrayList<>(planned.takeSteps());
     ReportDocument last =
         new ReportDocument(lifecycle.incarnation(), services.consumed(), true, services.states())
@@ -324,7 +326,8 @@ public final class Leaving {
       // The states stay, because they tell the DC what a plan has moved. Many would delay the plan.
       steps.add(Transaction.write(self.reportKey, report, read.withLog(log)));
     }
-    steps.add(new Transaction.Set(self.leaseKey, stored.version(), lease.released()));
+    LeaseDocument released = services.kept().released(lease.document());
+    steps.add(new Transaction.Set(self.leaseKey, stored.version(), released));
     Stored member = documents.get(self.memberKey);
     MemberDocument shown = member == null ? null : member.as(MemberDocument.class);
     if (member != null && shown != null && shown.incarnation().equals(lifecycle.incarnation())) {

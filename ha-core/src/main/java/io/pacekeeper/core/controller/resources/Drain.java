@@ -14,7 +14,8 @@ import java.util.Set;
 /**
  * What becomes of the resources that are active on a leaving node. The cluster moves most of them
  * away. The node has to stop itself what the cluster leaves alone: what is in maintenance, not
- * managed or blocked, and what could only stop after a resource that never does.
+ * managed or blocked, and what could only stop after a resource that never does. {@link
+ * KeptResources} are in none of the lists.
  *
  * @param moves the resources that the cluster moves away
  * @param stops the resources that the node has to stop itself
@@ -27,15 +28,17 @@ public record Drain(
 
   static Drain of(
       Collection<LocalResource> services,
+      KeptResources kept,
       Collection<ResourceDefinition> definitions,
       Conditions given) {
     List<LocalResource> moves = new ArrayList<>();
     List<LocalResource> stops = new ArrayList<>();
     List<LocalResource> stuck = new ArrayList<>();
     for (LocalResource service : services) {
-      if (service.isPossiblyActive()) {
+      if (service.isPossiblyActive() && !kept.contains(service)) {
         boolean never = service.exits() || service.phase() == Phase.BLOCKED;
-        (never ? stuck : isLeftAlone(service, given) ? stops : moves).add(service);
+        boolean stays = isLeftAlone(service, given) || kept.holdsBack(service);
+        (never ? stuck : stays ? stops : moves).add(service);
       }
     }
     if (moves.isEmpty() && stops.isEmpty() && stuck.isEmpty()) {

@@ -135,6 +135,25 @@ public final class ExternalResources {
     unprobed = new TreeSet<>(unknown);
   }
 
+  /** This node gives up instances that are active. */
+  void leaveRunning(List<String> names) {
+    leftRunning.addAll(names);
+    summarize();
+  }
+
+  /** Returns whether the host may run something that an earlier incarnation has not stopped. */
+  boolean hasLeftRunning() {
+    return !leftRunning.isEmpty();
+  }
+
+  boolean mayBeActive(ResourceDefinition definition) {
+    return results.get(definition.id()) == Probe.PENDING || table.isPossiblyActive(definition.id());
+  }
+
+  ExternalDuties duties() {
+    return duties;
+  }
+
   /** Returns what the report says. */
   public Probes probes() {
     return results.isEmpty() && !duties.everything()
@@ -335,7 +354,11 @@ public final class ExternalResources {
     service.probes.told(found != Found.MISSING);
     if (found.isPossiblyActive()) {
       boolean works = failure == null && found != Found.FAILED;
-      service.becomeFound(works, definition.isPromotable() && found != Found.STARTED, now.wall());
+      boolean promoted = found.isPromoted() || found == Found.FAILED;
+      service.becomeFound(works, definition.isPromotable() && promoted, now.wall());
+    }
+    if (found == Found.OUTDATED || found == Found.OUTDATED_PROMOTED) {
+      service.probes.requestProbe(); // It is active, so that is a reload, once it is managed.
     }
     if (failure != null) {
       failures.failed(

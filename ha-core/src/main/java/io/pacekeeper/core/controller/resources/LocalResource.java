@@ -390,6 +390,13 @@ public final class LocalResource {
     becomeInactive();
   }
 
+  /** The node gives the resource up without a stop. Only a probe can tell its state again. */
+  void becomeUnprobed() {
+    orders.dropAll();
+    becomeInactive();
+    probes.requestProbe();
+  }
+
   private void becomeInactive() {
     phase = Phase.STOPPED;
     outdated = false;

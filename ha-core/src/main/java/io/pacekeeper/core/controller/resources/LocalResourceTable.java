@@ -91,6 +91,12 @@ final class LocalResourceTable {
     return possiblyActive;
   }
 
+  /** Returns whether any instance of a resource is or could be active. */
+  boolean isPossiblyActive(String resource) {
+    return services.subMap(resource, resource + Character.MAX_VALUE).values().stream()
+        .anyMatch(one -> one.resource.equals(resource) && one.isPossiblyActive());
+  }
+
   /** Updates the number of possibly active resources. */
   void count(LocalResource service, boolean wasActive) {
     possiblyActive += (service.isPossiblyActive() ? 1 : 0) - (wasActive ? 1 : 0);
@@ -272,21 +278,23 @@ final class LocalResourceTable {
    * Returns the resources that could not be stopped, if no other resource may still stop. Returns
    * none if the JVM is being halted for one of them.
    */
-  List<String> givenUp() {
+  List<String> givenUp(KeptResources kept) {
     List<String> blocked = new ArrayList<>();
-    int exiting = 0;
+    int staying = 0;
     if (possiblyActive > 0) {
       for (LocalResource service : services.values()) {
-        if (service.phase() == Phase.BLOCKED) {
+        if (service.isPossiblyActive() && kept.contains(service)) {
+          staying++;
+        } else if (service.phase() == Phase.BLOCKED) {
           blocked.add(service.id);
           if (service.failures.asksFor(OnFail.FENCE)) {
             return List.of();
           }
         }
-        exiting += service.exits() ? 1 : 0;
+        staying += service.exits() ? 1 : 0;
       }
     }
-    return blocked.size() + exiting == possiblyActive ? blocked : List.of();
+    return blocked.size() + staying == possiblyActive ? blocked : List.of();
   }
 
   /** Returns when the next timeout or monitor is due; MAX_VALUE for never. */

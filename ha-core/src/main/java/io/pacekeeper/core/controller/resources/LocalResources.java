@@ -79,6 +79,7 @@ public final class LocalResources {
   private final Handovers handovers;
   private final Notifier notifier;
   private final ExternalResources external;
+  private final KeptResources kept;
   private final OperationResults results;
   private final OperationStarter starter;
   private final ManualOperations manualOperations = new ManualOperations(this);
@@ -102,6 +103,7 @@ public final class LocalResources {
     handovers = new Handovers(table, failures);
     notifier = new Notifier(table);
     external = new ExternalResources(table, failures);
+    kept = new KeptResources(table, external);
     results =
         new OperationResults(
             table, failures, releases, manualOperations, handovers, notifier, external);
@@ -150,6 +152,10 @@ public final class LocalResources {
     return external;
   }
 
+  public KeptResources kept() {
+    return kept;
+  }
+
   public RunRecorder runs() {
     return table.runs;
   }
@@ -163,11 +169,12 @@ public final class LocalResources {
     return table.possiblyActive() > 0;
   }
 
-  /** Returns whether any resource that must not run twice is or could be active. */
+  /** Returns whether any resource that must end with the lease is or could be active. */
   public boolean isExclusivelyArmed(Function<String, ResourceDefinition> definitions) {
     if (isArmed()) {
       for (LocalResource service : table.services.values()) {
         if (service.isPossiblyActive()
+            && !kept.contains(service)
             && isExclusive(definitions.apply(service.resource), service.isPromoted())) {
           return true;
         }
@@ -210,7 +217,7 @@ public final class LocalResources {
 
   /** Returns the resources that could not be stopped, if no other resource may be active. */
   public List<String> givenUp() {
-    return table.givenUp();
+    return table.givenUp(kept);
   }
 
   /** Returns whether the report has changed since the last call. */
@@ -276,9 +283,14 @@ public final class LocalResources {
     }
   }
 
-  /** Stops everything that may be active, and drops all orders that have not begun. */
+  /** Stops everything that is not kept, and drops all orders that have not begun. */
   public void stopAll(String reason) {
-    endAll(reason, service -> End.STOPPED);
+    endAll(reason, this::stopUnlessKept);
+  }
+
+  /** Returns what happens to a resource when the incarnation ends. */
+  public End stopUnlessKept(LocalResource service) {
+    return kept.contains(service) ? End.NONE : End.STOPPED;
   }
 
   /** Returns whether any active resource has to be stopped or demoted. */
@@ -319,7 +331,7 @@ public final class LocalResources {
    * @param definitions all resources of the cluster
    */
   public Drain drain(Collection<ResourceDefinition> definitions, Conditions given) {
-    return Drain.of(isArmed() ? table.services.values() : List.of(), definitions, given);
+    return Drain.of(isArmed() ? table.services.values() : List.of(), kept, definitions, given);
   }
 
   /** Stops these resources, and drops their orders that have not begun. */

@@ -120,6 +120,12 @@ public final class ClusterDocuments implements Documents {
     return known;
   }
 
+  /** Returns whether a node is in maintenance, alone or with the whole cluster. */
+  public boolean isInMaintenance(String node) {
+    NodeDocument said = get(DocumentKey.node(node), NodeDocument.class);
+    return effective().options().maintenanceMode() || (said != null && said.isMaintenance(wall));
+  }
+
   /** Returns whether the cluster wants a member to take part. */
   public boolean wants(String member, MemberDocument document) {
     ConfigDocument read = config();

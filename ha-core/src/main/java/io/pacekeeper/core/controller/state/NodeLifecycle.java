@@ -132,7 +132,7 @@ public final class NodeLifecycle {
   }
 
   /** Returns whether the lease allows this node to start operations and to decide. */
-  private boolean hasLease(Moment now) {
+  public boolean hasLease(Moment now) {
     HeldLease held = lease;
     return held != null && !held.lost() && now.nanos() - beginUntilNanos() < 0;
   }

@@ -12,6 +12,7 @@ import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
@@ -62,6 +63,11 @@ final class TinyHosts {
   /** The starts and stops, as "start instance@node". */
   final List<String> calls = new ArrayList<>();
 
+  /** What runs with former parameters, as "instance@node". */
+  final Set<String> outdated = new TreeSet<>();
+
+  JoinOptions joining = JoinOptions.DEFAULTS;
+
   private List<Resource.Builder> resources = List.of();
   private long version;
   private int lives;
@@ -91,6 +97,7 @@ final class TinyHosts {
                         List.of(FencingDeviceDefinition.builder("power").build()), List.of()),
                     NodeOptions.DEFAULTS
                         .withLease(LeaseOptions.ofLength(Duration.ofSeconds(8)))
+                        .withJoining(joining)
                         .withApplication("shop", version))
                 .on(machine));
     node.holdsOperations = true;
@@ -188,11 +195,13 @@ final class TinyHosts {
     } else {
       if (stops) {
         running.remove(place);
+        outdated.remove(place);
         troubles.remove(place);
       } else if (run.operation() == Operation.START) {
         running.add(place);
       }
-      found = running.contains(place) ? Found.STARTED : Found.STOPPED;
+      Found active = outdated.contains(place) ? Found.OUTDATED : Found.STARTED;
+      found = running.contains(place) ? active : Found.STOPPED;
     }
     Recovery recovery = trouble == Trouble.DENIED ? Recovery.ELSEWHERE : Recovery.HERE;
     node.tell(

@@ -129,8 +129,9 @@ class TimelineTest {
 
     assertExact();
     assertThat(leaseStops()).filteredOn(stop -> stop.text().contains("demotes db:")).hasSize(1);
-    assertThat(leaseStops()).filteredOn(stop -> stop.isAboutResource("vip")).hasSize(1);
-    assertThat(isGap("vip", cluster.wall())).isTrue();
+    assertThat(leaseStops()).filteredOn(stop -> stop.isAboutResource("ledger")).hasSize(1);
+    assertThat(isGap("ledger", cluster.wall())).isTrue();
+    assertThat(leaseStops()).noneMatch(stop -> stop.isAboutResource("vip"));
     assertThat(recording.timeline().of("db")).hasSize(3).allMatch(span -> span.until() == null);
   }
 

@@ -1,0 +1,327 @@
+package io.pacekeeper.core.controller.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.LossPolicy;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.fencing.FencingAction;
+import io.pacekeeper.core.cib.DeclaredProperties;
+import io.pacekeeper.core.controller.JoinOptions;
+import io.pacekeeper.core.controller.engine.TinyHosts.Trouble;
+import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.FencingDocument;
+import io.pacekeeper.core.document.LeaseDocument.Host;
+import io.pacekeeper.core.document.LeaseDocument.State;
+import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.Participation;
+import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.protocol.FeatureSet;
+import io.pacekeeper.core.status.ServiceTimeline;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** In maintenance, the resources of agents outlast their node. All begin on n1. */
+class KeptResourcesTest {
+  private final TinyHosts hosts = new TinyHosts();
+
+  private static Resource.Builder agent(String id) {
+    return Resource.of(id, new AgentDefinition("ocf:test:Agent")).stickiness(100);
+  }
+
+  private void start(Resource.Builder... resources) {
+    hosts.declare(resources);
+    hosts.start("n1");
+    hosts.ticket("site", TicketStatus.GRANTED);
+    hosts.start("n2");
+    hosts.calls.clear();
+  }
+
+  private void set(String property, String value) {
+    hosts.configure(config -> DeclaredProperties.set(config, property, value));
+  }
+
+  private void maintenance(String of, boolean on) {
+    switch (of) {
+      case "cluster" -> set("maintenance-mode", "" + on);
+      case "node" ->
+          hosts.cluster.write(
+              DocumentKey.node("n1"), new NodeDocument(false, on, new TreeMap<>(), null));
+      case "unmanaged" -> hosts.override("db", "is-managed", "" + !on);
+      default -> hosts.override("db", "maintenance", "" + on);
+    }
+    hosts.pass(1);
+  }
+
+  private void takePart(boolean enabled) {
+    hosts.configure(
+        config ->
+            config.withParticipation(
+                new TreeMap<>(Map.of("n1", new Participation(enabled, null)))));
+  }
+
+  private void endLease() {
+    hosts.cluster.write(DocumentKey.lease("n1"), hosts.cluster.lease("n1").with(State.ENDING));
+  }
+
+  private void assertUntouchedAndKnown() {
+    assertThat(hosts.calls).isEmpty();
+    assertThat(hosts.state("db", "n1").phase()).isEqualTo(Phase.STARTED);
+    assertThat(hosts.cluster.lease("n1").state()).isEqualTo(State.HELD);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"cluster", "node", "resource", "unmanaged"})
+  void aRestartOfTheNodeStopsNeitherAResourceNorWhatItNeeds(String of) {
+    start(agent("disk"), agent("files").after("disk").group("all", 0), agent("db").group("all", 1));
+    maintenance(of, true);
+
+    hosts.leave("n1");
+    assertThat(hosts.cluster.lease("n1").state()).isEqualTo(State.RELEASED);
+    hosts.start("n1");
+    maintenance(of, false);
+
+    assertUntouchedAndKnown();
+    assertThat(hosts.punished()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  void norTheInstancesOfAClone(boolean unique) {
+    start(agent("db").cloned(clone -> clone.globallyUnique(unique).max(2)));
+    maintenance("node", true);
+
+    hosts.leave("n1");
+    maintenance("node", false);
+    hosts.start("n1");
+
+    assertThat(hosts.calls).isEmpty();
+    assertThat(hosts.running).hasSize(2);
+  }
+
+  @Test
+  void whatIsNotInMaintenanceMovesOrStops() {
+    start(agent("db").group("all", 0), agent("address").group("all", 1), agent("other"));
+    maintenance("resource", true);
+
+    hosts.leave("n1");
+
+    assertThat(hosts.running).containsExactly("db@n1", "other@n2");
+    assertThat(hosts.cluster.lease("n1").state()).isEqualTo(State.RELEASED);
+  }
+
+  @Test
+  void aJavaServiceStopsEvenIfAKeptResourceNeedsIt() {
+    start(
+        Resource.of(
+            "java",
+            () -> {
+              throw new AssertionError("no code runs here");
+            }),
+        agent("db").after("java"));
+    maintenance("resource", true);
+
+    hosts.leave("n1");
+
+    assertThat(hosts.running).contains("db@n1").doesNotContain("java@n1");
+    assertThat(hosts.cluster.lease("n1").state()).isEqualTo(State.RELEASED);
+  }
+
+  @Test
+  void afterTheMaintenanceItStartsElsewhereOnlyWithAProof() {
+    start(agent("db"));
+    maintenance("cluster", true);
+    hosts.leave("n1");
+
+    maintenance("cluster", false);
+    hosts.pass(20);
+
+    assertThat(hosts.calls).isEmpty();
+    assertThat(hosts.punished()).isEmpty();
+    assertThat(hosts.warnings()).anyMatch(line -> line.contains("host of n1 may still run db"));
+    assertThat(new ServiceTimeline(hosts.view()).of("db"))
+        .last()
+        .matches(span -> span.node() != null, "no outage");
+
+    hosts.cluster.write(DocumentKey.lease("n1"), hosts.cluster.lease("n1").dead(Host.OFF));
+    hosts.pass(1);
+    assertThat(hosts.calls).containsExactly("start db@n2");
+  }
+
+  @Test
+  void whoeverReadsTheReleaseBeforeTheLastReportCountsItAsActive() {
+    start(agent("db"));
+    maintenance("node", true);
+    DocumentKey report = DocumentKey.report("n1");
+    ReportDocument earlier = hosts.cluster.read(report, ReportDocument.class);
+    hosts.leave("n1");
+
+    hosts.cluster.write(report, earlier);
+    hosts.pass(1);
+
+    assertThat(hosts.calls).isEmpty();
+  }
+
+  @Test
+  void noOtherInstanceIsPromotedMeanwhile() {
+    start(agent("db").promotable(clone -> {}));
+    assertThat(hosts.state("db", "n1").isPossiblyPromoted()).isTrue();
+    maintenance("node", true);
+
+    hosts.leave("n1");
+    maintenance("node", false);
+
+    assertThat(hosts.state("db", "n2").isPossiblyPromoted()).isFalse();
+  }
+
+  @Test
+  void anAgentThatIsUninstalledMeanwhileProvesNothing() {
+    start(agent("db"));
+    maintenance("node", true);
+    hosts.leave("n1");
+
+    hosts.troubles.put("db@n1", Trouble.MISSING);
+    hosts.start("n1");
+    maintenance("node", false);
+
+    assertThat(hosts.calls).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"stop", "suicide", "demote", "ignore"})
+  void anOutageOfTheStoreNeitherStopsNorDemotesIt(String policy) {
+    start(agent("db").promotable(clone -> {}));
+    set("no-quorum-policy", policy);
+    maintenance("cluster", true);
+
+    hosts.cluster.nodes.values().forEach(TinyCluster.Node::disconnect);
+    hosts.pass(20);
+    hosts.cluster.nodes.values().forEach(TinyCluster.Node::connect);
+    hosts.pass(3);
+
+    assertUntouchedAndKnown();
+    assertThat(hosts.state("db", "n1").isPossiblyPromoted()).isTrue();
+    assertThat(hosts.punished()).isEmpty();
+  }
+
+  @Test
+  void aNodeThatIsCutOffIsFencedOnlyAfterTheMaintenanceOfTheCluster() {
+    start(agent("db"));
+    maintenance("cluster", true);
+    hosts.cluster.node("n1").disconnect();
+    hosts.pass(20);
+    assertThat(hosts.cluster.lease("n1").state()).isEqualTo(State.REVOKED);
+    assertThat(hosts.punished()).isEmpty();
+
+    maintenance("cluster", false);
+    assertThat(hosts.punished()).containsExactly("n1");
+    hosts.cluster.node("n1").connect();
+    hosts.pass(3);
+
+    assertThat(hosts.calls).isEmpty();
+    assertThat(hosts.cluster.node("n1").halted).isNull();
+  }
+
+  @Test
+  void aNodeThatWaitsToBeFencedDoesNotSayThatAllHasStopped() {
+    start(agent("db"));
+    maintenance("node", true);
+    FencingDocument.Request request =
+        new FencingDocument.Request(
+            hosts.cluster.lease("n1").incarnation(),
+            FencingDocument.Scope.HOST,
+            FencingAction.OFF,
+            "a test",
+            "ann",
+            Instant.EPOCH,
+            0);
+
+    hosts.cluster.write(DocumentKey.fencing("n1"), FencingDocument.EMPTY.requesting(request));
+    hosts.pass(20);
+
+    assertThat(hosts.running).containsExactly("db@n1");
+  }
+
+  @Test
+  void aNodeThatLosesItsLeaseTakesItOverAgain() {
+    start(agent("db"));
+    maintenance("node", true);
+
+    endLease();
+    hosts.pass(3);
+
+    assertUntouchedAndKnown();
+  }
+
+  @Test
+  void aRevokedTicketDoesNotKeepANodeInMaintenanceFromJoiningAgain() {
+    start(agent("db").ticket("site", LossPolicy.FENCE));
+    maintenance("cluster", true);
+    hosts.ticket("site", TicketStatus.REVOKED);
+
+    takePart(false);
+    assertThat(hosts.cluster.lease("n1").state()).isEqualTo(State.RELEASED);
+    takePart(true);
+
+    assertUntouchedAndKnown();
+  }
+
+  @Test
+  void aRevokedTicketStopsWhatIsOnlyNeeded() {
+    start(agent("disk").ticket("site", LossPolicy.FENCE), agent("db").after("disk"));
+    maintenance("resource", true);
+
+    hosts.ticket("site", TicketStatus.REVOKED);
+    hosts.pass(3);
+
+    assertThat(hosts.running).containsExactly("db@n1");
+  }
+
+  @Test
+  void aLeavingNodeWaitsForAProbeThatIsUnderWay() {
+    start(agent("db"));
+    maintenance("node", true);
+    hosts.leave("n1");
+    hosts.troubles.put("db@n1", Trouble.SLOW);
+    hosts.start("n1");
+
+    hosts.leave("n1");
+    assertThat(hosts.cluster.lease("n1").state()).isEqualTo(State.HELD);
+    hosts.troubles.clear();
+    hosts.pass(1);
+
+    assertThat(hosts.cluster.lease("n1").state()).isEqualTo(State.RELEASED);
+    assertThat(hosts.calls).isEmpty();
+  }
+
+  @Test
+  void whatRunsWithFormerParametersRestartsOnlyAfterTheMaintenance() {
+    start(agent("db"));
+    maintenance("cluster", true);
+    hosts.leave("n1");
+
+    hosts.outdated.add("db@n1");
+    hosts.start("n1");
+    assertUntouchedAndKnown();
+
+    maintenance("cluster", false);
+    assertThat(hosts.calls).containsExactly("stop db@n1", "start db@n1");
+  }
+
+  @Test
+  void itStopsAsLongAsTheClusterHasAnOlderFeatureSet() {
+    hosts.joining = new JoinOptions(false, FeatureSet.OLDEST, FeatureSet.KEPT_RESOURCES - 1);
+    start(agent("db"));
+    maintenance("resource", true);
+
+    hosts.leave("n1");
+
+    assertThat(hosts.calls).containsExactly("stop db@n1");
+  }
+}
