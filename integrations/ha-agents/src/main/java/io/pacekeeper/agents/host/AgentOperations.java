@@ -112,13 +112,19 @@ final class AgentOperations {
     if (known.agent().equals(wanted.agent())) {
       return found(wanted, act(wanted, "monitor", timeout), Found.FAILED);
     }
-    try {
-      // An earlier JVM has started it with other parameters, which the probe would not see.
-      stop(known);
-    } catch (AgentFailure e) {
-      throw new AgentFailure(
-          e.reason(), e.result().recovery(), Found.FAILED, e.result().timedOut());
+    // It was started with other parameters, and a probe with the new ones would not see it.
+    OcfStatus status = act(known, "monitor", timeout);
+    if (status.isSuccess() || (status.isPromoted() && wanted.isPromotable())) {
+      return found(wanted.with(known.agent()), status, Found.FAILED).isPromoted()
+          ? Found.OUTDATED_PROMOTED
+          : Found.OUTDATED;
     }
+    if (status.code() != OcfStatus.NOT_RUNNING) {
+      // That says nothing against the new parameters.
+      throw new AgentFailure(
+          status.describe(), Recovery.HERE, Found.FAILED, status.failure().result().timedOut());
+    }
+    active.remove(known.name());
     return probeUnlisted(wanted, timeout);
   }
 
