@@ -19,8 +19,9 @@ import java.util.stream.Stream;
  * @param ocfRoot the folder that has {@code resource.d}
  * @param fenceAgents the folder of the fence agents
  * @param systemctl the program that controls systemd
+ * @param runtimeUnits the folder of the units that last until a reboot
  */
-public record AgentCatalog(Path ocfRoot, Path fenceAgents, Path systemctl) {
+public record AgentCatalog(Path ocfRoot, Path fenceAgents, Path systemctl, Path runtimeUnits) {
   private record Version(Path program, FileTime modified) {}
 
   /** Asking a fence agent takes up to half a second. */
@@ -32,7 +33,8 @@ public record AgentCatalog(Path ocfRoot, Path fenceAgents, Path systemctl) {
     return new AgentCatalog(
         Path.of(environment.getOrDefault("OCF_ROOT", "/usr/lib/ocf")).toAbsolutePath(),
         Path.of(environment.getOrDefault("PACEKEEPER_FENCE_AGENTS", "/usr/sbin")).toAbsolutePath(),
-        Path.of("/bin/systemctl"));
+        Path.of("/bin/systemctl"),
+        Path.of("/run/systemd/system"));
   }
 
   /** Returns the names of all OCF resource agents. */

@@ -31,6 +31,9 @@ record Instance(
     ClonePolicy clone = definition.cloning();
     PromotionPolicy promotion = clone == null ? null : clone.promotion();
     Map<String, String> meta = new TreeMap<>();
+    if (!definition.managed()) {
+      meta.put("is_managed", "false");
+    }
     if (clone != null) {
       meta.put("clone", Integer.toString(InstanceName.instance(name)));
       meta.put("clone_max", Integer.toString(clone.max() == 0 ? call.members() : clone.max()));
@@ -52,6 +55,10 @@ record Instance(
         call.stopRank(),
         definition.stop().timeout(),
         promotion == null ? Duration.ZERO : promotion.demote().timeout());
+  }
+
+  boolean isManaged() {
+    return !meta.containsKey("is_managed");
   }
 
   boolean isPromotable() {

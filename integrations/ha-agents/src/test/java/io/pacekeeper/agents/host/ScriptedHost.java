@@ -33,7 +33,7 @@ final class ScriptedHost implements AutoCloseable {
   private final LocalAgentHost host;
 
   ScriptedHost(Path folder) {
-    this(folder, new AgentCatalog(folder, folder, folder.resolve("systemctl")));
+    this(folder, new AgentCatalog(folder, folder, folder.resolve("systemctl"), folder));
   }
 
   ScriptedHost(Path folder, AgentCatalog catalog) {

@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pacekeeper.agents.SystemdUnit;
+import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.runtime.external.AgentFailure;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,6 +52,8 @@ class SystemdActionsTest {
   @ParameterizedTest
   @CsvSource({"START,inactive,''", "STOP,active,''", "STOP,deactivating,''", "STOP,inactive,17"})
   void theStateDecidesAndNotTheExitStatus(Operation operation, String active, String job) {
+    host.timeout = Duration.ofMillis(500);
+
     assertThatThrownBy(() -> host.run(unit("loaded", active, job), operation))
         .isInstanceOf(AgentFailure.class);
   }
@@ -58,13 +63,120 @@ class SystemdActionsTest {
     host.run(unit("loaded", "active", ""), Operation.START);
     host.run(unit("loaded", "inactive", ""), Operation.STOP);
 
+    assertThat(host.lines("calls"))
+        .containsExactly("daemon-reload", "start", "show", "daemon-reload", "stop", "show");
+    assertThat(override("web.service")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "web,web.service,true",
+    "php8.2-fpm,php8.2-fpm.service,true",
+    "db@15.service,db@15.service,true",
+    "data.mount,data.mount,false"
+  })
+  void aStartedUnitIsOrderedBeforeTheNodeAndDoesNotRestartItself(
+      String name, String unit, boolean service) throws Exception {
+    unit("loaded", "active", "");
+
+    host.run(Resource.of("web", SystemdUnit.of(name)), Operation.START);
+
+    assertThat(override(unit))
+        .content()
+        .matches(
+            "\\[Unit]\nBefore=\\S+\\.service\n" + (service ? "\\[Service]\nRestart=no\n" : ""));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0::/system.slice/shop.service,shop.service",
+    "1:name=systemd:/system.slice/system-shop.slice/shop@1.service/jvm,shop@1.service",
+    "0::/user.slice/user-0.slice/user@0.service/app.slice/a.service,pacekeeper.service",
+    "0::/,pacekeeper.service"
+  })
+  void theNodeFindsItsOwnUnit(String controlGroup, String unit) {
+    assertThat(UnitOverride.serviceOf("2:cpu:/other.service\n" + controlGroup + "\n"))
+        .isEqualTo(unit);
+  }
+
+  @Test
+  void aUnitThatIsTakenOverGetsItsFileOnceIfItIsManaged() throws Exception {
+    host.run(unit("loaded", "active", "").managed(false), new Callback.Probe());
+    assertThat(override("web.service")).doesNotExist();
+
+    host.run(unit("loaded", "active", ""), new Callback.Probe());
+    host.run(unit("loaded", "active", ""), Operation.MONITOR);
+    assertThat(override("web.service")).exists();
+    assertThat(host.lines("calls")).containsOnlyOnce("daemon-reload");
+
+    host.run(unit("loaded", "inactive", ""), new Callback.Probe());
+    assertThat(override("web.service")).doesNotExist();
+  }
+
+  @Test
+  void aFileThatCannotBeWrittenKeepsNoUnitFromStartingOrStopping() throws Exception {
+    Files.createFile(folder.resolve("web.service.d"));
+
+    host.run(unit("loaded", "active", ""), Operation.START);
+    host.run(unit("loaded", "inactive", ""), Operation.STOP);
+
     assertThat(host.lines("calls")).containsExactly("start", "show", "stop", "show");
   }
 
+  @Test
+  void aReloadThatHasFailedIsRepeated() throws Exception {
+    host.run(scripted("echo ActiveState=active; [ $1 != daemon-reload ]"), Operation.START);
+    host.run(unit("loaded", "active", ""), Operation.MONITOR);
+
+    assertThat(host.lines("calls")).endsWith("show", "daemon-reload");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ActiveState=activating,active,STARTED",
+    "ActiveState=deactivating,inactive,STOPPED",
+    "Job=17,failed,STOPPED"
+  })
+  void aUnitThatIsChangingIsWaitedFor(String first, String last, Found found) throws Exception {
+    Resource.Builder web =
+        scripted(
+            "echo LoadState=loaded; echo ActiveState=%s; [ -e asked ] || echo %s; touch asked"
+                .formatted(last, first));
+
+    assertThat(host.run(web, new Callback.Probe())).isEqualTo(found);
+    assertThat(host.lines("calls")).startsWith("show", "show");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"MONITOR,echo ActiveState=activating", "MONITOR,exec sleep 60", "STOP,exec sleep 60"})
+  void theWaitEndsWithTheTimeout(Operation operation, String script) {
+    host.timeout = Duration.ofMillis(300);
+
+    assertThatThrownBy(() -> host.run(scripted(script), operation))
+        .hasMessageStartingWith("timed out");
+  }
+
+  @Test
+  void aFailureOfSystemctlProvesNothingUnlessThereIsNoSystemd() throws Exception {
+    assertThatThrownBy(() -> host.run(scripted("echo no bus >&2; exit 1"), new Callback.Probe()))
+        .hasMessage("error: no bus");
+    assertThat(
+            host.run(
+                scripted("echo not been booted with systemd >&2; exit 1"), new Callback.Probe()))
+        .isEqualTo(Found.MISSING);
+  }
+
+  private Path override(String unit) {
+    return folder.resolve(unit + ".d/zz-pacekeeper.conf");
+  }
+
   private Resource.Builder unit(String load, String active, String job) throws IOException {
-    host.install(
-        "systemd:web",
+    return scripted(
         "echo LoadState=%s; echo ActiveState=%s; echo Job=%s".formatted(load, active, job));
-    return Resource.of("web", SystemdUnit.of("web.service"));
+  }
+
+  private Resource.Builder scripted(String script) throws IOException {
+    host.install("systemd:web", script);
+    return Resource.of("web", SystemdUnit.of("web.service")).stop(host.timeout, OnFail.FENCE);
   }
 }
