@@ -1,7 +1,6 @@
 package io.pacekeeper.core.lease;
 
 import io.pacekeeper.core.document.LeaseDocument;
-import io.pacekeeper.core.document.LeaseDocument.State;
 import io.pacekeeper.core.document.Stored;
 import org.jspecify.annotations.Nullable;
 
@@ -82,10 +81,5 @@ public record HeldLease(
   /** Returns whether the right is valid at this time. */
   public boolean isValidAt(long nowNanos) {
     return nowNanos - untilNanos < 0;
-  }
-
-  /** Returns the document that releases the lease. */
-  public LeaseDocument released() {
-    return document.with(State.RELEASED);
   }
 }

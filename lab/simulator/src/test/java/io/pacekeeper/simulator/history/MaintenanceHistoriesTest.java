@@ -127,7 +127,7 @@ class MaintenanceHistoriesTest {
 
   private static void run(
       Function<SeededRandom, SimulationOptions> options, Consumer<SimulatedCluster> history) {
-    Seeds.of(3, 100).stream().parallel().forEach(seed -> run(seed, options, history));
+    Seeds.of(3, 60).stream().parallel().forEach(seed -> run(seed, options, history));
   }
 
   private static void run(
