@@ -51,7 +51,7 @@ public final class KeptResources {
     leftAlone = alone;
     duties = external.duties();
     EffectiveResources effective = documents.effective();
-    immovable = withNeeded(alone, effective.definitions().values());
+    immovable = alone.isEmpty() ? Set.of() : withNeeded(alone, effective.forStops());
     kept = new HashSet<>(alone);
     for (ResourceDefinition one : external.duties().resources().values()) {
       // A revoked ticket ends the lease just so that its resource stops.
