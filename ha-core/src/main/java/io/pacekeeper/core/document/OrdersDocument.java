@@ -32,14 +32,24 @@ public record OrdersDocument(
     boolean sync,
     SortedMap<String, CloneView> clones)
     implements Document {
-  /** The active instances of a clone, and what is about to be done with its instances. */
-  public record CloneView(List<Peer> active, List<Planned> planned) {
+  /**
+   * The active instances of a clone, and what is about to be done with its instances.
+   *
+   * @param later the operations that follow the planned ones. Only external agents are told of them
+   */
+  public record CloneView(List<Peer> active, List<Planned> planned, List<Planned> later) {
     /** Nothing is active or planned. */
     public static final CloneView EMPTY = new CloneView(List.of(), List.of());
 
     public CloneView {
       active = List.copyOf(active);
       planned = List.copyOf(planned);
+      later = planned.isEmpty() ? List.of() : List.copyOf(later);
+    }
+
+    /** Creates a view in which nothing follows the planned operations. */
+    public CloneView(List<Peer> active, List<Planned> planned) {
+      this(active, planned, List.of());
     }
   }
 

@@ -69,10 +69,22 @@ public final class OperationFormats {
     out.array(
         "planned",
         view.planned(),
-        (one, next) ->
-            one.word("operation", next.operation())
-                .text("name", next.name())
-                .text("node", next.node()));
+        (one, next) -> {
+          planned(one, next);
+          // Inside the array, because an older DC would keep an unknown field beside it for ever.
+          if (next.equals(view.planned().get(0))) {
+            one.array("later", view.later(), OperationFormats::planned);
+          }
+        });
+  }
+
+  private static void planned(JsonWriter out, Planned next) {
+    out.word("operation", next.operation()).text("name", next.name()).text("node", next.node());
+  }
+
+  private static Planned planned(JsonReader fields) {
+    return new Planned(
+        fields.word("operation", Operation.class), fields.text("name"), fields.text("node"));
   }
 
   private static CloneView view(JsonReader fields) {
@@ -85,11 +97,10 @@ public final class OperationFormats {
                     one.text("node"),
                     one.number("token"),
                     one.number("promotion", 0))),
-        fields.array(
-            "planned",
-            one ->
-                new Planned(
-                    one.word("operation", Operation.class), one.text("name"), one.text("node"))));
+        fields.array("planned", OperationFormats::planned),
+        fields.array("planned", one -> one.array("later", OperationFormats::planned)).stream()
+            .flatMap(List::stream)
+            .toList());
   }
 
   /** An action's predecessors are written as two words each: {@code "stop ledger"}. */

@@ -58,12 +58,12 @@ final class NotificationPlanner {
     this.nodes = nodes;
     for (ResourceDefinition definition : definitions) {
       if (definition.handling().notifyTimeout() != null) {
-        plan(definition.id(), transition);
+        plan(definition.id(), definition.agent() != null, transition);
       }
     }
   }
 
-  private void plan(String clone, Transition transition) {
+  private void plan(String clone, boolean external, Transition transition) {
     List<Place> places = places(clone);
     SortedMap<String, NodeTracker.Entry> receivers = new TreeMap<>();
     for (Place place : places) {
@@ -72,17 +72,26 @@ final class NotificationPlanner {
         receivers.put(place.node(), place.entry());
       }
     }
-    CloneView view = new CloneView(active(places, lastView(clone)), planned(clone, transition));
-    int size = receivers.size() * Math.max(view.active().size(), view.planned().size());
+    CloneView view =
+        new CloneView(
+            active(places, lastView(clone)),
+            planned(clone, transition, true),
+            external ? planned(clone, transition, false) : List.of());
+    Set<String> readers = new HashSet<>(receivers.keySet());
+    if (external) {
+      // An agent also gets the lists for a start, and for the stop of what has failed.
+      view.planned().forEach(next -> readers.add(next.node()));
+    }
+    int size = readers.size() * Math.max(view.active().size(), view.planned().size());
     if (entries + size > MAX_ENTRIES) {
       tooLarge.add(clone);
       return;
     }
     entries += size;
     informed.put(clone, true);
+    readers.forEach(node -> views.computeIfAbsent(node, any -> new TreeMap<>()).put(clone, view));
     receivers.forEach(
         (node, entry) -> {
-          views.computeIfAbsent(node, any -> new TreeMap<>()).put(clone, view);
           OrdersDocument orders = entry.orders();
           ReportDocument report = entry.report();
           boolean sent = orders != null && view.equals(orders.clones().get(clone));
@@ -152,11 +161,11 @@ final class NotificationPlanner {
     return active;
   }
 
-  private static List<Planned> planned(String clone, Transition transition) {
+  private static List<Planned> planned(String clone, Transition transition, boolean next) {
     List<Planned> planned = new ArrayList<>();
     for (Transition.Action action : transition.actions()) {
       if (action instanceof ResourceAction it
-          && it.after().isEmpty()
+          && it.after().isEmpty() == next
           && InstanceName.resource(it.resource()).equals(clone)) {
         planned.add(new Planned(it.operation(), it.resource(), it.node()));
       }

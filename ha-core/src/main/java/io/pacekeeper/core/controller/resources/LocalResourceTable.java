@@ -11,6 +11,7 @@ import io.pacekeeper.core.controller.resources.ResourceMonitors.Check;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.OrderedAction.After;
+import io.pacekeeper.core.document.OrdersDocument.CloneView;
 import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import java.time.Duration;
@@ -43,6 +44,9 @@ final class LocalResourceTable {
 
   /** How many nodes take part; known only with external agents. */
   int members;
+
+  /** What the newest orders say of clones with notifications. */
+  Map<String, CloneView> clones = Map.of();
 
   /** The kind in force of each resource. */
   Map<String, ResourceKind> kinds = Map.of();
@@ -233,7 +237,8 @@ final class LocalResourceTable {
       return null;
     }
     Duration interval = check == null ? Duration.ZERO : check.definition().interval();
-    return new AgentCall(definition, timeout, interval, stopRank(service), members);
+    return new AgentCall(
+        definition, timeout, interval, stopRank(service), members, clones.get(service.resource));
   }
 
   private int stopRank(LocalResource service) {

@@ -271,7 +271,7 @@ public final class LocalResources {
     table.ordered.clear();
     orders.actions().forEach(this::take);
     handovers.forgetUnwanted();
-    notifier.order(orders.clones().values());
+    notifier.order(orders.clones());
     withdrawn.forEach((service, former) -> service.orders.dropUnlessRepeated(former));
   }
 

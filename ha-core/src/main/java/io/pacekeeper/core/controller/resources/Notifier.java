@@ -13,8 +13,8 @@ import io.pacekeeper.core.document.OrdersDocument.Peer;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.Deque;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -57,9 +57,10 @@ final class Notifier {
   }
 
   /** Takes in the views of new orders. */
-  void order(Collection<CloneView> views) {
+  void order(Map<String, CloneView> views) {
+    table.clones = views;
     receivers.values().removeIf(Receiver::isGone);
-    for (CloneView view : views) {
+    for (CloneView view : views.values()) {
       for (Peer peer : view.active()) {
         LocalResource service = table.services.get(peer.name());
         if (peer.node().equals(table.node) && service != null && service.token() == peer.token()) {
@@ -132,6 +133,7 @@ final class Notifier {
 
   void clear() {
     receivers.clear();
+    table.clones = Map.of();
     notifying = new TreeSet<>();
   }
 }

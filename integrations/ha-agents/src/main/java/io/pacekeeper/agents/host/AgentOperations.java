@@ -34,9 +34,6 @@ final class AgentOperations {
   /** The instances whose agent has rejected their parameters at the start, with its exit code. */
   private final Map<String, Integer> rejected = new ConcurrentHashMap<>();
 
-  /** The last notification of each instance. Pacemaker passes its lists to later actions, too. */
-  private final Map<String, Map<String, String>> notified = new ConcurrentHashMap<>();
-
   AgentOperations(String node, AgentCatalog catalog, AgentFolder folder, ActiveList active) {
     this.catalog = catalog;
     this.ocf = new OcfActions(node, catalog, folder);
@@ -61,16 +58,19 @@ final class AgentOperations {
     if (operation.callback() instanceof Callback.Reload) {
       return reload(running, wanted, timeout);
     }
+    Map<String, String> lists = NotifyVariables.of(call);
     switch (operation.operation()) {
-      case START -> start(wanted, timeout);
-      case STOP -> stop(running);
-      case PROMOTE -> require(act(running, "promote", timeout));
-      case DEMOTE -> requireEnded(act(running, "demote", timeout));
+      case START -> start(wanted, lists, timeout);
+      case STOP -> stop(running, lists);
+      case PROMOTE -> require(act(running.with(lists), "promote", timeout));
+      case DEMOTE -> requireEnded(act(running.with(lists), "demote", timeout));
       case MONITOR -> {
         if (operation.callback() instanceof Callback.Notify notify) {
-          notified.put(
-              running.name(), NotifyVariables.of(call.definition().id(), notify.notification()));
-          require(act(running, "notify", timeout));
+          require(
+              act(
+                  running.with(NotifyVariables.of(call, notify.notification())),
+                  "notify",
+                  timeout));
         } else {
           monitor(running, operation.right().role() == Role.PROMOTED, call);
         }
@@ -141,11 +141,11 @@ final class AgentOperations {
     return Found.STOPPED;
   }
 
-  private void start(Instance instance, Duration timeout)
+  private void start(Instance instance, Map<String, String> lists, Duration timeout)
       throws AgentFailure, IOException, InterruptedException {
     active.put(instance);
     rejected.remove(instance.name());
-    OcfStatus status = act(instance, "start", timeout);
+    OcfStatus status = act(instance.with(lists), "start", timeout);
     // Only now: validate-all of some agents, such as nginx, rejects parameters that work.
     if (!status.isSuccess()
         && status.recovery() != Recovery.HERE
@@ -191,19 +191,23 @@ final class AgentOperations {
   }
 
   private void stop(Instance instance) throws AgentFailure, IOException, InterruptedException {
+    stop(instance, Map.of());
+  }
+
+  private void stop(Instance instance, Map<String, String> lists)
+      throws AgentFailure, IOException, InterruptedException {
     if (instance.isPromotable()) {
       // Agents refuse to stop a promoted instance, and only they know whether it is one.
       OcfStatus state = act(instance, "monitor", instance.stopTimeout().dividedBy(2));
       if (!state.isSuccess() && state.code() != OcfStatus.NOT_RUNNING) {
-        act(instance, "demote", instance.demoteTimeout());
+        act(instance.with(lists), "demote", instance.demoteTimeout());
       }
     }
-    OcfStatus status = act(instance, "stop", instance.stopTimeout());
+    OcfStatus status = act(instance.with(lists), "stop", instance.stopTimeout());
     // Many agents check their parameters before every action. Such an agent has started nothing.
     if (!Integer.valueOf(status.code()).equals(rejected.remove(instance.name()))) {
       requireEnded(status);
     }
-    notified.remove(instance.name());
     active.remove(instance.name());
   }
 
@@ -221,11 +225,7 @@ final class AgentOperations {
     try {
       return agent.startsWith(SystemdActions.PREFIX)
           ? systemd.run(instance, action, timeout)
-          : ocf.run(
-              callable(instance, action).with(notified.getOrDefault(instance.name(), Map.of())),
-              action,
-              timeout,
-              interval);
+          : ocf.run(callable(instance, action), action, timeout, interval);
     } catch (AgentFailure e) {
       return new OcfStatus(OcfStatus.INVALID_HERE, e.reason());
     }

@@ -11,6 +11,8 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.AgentResult.Recovery;
 import io.pacekeeper.core.controller.Callback;
+import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.OrdersDocument.CloneView;
 import io.pacekeeper.runtime.companion.ProcessStat;
 import io.pacekeeper.runtime.external.AgentFailure;
 import java.io.IOException;
@@ -347,6 +349,40 @@ class OcfContractTest {
             "notify_unpromoted_uname=node1",
             "notify_active_uname=node1 node2",
             "clone_max=3");
+  }
+
+  @Test
+  void theListsOfAllPlannedOperationsReachEveryActionButMonitors() throws Exception {
+    Resource.Builder web =
+        web("echo $1 $(env | sed -En 's/.*notify_(master|demote|promote)_uname/\\1/p' | sort) >>got")
+            .promotable(clone -> {});
+    host.peers =
+        new CloneView(
+            List.of(new OrdersDocument.Peer("web", "node2", 1, 2)),
+            List.of(new OrdersDocument.Planned(Operation.DEMOTE, "web", "node2")),
+            List.of(new OrdersDocument.Planned(Operation.PROMOTE, "web", "node1")));
+    List<Notification.Instance> primary = List.of(new Notification.Instance("node2", 0));
+
+    host.run(web, Operation.START);
+    host.run(
+        web,
+        new Callback.Notify(
+            new Notification(
+                Notification.When.BEFORE, Operation.DEMOTE, primary, primary, primary)));
+    for (Operation operation :
+        List.of(Operation.MONITOR, Operation.PROMOTE, Operation.DEMOTE, Operation.STOP)) {
+      host.run(web, operation);
+    }
+
+    String lists = " demote=node2 master=node2 promote=node1";
+    assertThat(host.lines("got"))
+        .containsOnly(
+            "start" + lists,
+            "notify" + lists,
+            "monitor",
+            "promote" + lists,
+            "demote" + lists,
+            "stop" + lists);
   }
 
   private Resource.Builder web(String script) throws IOException {

@@ -9,6 +9,7 @@ import io.pacekeeper.core.controller.AgentCall;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.document.OrdersDocument.CloneView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,6 +29,7 @@ final class ScriptedHost implements AutoCloseable {
   final AgentCatalog catalog;
   Duration timeout = Duration.ofSeconds(20);
   int stopRank;
+  @Nullable CloneView peers;
 
   private final Path folder;
   private final LocalAgentHost host;
@@ -76,7 +78,7 @@ final class ScriptedHost implements AutoCloseable {
   Found run(Resource.Builder resource, Operation operation, @Nullable Callback callback, Role role)
       throws Exception {
     ResourceDefinition definition = resource.build().definition();
-    AgentCall call = new AgentCall(definition, timeout, Duration.ofSeconds(10), stopRank, 3);
+    AgentCall call = new AgentCall(definition, timeout, Duration.ofSeconds(10), stopRank, 3, peers);
     return host.run(
         new Effect.RunOperation(
             1, operation, definition.id(), new Effect.Right(role, 1, true), "test", callback, call),
