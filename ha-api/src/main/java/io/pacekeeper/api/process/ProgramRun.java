@@ -36,8 +36,8 @@ public record ProgramRun(int status, String out, String err) {
   /** The status of a program that was killed after its timeout. */
   public static final int TIMED_OUT = -1;
 
-  /** Where programs look for other programs. */
-  public static final String PATH = "/usr/sbin:/usr/bin:/sbin:/bin";
+  /** Where programs look for other programs: where the services of systemd do. */
+  public static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
   /** How much of the end of each output is kept. The longest metadata of an agent have 20 KiB. */
   static final int MAX_OUTPUT_BYTES = 128 * 1024;

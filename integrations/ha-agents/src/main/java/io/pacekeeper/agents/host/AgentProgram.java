@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param environment its variables besides the path, the locale and the home
  */
 record AgentProgram(List<String> command, Map<String, String> environment) {
+  private static final String PASSED = "PACEKEEPER_ENV_";
   private static final long POLL_MILLIS = 20;
   private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
 
@@ -48,6 +49,7 @@ record AgentProgram(List<String> command, Map<String, String> environment) {
       throw new IOException("agents need the program setsid: install util-linux");
     }
     Map<String, String> variables = new HashMap<>(Map.of("HOME", System.getProperty("user.home")));
+    variables.putAll(passedOn(System.getenv()));
     // The shell would drop a name with a hyphen or a dot, so env sets it afterwards.
     StringBuilder restored = new StringBuilder();
     environment.forEach(
@@ -67,6 +69,18 @@ record AgentProgram(List<String> command, Map<String, String> environment) {
     List<String> all =
         Stream.concat(Stream.of("/bin/sh", "-c", script, "agent"), command.stream()).toList();
     return ProgramRun.builder(all, variables).directory(new File("/"));
+  }
+
+  /** Returns the variables of the node that are meant for its agents, such as a proxy. */
+  static Map<String, String> passedOn(Map<String, String> ofNode) {
+    Map<String, String> passed = new HashMap<>();
+    ofNode.forEach(
+        (name, value) -> {
+          if (name.startsWith(PASSED) && name.length() > PASSED.length()) {
+            passed.put(name.substring(PASSED.length()), value);
+          }
+        });
+    return passed;
   }
 
   private static void killFormer(Path pidFile) throws IOException, InterruptedException {

@@ -66,7 +66,16 @@ class OcfContractTest {
             "OCF_RESKEY_CRM_meta_timeout=20000",
             "OCF_RESKEY_CRM_meta_interval=10000",
             "OCF_RESKEY_CRM_meta_on_node=node1")
+        .anyMatch(line -> line.matches("PATH=.*:/usr/local/sbin:/usr/local/bin:/usr/sbin:.*"))
         .allMatch(line -> line.matches("(OCF_|HA_|PK_|PATH|HOME|LC_ALL|PWD|OLDPWD|SHLVL|_=).*"));
+  }
+
+  @Test
+  void onlyMarkedVariablesOfTheNodeArePassedOn() {
+    assertThat(
+            AgentProgram.passedOn(
+                Map.of("PACEKEEPER_ENV_https_proxy", "proxy", "PACEKEEPER_CLUSTER", "web")))
+        .containsExactly(Map.entry("https_proxy", "proxy"));
   }
 
   @Test
