@@ -24,8 +24,8 @@ import java.util.function.Consumer;
  * controller together with the current time, and executes the effects that the controller returns.
  *
  * <p>The loop has no thread of its own: in production {@code NodeThread} calls {@link #runOne}; in
- * simulations one thread does so for several loops. Only {@link #post} and {@link #read} may be
- * called on other threads.
+ * simulations one thread does so for several loops. Only {@link #post}, {@link #read} and {@code
+ * ask} may be called on other threads.
  */
 @ToolApi
 public final class NodeLoop {
@@ -55,7 +55,7 @@ public final class NodeLoop {
   private final Handlers handlers;
   private final Clock clock;
   private final ConcurrentLinkedQueue<Input> mailbox = new ConcurrentLinkedQueue<>();
-  private final ConcurrentLinkedQueue<Effect.Read> reads = new ConcurrentLinkedQueue<>();
+  private final ConcurrentLinkedQueue<Effect.ToLayer> requests = new ConcurrentLinkedQueue<>();
   private final Runnable wakeup;
 
   /**
@@ -82,15 +82,20 @@ public final class NodeLoop {
    * of the layer's inputs.
    */
   public void read(Effect.Read read) {
-    reads.add(read);
+    ask(read);
+  }
+
+  /** The same for any request. */
+  void ask(Effect.ToLayer request) {
+    requests.add(request);
     wakeup.run();
   }
 
   /** Handles the next inputs, or a due timer. Returns false if there was nothing to do. */
   public boolean runOne() {
-    Effect.Read read = reads.poll();
-    if (read != null) {
-      handlers.layer().execute(read);
+    Effect.ToLayer request = requests.poll();
+    if (request != null) {
+      handlers.layer().execute(request);
       return true;
     }
     List<Input> inputs = next();

@@ -65,6 +65,7 @@ final class NodeRun {
   private final NodeLoop loop;
   private final ServiceLocator locator;
   private final ClusterReader reader;
+  private final AgentRequests agentRequests;
 
   /** The thread that ends this run. */
   private final AtomicReference<@Nullable Thread> ending = new AtomicReference<>();
@@ -168,6 +169,11 @@ final class NodeRun {
             settings.clock(),
             thread::wake);
     this.reader = new ClusterReader(settings.node(), loop::read);
+    this.agentRequests =
+        new AgentRequests(loop::ask, () -> settings.clock().now().wall(), AgentRequests.TIMEOUT);
+    if (agents != null) {
+      agents.connect(agentRequests);
+    }
     resources.forEach(resource -> NodeCheckpoints.announce(resource, loop::post));
   }
 
@@ -195,7 +201,9 @@ final class NodeRun {
     if (input instanceof Input.Connected && lastWord.equals(NO_CONNECTION)) {
       lastWord = "the cluster's store has not answered yet";
     }
-    reader.pass(input, loop::post);
+    if (!agentRequests.takes(input)) {
+      reader.pass(input, loop::post);
+    }
   }
 
   private void post(Input input) {
@@ -355,7 +363,8 @@ final class NodeRun {
   }
 
   private void heard(ClusterEvent event) {
-    if (event instanceof ClusterEvent.Joined) {
+    if (event instanceof ClusterEvent.Joined as) {
+      agentRequests.joined(as.incarnation());
       joinProblem = null;
       if (joined.complete(null) && settings.warmup()) {
         warmup.begin();

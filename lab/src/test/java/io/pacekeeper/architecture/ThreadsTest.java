@@ -59,6 +59,7 @@ class ThreadsTest {
       RecentClusterStatus  -status                 RecentClusterStatusTest  aStatusWhoseThreadIsMissingOrDies
       Observers            -observers              ObserversTest            aChangeThatNoThreadCouldTell
       BackgroundLog        ha-log                  BackgroundLogTest        aLineWithoutAThread
+      ClusterTools         ha-agent-tools          ClusterToolsTest         theThreadSurvivesAnError
       ChangeThreads        ha-change               ChangeThreadsTest        aChangeWhoseThreadIsMissingOrDies
       CompanionProcess     -companion              CompanionProcessTest     anErrorOnItsThread
       CompanionProcess     -companion-answers      CompanionProcessTest     aCompanionWhoseAnswersHaveNoThread
@@ -153,7 +154,11 @@ class ThreadsTest {
     String manual = Files.readString(ROOT.resolve("docs/threads.md"));
     List<Path> tests = new ArrayList<>();
     for (String module :
-        List.of("ha-runtime", "ha-zookeeper", "integrations/ha-spring-boot-starter")) {
+        List.of(
+            "ha-runtime",
+            "ha-zookeeper",
+            "integrations/ha-agents",
+            "integrations/ha-spring-boot-starter")) {
       try (var files = Files.walk(ROOT.resolve(module).resolve("src/test/java"))) {
         files.forEach(tests::add);
       }

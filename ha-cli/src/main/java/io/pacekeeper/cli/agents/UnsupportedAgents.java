@@ -7,7 +7,7 @@ import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * The common agents that need more of Pacemaker than the attributes of their own node. Their
+ * The common agents that need more of Pacemaker than the tools that the node answers. Their
  * metadata do not tell that, and their text also names tools that they call only in some modes.
  */
 final class UnsupportedAgents {
@@ -18,16 +18,9 @@ final class UnsupportedAgents {
     AgentDefinition agent = Objects.requireNonNull(resource.agent());
     String needed =
         switch (agent.name()) {
-          case "ocf:heartbeat:pgsql" ->
-              agent.parameters().getOrDefault("rep_mode", "none").matches("none|slave")
-                  ? null
-                  : "crm_mon and the attributes of other nodes for replication";
-          case "ocf:heartbeat:mariadb", "ocf:heartbeat:mysql", "ocf:heartbeat:redis" ->
-              resource.isPromotable() ? "attributes of the whole cluster for replication" : null;
-          case "ocf:heartbeat:galera" -> "crm_mon and the attributes of other nodes";
           case "ocf:heartbeat:rabbitmq-cluster" -> "cibadmin";
           case "ocf:heartbeat:azure-events", "ocf:heartbeat:azure-events-az" -> "crm_simulate";
-          case "ocf:heartbeat:ClusterMon", "ocf:pacemaker:ClusterMon" -> "crm_mon";
+          case "ocf:heartbeat:ClusterMon", "ocf:pacemaker:ClusterMon" -> "crm_mon as a daemon";
           case "ocf:pacemaker:controld" -> "Corosync";
           default -> null;
         };

@@ -407,7 +407,7 @@ class AgentCommandsTest {
 
   @Test
   void theStatusNamesAnUnsupportedCallOfAnAgent() {
-    done("resource create info ocf:pacemaker:SysInfo clone");
+    done("resource create info storage-mon drives=/dev/null clone");
 
     eventually(() -> assertThat(pk("status").out()).contains("info may not work on node2"));
     done("resource delete info");
@@ -439,8 +439,8 @@ class AgentCommandsTest {
     assertThat(pk("cluster import --cluster web " + cib).err()).contains("nothing was imported");
     assertThat(done("cluster import --cluster web --force " + cib))
         .contains("not been probed yet: host1, host2, host3", "maintenance-mode=false");
-    assertThat(done("resource create db pgsql rep_mode=sync promotable --cluster web"))
-        .contains("Warning: ocf:heartbeat:pgsql needs crm_mon");
+    assertThat(done("resource create db rabbitmq-cluster clone --cluster web"))
+        .contains("Warning: ocf:heartbeat:rabbitmq-cluster needs cibadmin");
     assertThat(done("resource config --cluster web"))
         .contains("Group: web", "interval=1s", "Fencing topology: host1");
   }

@@ -145,10 +145,10 @@ score='1' | expression attribute='zone' operation='eq' value='far west' | not on
 
   @ParameterizedTest
   @CsvSource({
-    "heartbeat, pgsql, sync, true, true",
+    "heartbeat, pgsql, sync, true, false",
     "heartbeat, pgsql, none, false, false",
-    "heartbeat, galera, none, true, true",
-    "heartbeat, redis, none, true, true",
+    "heartbeat, rabbitmq-cluster, none, false, true",
+    "heartbeat, redis, none, true, false",
     "heartbeat, redis, none, false, false",
     "pacemaker, controld, none, false, true"
   })

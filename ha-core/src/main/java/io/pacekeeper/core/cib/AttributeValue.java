@@ -40,6 +40,15 @@ public final class AttributeValue {
     };
   }
 
+  /** Reads what an agent has set as its score. Without a number, its instance is not promoted. */
+  public static int promotionScore(String value) {
+    try {
+      return score(value);
+    } catch (IllegalArgumentException e) {
+      return -1;
+    }
+  }
+
   /** Reads a count of failures, 0 being never. */
   public static int threshold(String value) {
     int threshold = score(value);

@@ -133,11 +133,7 @@ public final class CibAssembly {
   private static NodeState state(String name, NodeFacts facts, KindsInForce kinds, Instant now) {
     NodeDocument node = facts.node() == null ? NodeDocument.EMPTY : facts.node();
     MemberDocument member = facts.member();
-    SortedMap<String, String> attributes = new TreeMap<>();
-    if (member != null) {
-      attributes.putAll(member.attributes());
-    }
-    attributes.putAll(node.attributes());
+    SortedMap<String, String> attributes = new TreeMap<>(node.attributesWith(member));
     SortedMap<String, Integer> capacity = new TreeMap<>();
     if (member != null) {
       capacity.putAll(member.capacity());
@@ -151,10 +147,29 @@ public final class CibAssembly {
         facts.leaving(),
         attributes,
         member == null ? ImmutableSortedSet.of() : kinds.runnableOn(member),
-        facts.resources(),
+        member == null
+            ? facts.resources()
+            : scored(facts.resources(), node.transients().of(member.incarnation())),
         member == null ? null : member.obstacle(),
         capacity,
         facts.released());
+  }
+
+  /** A score among the attributes may be newer than the reported one: another node can set it. */
+  private static SortedMap<String, ResourceState> scored(
+      SortedMap<String, ResourceState> reported, Map<String, String> transients) {
+    if (transients.isEmpty()) {
+      return reported;
+    }
+    TreeMap<String, ResourceState> states = new TreeMap<>(reported);
+    states.replaceAll(
+        (name, state) -> {
+          String score = transients.get(NodeDocument.Transients.SCORE + name);
+          return score == null || !state.phase().isPossiblyActive()
+              ? state
+              : state.withScore(AttributeValue.promotionScore(score));
+        });
+    return states;
   }
 
   /** A start that ends JVMs counts as failed wherever it could be tried. What runs, stays. */

@@ -62,8 +62,7 @@ public final class Prohibitions {
     } else if (options.stopAllResources() || settings.isStandby(now)) {
       result.ofAllResources.addAll(RUNNING);
     }
-    Map<String, String> attributes = new HashMap<>(member == null ? Map.of() : member.attributes());
-    attributes.putAll(settings.attributes());
+    Map<String, String> attributes = new HashMap<>(settings.attributesWith(member));
     attributes.put(NODE_NAME, node);
     Map<String, TicketStatus> tickets = effective.tickets();
     Map<String, List<ResourceDefinition>> groups = new HashMap<>();

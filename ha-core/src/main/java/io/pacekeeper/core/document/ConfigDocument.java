@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param properties the cluster properties that an administrator has set, by name. The options
  *     alone cannot tell, because code may declare the same value. An entry counts only while the
  *     options have its value, since older tools change only those
+ * @param agentValues what external agents have stored for the whole cluster, such as the name of a
+ *     primary
  */
 public record ConfigDocument(
     int featureSet,
@@ -43,7 +45,8 @@ public record ConfigDocument(
     List<ResourceLocation> constraints,
     List<ChangeNote> changes,
     SortedMap<String, TicketStatus> tickets,
-    SortedMap<String, String> properties)
+    SortedMap<String, String> properties,
+    Map<String, String> agentValues)
     implements Document {
   /** Whether the resources that need a ticket may run. */
   public enum TicketStatus {
@@ -150,6 +153,33 @@ public record ConfigDocument(
     changes = ChangeNote.newest(changes);
     tickets = ImmutableSortedMap.copyOfSorted(tickets);
     properties = ImmutableSortedMap.copyOfSorted(properties);
+    agentValues = ImmutableSortedMap.copyOf(agentValues);
+  }
+
+  /** Creates a configuration in which agents have stored nothing. */
+  public ConfigDocument(
+      int featureSet,
+      ClusterOptions options,
+      @Nullable SortedMap<String, Integer> nodes,
+      SortedMap<String, Participation> participation,
+      SortedMap<String, Application> applications,
+      SortedMap<String, SortedMap<String, String>> overrides,
+      List<ResourceLocation> constraints,
+      List<ChangeNote> changes,
+      SortedMap<String, TicketStatus> tickets,
+      SortedMap<String, String> properties) {
+    this(
+        featureSet,
+        options,
+        nodes,
+        participation,
+        applications,
+        overrides,
+        constraints,
+        changes,
+        tickets,
+        properties,
+        Map.of());
   }
 
   /** Creates a configuration that does not say who has set its options. */
@@ -311,6 +341,11 @@ public record ConfigDocument(
     return changed(copy -> copy.tickets = all);
   }
 
+  /** Returns the same with other values of agents. */
+  public ConfigDocument withAgentValues(Map<String, String> others) {
+    return changed(copy -> copy.agentValues = others);
+  }
+
   /** Returns the resources and devices that administrators made. */
   public Application administered() {
     return applications.getOrDefault(ADMINISTRATOR, new Application(1, ImmutableSortedMap.of()));
@@ -329,7 +364,8 @@ public record ConfigDocument(
         copy.constraints,
         copy.changes,
         copy.tickets,
-        copy.properties);
+        copy.properties,
+        copy.agentValues);
   }
 
   private final class Copy {
@@ -343,5 +379,6 @@ public record ConfigDocument(
     List<ChangeNote> changes = changes();
     SortedMap<String, TicketStatus> tickets = tickets();
     SortedMap<String, String> properties = properties();
+    Map<String, String> agentValues = agentValues();
   }
 }

@@ -151,6 +151,22 @@ public record ResourceState(
     return new ResourceState(phase, token, failcount, failure, since, other, lockedSince, delayed);
   }
 
+  /** Returns the same with another promotion score. */
+  public ResourceState withScore(int score) {
+    PromotionState scored = new PromotionState(promotion.stage(), promotion.token(), score);
+    return new ResourceState(
+        phase,
+        token,
+        failcount,
+        failure,
+        since,
+        scored,
+        lockedSince,
+        delayed,
+        leftRunning,
+        outdated);
+  }
+
   /** Returns the same with a start or promotion that waits for a while. */
   public ResourceState withDelay() {
     return new ResourceState(phase, token, failcount, failure, since, promotion, lockedSince, true);

@@ -29,7 +29,8 @@ package io.pacekeeper.core.protocol;
  * <p>9: the leases of former nodes are deleted, and a revoked lease names its last renewal.
  *
  * <p>10: what administrators set for a group is stored under its name, the DC finishes restarts,
- * starts that end JVMs are delayed, and moves and restarts may name a shard.
+ * starts that end JVMs are delayed, agents share their attributes, and moves and restarts may name
+ * a shard.
  */
 public final class FeatureSet {
   /** The oldest feature set that this version supports. */
@@ -84,6 +85,9 @@ public final class FeatureSet {
 
   /** The first feature set in which every DC finishes a restart without its caller. */
   public static final int RESTARTS = 10;
+
+  /** The first feature set in which agents set the attributes of other nodes and of the cluster. */
+  public static final int SHARED_ATTRIBUTES = 10;
 
   /** The first feature set that counts the deaths of JVMs during starts. */
   public static final int CRASHED_STARTS = 10;

@@ -41,6 +41,9 @@ public interface AgentHost extends AutoCloseable {
   Found run(Effect.RunOperation operation, IntConsumer promotionScore)
       throws AgentFailure, IOException, InterruptedException;
 
+  /** Lets agents reach the cluster. Called before the first operation, and never in a companion. */
+  default void connect(AgentStore store) {}
+
   /** Returns a device that runs a fence agent. */
   FencingDevice device(AgentDefinition agent);
 

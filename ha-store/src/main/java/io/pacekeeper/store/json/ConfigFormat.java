@@ -65,6 +65,9 @@ final class ConfigFormat {
     if (!config.properties().isEmpty()) {
       out.texts("properties", config.properties());
     }
+    if (!config.agentValues().isEmpty()) {
+      out.texts("agentValues", config.agentValues());
+    }
     AdministrationFormats.writeChanges(out, config.changes());
   }
 
@@ -81,7 +84,8 @@ final class ConfigFormat {
         fields.array("constraints", AdministrationFormats::location),
         AdministrationFormats.readChanges(fields),
         fields.objects("tickets", (name, ticket) -> ticket.word("status", TicketStatus.class)),
-        fields.texts("properties"));
+        fields.texts("properties"),
+        fields.texts("agentValues"));
   }
 
   static void write(JsonWriter out, DeclaredDocument declared) {

@@ -13,6 +13,7 @@ import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,10 @@ final class NodeFormats {
         .array("maintenanceClaims", named(node.maintenance()), AdministrationFormats::claim)
         .texts("attributes", node.attributes())
         .numbers("capacity", node.capacity());
+    if (!node.transients().equals(NodeDocument.Transients.NONE)) {
+      out.text("transientFor", node.transients().incarnation())
+          .texts("transient", node.transients().values());
+    }
     AdministrationFormats.writeChanges(out, node.changes());
   }
 
@@ -55,7 +60,10 @@ final class NodeFormats {
         claims(fields, "maintenance", "maintenanceClaims"),
         fields.texts("attributes"),
         AdministrationFormats.readChanges(fields),
-        fields.integers("capacity"));
+        fields.integers("capacity"),
+        new NodeDocument.Transients(
+            Objects.requireNonNullElse(fields.textOrNull("transientFor"), ""),
+            fields.texts("transient")));
   }
 
   static void write(JsonWriter out, MemberDocument member) {

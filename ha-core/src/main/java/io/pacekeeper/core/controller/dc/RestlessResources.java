@@ -76,15 +76,20 @@ final class RestlessResources {
       boolean standbyByFailure) {
     static NodeCircumstances of(NodeFacts facts) {
       MemberDocument member = facts.member();
+      NodeDocument settings = facts.node();
       Map<String, String> health = new HashMap<>();
       if (member != null) {
         health.putAll(member.attributes());
+        if (settings != null) {
+          health.putAll(settings.transients().of(member.incarnation()));
+        }
         health.keySet().removeIf(name -> !name.startsWith("#health"));
       }
       return new NodeCircumstances(
           facts.membership(),
           facts.leaving(),
-          facts.node(),
+          // Agents change these with each move.
+          settings == null ? null : settings.withTransients(NodeDocument.Transients.NONE),
           member == null ? null : member.incarnation(),
           health,
           facts.resources().values().stream()

@@ -5,6 +5,7 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
+import io.pacekeeper.core.controller.AgentCall;
 import io.pacekeeper.core.controller.AgentResult;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.AgentResult.Recovery;
@@ -67,6 +68,9 @@ final class TinyHosts {
   final Set<String> outdated = new TreeSet<>();
 
   JoinOptions joining = JoinOptions.DEFAULTS;
+
+  /** What the last operation of each kind was told, by "START instance@node". */
+  final Map<String, AgentCall> told = new HashMap<>();
 
   private List<Resource.Builder> resources = List.of();
   private long version;
@@ -177,6 +181,7 @@ final class TinyHosts {
 
   private boolean answer(Node node, Effect.RunOperation run) {
     String place = run.resource() + "@" + node.name;
+    told.put(run.operation() + " " + place, run.external());
     Trouble trouble = troubles.get(place);
     if (trouble == Trouble.SLOW) {
       return false;

@@ -1,5 +1,6 @@
 package io.pacekeeper.agents.host;
 
+import io.pacekeeper.agents.tools.ToolFiles;
 import io.pacekeeper.api.AgentDefinition;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -87,7 +88,7 @@ final class ActiveList {
     }
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     stored.store(bytes, "What the companion stops if the JVM dies");
-    AgentFolder.replace(file, bytes.toByteArray(), "rw-------");
+    ToolFiles.replace(file, bytes.toByteArray(), "rw-------");
   }
 
   private static Instance read(String name, Properties stored) {

@@ -1,26 +1,29 @@
 package io.pacekeeper.agents.host;
 
 import com.google.common.io.Resources;
+import io.pacekeeper.agents.tools.ToolFiles;
 import io.pacekeeper.api.process.ProgramRun;
-import io.pacekeeper.core.status.UnsupportedCalls;
 import io.pacekeeper.runtime.external.AgentSettings;
 import io.pacekeeper.runtime.file.NodeFiles;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The files of a node's agents. Only one process has it open: the JVM, or its companion when the
@@ -40,8 +43,12 @@ final class AgentFolder implements Closeable {
           "crm_standby",
           "crm_ticket",
           "crmadmin",
+          "pacemakerd",
           "stonith_admin",
           "cibadmin");
+  private static final Pattern FIXED_PATH =
+      Pattern.compile("(?m)^[^#\n]*(/usr/sbin/(" + String.join("|", TOOLS) + "))\\b");
+  private static final int MAX_SCRIPT_BYTES = 1 << 20;
   private static final String BOOT = "boot-";
   private static final long LOCK_POLL_MILLIS = 20;
 
@@ -99,25 +106,13 @@ final class AgentFolder implements Closeable {
       }
     }
     for (Path folder :
-        List.of(tools(), boot.resolve("processes"), attributes(), transientAttributes(), state())) {
+        List.of(tools(), boot.resolve("processes"), boot.resolve("promoted"), state())) {
       NodeFiles.createFolder(folder);
     }
     byte[] script =
         Resources.toByteArray(Resources.getResource(AgentFolder.class, "cluster-tool.sh"));
     for (String tool : TOOLS) {
-      replace(tools().resolve(tool), script, "rwxr-xr-x");
-    }
-  }
-
-  /** Writes a file so that a reader finds all of the old content, or all of the new. */
-  static void replace(Path file, byte[] content, String permissions) throws IOException {
-    Path draft = Files.createTempFile(Objects.requireNonNull(file.getParent()), ".", null);
-    try {
-      Files.write(draft, content);
-      Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString(permissions));
-      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      Files.deleteIfExists(draft);
+      ToolFiles.replace(tools().resolve(tool), script, "rwxr-xr-x");
     }
   }
 
@@ -135,17 +130,35 @@ final class AgentFolder implements Closeable {
     return boot.resolve("processes").resolve(instance);
   }
 
-  Path attributes() {
-    return root.resolve("attributes");
+  /** Returns the file that exists from the promotion of an instance until its demotion. */
+  Path promoted(String instance) {
+    return boot.resolve("promoted").resolve(instance);
   }
 
-  Path transientAttributes() {
-    return boot.resolve("attributes");
+  ToolFiles toolFiles() {
+    return new ToolFiles(
+        boot.resolve("calls"),
+        boot.resolve("cluster.properties"),
+        boot.resolve("attributes"),
+        root.resolve("attributes"));
   }
 
-  /** Returns the attribute in which the tools note a call that they do not support. */
-  Path unsupportedCall(String instance) {
-    return transientAttributes().resolve(UnsupportedCalls.ATTRIBUTE + instance);
+  /** Returns a tool that a script names by a path which does not lead here. */
+  Optional<Path> bypassedTool(Path agent) {
+    try (InputStream in = Files.newInputStream(agent)) {
+      Matcher named =
+          FIXED_PATH.matcher(
+              new String(in.readNBytes(MAX_SCRIPT_BYTES), StandardCharsets.ISO_8859_1));
+      while (named.find()) {
+        Path path = Path.of(named.group(1));
+        if (!Files.exists(path) || Files.mismatch(path, tools().resolve(path.getFileName())) >= 0) {
+          return Optional.of(path);
+        }
+      }
+    } catch (IOException e) {
+      // A program need not be readable.
+    }
+    return Optional.empty();
   }
 
   private Path tools() {
@@ -175,10 +188,8 @@ final class AgentFolder implements Closeable {
         state().toString(),
         "HA_VARRUN",
         own ? state().toString() : "/var/run",
-        "PK_ATTRIBUTES",
-        attributes().toString(),
-        "PK_TRANSIENT_ATTRIBUTES",
-        transientAttributes().toString());
+        "PK_CALLS",
+        toolFiles().calls().toString());
   }
 
   @Override

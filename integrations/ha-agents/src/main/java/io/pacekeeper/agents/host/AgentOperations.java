@@ -1,6 +1,8 @@
 package io.pacekeeper.agents.host;
 
+import io.pacekeeper.agents.tools.ClusterTools;
 import io.pacekeeper.api.Role;
+import io.pacekeeper.api.Score;
 import io.pacekeeper.core.controller.AgentCall;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.AgentResult.Recovery;
@@ -8,6 +10,7 @@ import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.external.AgentFailure;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -29,12 +32,25 @@ final class AgentOperations {
   private final OcfActions ocf;
   private final SystemdActions systemd;
   private final ActiveList active;
+  private final AgentFolder folder;
+  private final ClusterTools tools;
+
+  /** The instances that are being stopped. */
+  private final Set<String> stopping = ConcurrentHashMap.newKeySet();
+
   private final Set<String> degraded = ConcurrentHashMap.newKeySet();
 
   /** The instances whose agent has rejected their parameters at the start, with its exit code. */
   private final Map<String, Integer> rejected = new ConcurrentHashMap<>();
 
-  AgentOperations(String node, AgentCatalog catalog, AgentFolder folder, ActiveList active) {
+  AgentOperations(
+      String node,
+      AgentCatalog catalog,
+      AgentFolder folder,
+      ActiveList active,
+      ClusterTools tools) {
+    this.folder = folder;
+    this.tools = tools;
     this.catalog = catalog;
     this.ocf = new OcfActions(node, catalog, folder);
     this.systemd = new SystemdActions(catalog, folder);
@@ -62,8 +78,11 @@ final class AgentOperations {
     switch (operation.operation()) {
       case START -> start(wanted, lists, timeout);
       case STOP -> stop(running, lists);
-      case PROMOTE -> require(act(running.with(lists), "promote", timeout));
-      case DEMOTE -> requireEnded(act(running.with(lists), "demote", timeout));
+      case PROMOTE -> promote(running.with(lists), timeout);
+      case DEMOTE -> {
+        requireEnded(act(running.with(lists), "demote", timeout));
+        notePromoted(running, false);
+      }
       case MONITOR -> {
         if (operation.callback() instanceof Callback.Notify notify) {
           require(
@@ -132,6 +151,8 @@ final class AgentOperations {
       throws AgentFailure, IOException {
     if (status.isSuccess() || (status.isPromoted() && instance.isPromotable())) {
       active.put(instance);
+      notePromoted(instance, status.isPromoted());
+      warnOfFixedPath(instance);
       return status.isSuccess() ? Found.STARTED : Found.PROMOTED;
     }
     if (status.code() != OcfStatus.NOT_RUNNING) {
@@ -145,6 +166,7 @@ final class AgentOperations {
       throws AgentFailure, IOException, InterruptedException {
     active.put(instance);
     rejected.remove(instance.name());
+    notePromoted(instance, false);
     OcfStatus status = act(instance.with(lists), "start", timeout);
     // Only now: validate-all of some agents, such as nginx, rejects parameters that work.
     if (!status.isSuccess()
@@ -153,6 +175,35 @@ final class AgentOperations {
       rejected.put(instance.name(), status.code());
     }
     require(status);
+    warnOfFixedPath(instance);
+  }
+
+  private void warnOfFixedPath(Instance instance) {
+    String agent = instance.agent().name();
+    if (agent.startsWith("ocf:")) {
+      folder
+          .bypassedTool(catalog.program(agent))
+          .ifPresent(path -> tools.noteUnsupportedCall(instance.name(), path + " by that path"));
+    }
+  }
+
+  private void promote(Instance instance, Duration timeout)
+      throws AgentFailure, IOException, InterruptedException {
+    // The former primary may have ruled this one out, and the DC need not have read that yet.
+    tools.refresh();
+    if (tools.promotionScore(instance.name()) == -Score.INFINITY) {
+      throw new AgentFailure("its promotion score has become -INFINITY", Recovery.HERE);
+    }
+    notePromoted(instance, true);
+    require(act(instance, "promote", timeout));
+  }
+
+  private void notePromoted(Instance instance, boolean promoted) throws IOException {
+    if (promoted) {
+      Files.writeString(folder.promoted(instance.name()), "");
+    } else {
+      Files.deleteIfExists(folder.promoted(instance.name()));
+    }
   }
 
   private Found reload(Instance running, Instance wanted, Duration timeout)
@@ -196,19 +247,32 @@ final class AgentOperations {
 
   private void stop(Instance instance, Map<String, String> lists)
       throws AgentFailure, IOException, InterruptedException {
-    if (instance.isPromotable()) {
-      // Agents refuse to stop a promoted instance, and only they know whether it is one.
-      OcfStatus state = act(instance, "monitor", instance.stopTimeout().dividedBy(2));
-      if (!state.isSuccess() && state.code() != OcfStatus.NOT_RUNNING) {
+    OcfStatus status;
+    stopping.add(instance.name());
+    try {
+      // Agents refuse to stop a promoted instance.
+      if (instance.isPromotable() && mayBePromoted(instance)) {
         act(instance.with(lists), "demote", instance.demoteTimeout());
       }
+      status = act(instance.with(lists), "stop", instance.stopTimeout());
+    } finally {
+      stopping.remove(instance.name());
     }
-    OcfStatus status = act(instance.with(lists), "stop", instance.stopTimeout());
     // Many agents check their parameters before every action. Such an agent has started nothing.
     if (!Integer.valueOf(status.code()).equals(rejected.remove(instance.name()))) {
       requireEnded(status);
     }
+    notePromoted(instance, false);
     active.remove(instance.name());
+  }
+
+  /** A known primary is not asked: its monitor may rate its replicas, and wait for the store. */
+  private boolean mayBePromoted(Instance instance) throws IOException, InterruptedException {
+    if (Files.exists(folder.promoted(instance.name()))) {
+      return true;
+    }
+    OcfStatus state = act(instance, "monitor", instance.stopTimeout().dividedBy(2));
+    return !state.isSuccess() && state.code() != OcfStatus.NOT_RUNNING;
   }
 
   private OcfStatus act(Instance instance, String action, Duration timeout)
@@ -222,12 +286,15 @@ final class AgentOperations {
     if (!catalog.has(agent) || agent.startsWith("fence_")) {
       return new OcfStatus(OcfStatus.NOT_INSTALLED, "this host has no resource agent " + agent);
     }
+    tools.begin(instance.name(), action.equals("demote") || stopping.contains(instance.name()));
     try {
       return agent.startsWith(SystemdActions.PREFIX)
           ? systemd.run(instance, action, timeout)
           : ocf.run(callable(instance, action), action, timeout, interval);
     } catch (AgentFailure e) {
       return new OcfStatus(OcfStatus.INVALID_HERE, e.reason());
+    } finally {
+      tools.end(instance.name());
     }
   }
 

@@ -1,5 +1,6 @@
 package io.pacekeeper.agents.host;
 
+import io.pacekeeper.agents.tools.ClusterTools;
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.fencing.FencingDevice;
@@ -9,6 +10,7 @@ import io.pacekeeper.core.controller.AgentResult.Recovery;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.external.AgentFailure;
 import io.pacekeeper.runtime.external.AgentHost;
+import io.pacekeeper.runtime.external.AgentStore;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -18,6 +20,7 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the agents of this host for one node. It opens the node's folder when it first needs it. */
@@ -29,17 +32,18 @@ public final class LocalAgentHost implements AgentHost {
   private final Path root;
   private final AgentCatalog catalog;
   private final BiConsumer<String, @Nullable String> attributes;
+  private final LongSupplier clock;
+  private volatile @Nullable AgentStore store;
   private @Nullable Opened opened;
 
-  private record Opened(
-      AgentFolder folder, AgentOperations operations, AgentAttributes attributes) {}
+  private record Opened(AgentFolder folder, AgentOperations operations, ClusterTools tools) {}
 
   /** What the runtime finds on the class path. */
   public static final class Factory implements AgentHost.Provider {
     @Override
     public AgentHost open(
         String node, Path folder, BiConsumer<String, @Nullable String> attributes) {
-      return new LocalAgentHost(node, folder, AgentCatalog.ofHost(), attributes);
+      return new LocalAgentHost(node, folder, AgentCatalog.ofHost(), attributes, System::nanoTime);
     }
   }
 
@@ -47,11 +51,18 @@ public final class LocalAgentHost implements AgentHost {
       String node,
       Path root,
       AgentCatalog catalog,
-      BiConsumer<String, @Nullable String> attributes) {
+      BiConsumer<String, @Nullable String> attributes,
+      LongSupplier clock) {
+    this.clock = clock;
     this.node = node;
     this.root = root;
     this.catalog = catalog;
     this.attributes = attributes;
+  }
+
+  @Override
+  public void connect(AgentStore cluster) {
+    store = cluster;
   }
 
   @Override
@@ -63,12 +74,11 @@ public final class LocalAgentHost implements AgentHost {
       return host.operations().run(operation, call);
     } finally {
       if (operation.operation() != Operation.STOP && call.definition().isPromotable()) {
-        promotionScore.accept(host.attributes().promotionScore(operation.resource()));
+        promotionScore.accept(host.tools().promotionScore(operation.resource()));
       }
       if (!host.operations().mayBeActive(operation.resource())) {
-        host.attributes().forgetUnsupportedCall(operation.resource());
+        host.tools().forgetUnsupportedCall(operation.resource());
       }
-      host.attributes().publish();
     }
   }
 
@@ -87,16 +97,18 @@ public final class LocalAgentHost implements AgentHost {
     }
     try {
       folder.prepare();
-      opened = new Opened(folder, operations(folder), new AgentAttributes(folder, attributes));
+      opened = use(folder);
       return opened;
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | Error e) {
       folder.close();
       throw e;
     }
   }
 
-  private AgentOperations operations(AgentFolder folder) throws IOException {
-    return new AgentOperations(node, catalog, folder, new ActiveList(AgentFolder.list(root)));
+  private Opened use(AgentFolder folder) throws IOException {
+    ActiveList active = new ActiveList(AgentFolder.list(root));
+    ClusterTools tools = new ClusterTools(node, folder.toolFiles(), store, attributes, clock);
+    return new Opened(folder, new AgentOperations(node, catalog, folder, active, tools), tools);
   }
 
   @Override
@@ -116,7 +128,12 @@ public final class LocalAgentHost implements AgentHost {
   @Override
   public void stopAll(Consumer<String> log) throws AgentFailure, IOException, InterruptedException {
     try (AgentFolder folder = AgentFolder.open(root, COMPANION_TIMEOUT)) {
-      operations(folder).stopAll(log);
+      Opened host = use(folder);
+      try {
+        host.operations().stopAll(log);
+      } finally {
+        host.tools().close();
+      }
     }
   }
 
@@ -133,6 +150,7 @@ public final class LocalAgentHost implements AgentHost {
   public synchronized void close() {
     try {
       if (opened != null) {
+        opened.tools().close();
         opened.folder().close();
       }
     } catch (IOException e) {

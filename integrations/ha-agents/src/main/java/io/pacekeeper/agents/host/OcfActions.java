@@ -3,6 +3,8 @@ package io.pacekeeper.agents.host;
 import io.pacekeeper.api.process.ProgramRun;
 import io.pacekeeper.runtime.external.AgentFailure;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +15,7 @@ import org.slf4j.LoggerFactory;
 /** Runs the actions of OCF resource agents, in the environment that Pacemaker gives them. */
 record OcfActions(String node, AgentCatalog catalog, AgentFolder folder) {
   private static final Logger LOG = LoggerFactory.getLogger(OcfActions.class);
+  private static final Path BASH = Path.of("/bin/bash");
   private static final String REASON = "ocf-exit-reason:";
   private static final String CHECK_LEVEL = "OCF_CHECK_LEVEL";
 
@@ -65,8 +68,10 @@ record OcfActions(String node, AgentCatalog catalog, AgentFolder folder) {
   private Map<String, String> environment(Instance instance) {
     String[] name = instance.agent().name().split(":", -1);
     Map<String, String> environment = new HashMap<>(folder.environment(name[1]));
-    environment.put("PK_NODE", node);
-    environment.put("PK_UNSUPPORTED_CALL", folder.unsupportedCall(instance.name()).toString());
+    environment.put("PK_INSTANCE", instance.name());
+    if (Files.isExecutable(BASH)) {
+      environment.put("SHELL", BASH.toString()); // The agents' library runs crm_mon through it.
+    }
     environment.put("OCF_ROOT", catalog.ocfRoot().toString());
     environment.put("OCF_RA_VERSION_MAJOR", "1");
     environment.put("OCF_RA_VERSION_MINOR", "1");

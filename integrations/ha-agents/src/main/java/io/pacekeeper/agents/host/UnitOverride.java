@@ -1,5 +1,6 @@
 package io.pacekeeper.agents.host;
 
+import io.pacekeeper.agents.tools.ToolFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -52,7 +53,7 @@ final class UnitOverride {
       Files.setPosixFilePermissions(
           Files.createDirectory(folder), PosixFilePermissions.fromString("rwxr-xr-x"));
     }
-    AgentFolder.replace(file, text.getBytes(StandardCharsets.UTF_8), "rw-r--r--");
+    ToolFiles.replace(file, text.getBytes(StandardCharsets.UTF_8), "rw-r--r--");
     return true;
   }
 

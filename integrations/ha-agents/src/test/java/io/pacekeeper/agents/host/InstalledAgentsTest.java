@@ -2,6 +2,7 @@ package io.pacekeeper.agents.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pacekeeper.agents.FenceAgent;
@@ -80,6 +81,43 @@ class InstalledAgentsTest {
       host.run(store, Operation.PROMOTE);
       host.run(store, Operation.STOP);
       assertThat(host.run(store, new Callback.Probe())).isEqualTo(Found.STOPPED);
+    }
+  }
+
+  @Tag("thorough")
+  @Test
+  void sysInfoReportsAFullDisk() throws Exception {
+    OcfAgent agent =
+        OcfAgent.of("ocf:pacemaker:SysInfo")
+            .parameter("min_disk_free", "100000G")
+            .parameter("pidfile", folder.resolve("pid").toString());
+    try (ScriptedHost host = new ScriptedHost(folder, CATALOG)) {
+      host.timeout = Duration.ofMinutes(2);
+      host.run(Resource.of("info", agent), Operation.START);
+
+      assertThat(host.store.attributes("node1")).containsEntry("#health_disk", "red");
+      assertThat(host.attributes).isEmpty();
+    }
+  }
+
+  @Tag("thorough")
+  @Test
+  void theAttributeOfPingOutlastsItsStopForTheDampeningTime() throws Exception {
+    try (ScriptedHost host = new ScriptedHost(folder, CATALOG)) {
+      Resource.Builder ping =
+          Resource.of(
+              "ping",
+              OcfAgent.of("ocf:pacemaker:ping")
+                  .parameter("host_list", "127.0.0.1")
+                  .parameter("attempts", "1")
+                  .parameter("dampen", "5s"));
+      host.run(ping, Operation.START);
+      host.run(ping, Operation.STOP);
+      assertThat(host.store.attributes("node1")).containsKey("pingd");
+
+      host.nanos.addAndGet(Duration.ofSeconds(5).toNanos());
+
+      await().until(() -> host.store.attributes("node1").isEmpty());
     }
   }
 

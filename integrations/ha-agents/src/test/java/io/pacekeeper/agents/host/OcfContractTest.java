@@ -67,7 +67,8 @@ class OcfContractTest {
             "OCF_RESKEY_CRM_meta_interval=10000",
             "OCF_RESKEY_CRM_meta_on_node=node1")
         .anyMatch(line -> line.matches("PATH=.*:/usr/local/sbin:/usr/local/bin:/usr/sbin:.*"))
-        .allMatch(line -> line.matches("(OCF_|HA_|PK_|PATH|HOME|LC_ALL|PWD|OLDPWD|SHLVL|_=).*"));
+        .allMatch(
+            line -> line.matches("(OCF_|HA_|PK_|PATH|SHELL|HOME|LC_ALL|PWD|OLDPWD|SHLVL|_=).*"));
   }
 
   @Test
@@ -313,18 +314,9 @@ class OcfContractTest {
   }
 
   @Test
-  void attributesReachOnlyTheOwnNode() throws Exception {
-    host.run(web("attrd_updater -n pingd -B 1000 -d 5s"), Operation.MONITOR);
-
-    assertThat(host.attributes).containsExactly(Map.entry("pingd", "1000"));
-    assertThatThrownBy(() -> host.run(web("crm_attribute -N node2 -n a -v 1"), Operation.PROMOTE))
-        .hasMessageContaining("does not support crm_attribute for another node");
-  }
-
-  @Test
   void theFirstUnsupportedCallIsReportedUntilTheStopEvenIfTheAgentHidesIt() throws Exception {
     Resource.Builder web =
-        web("[ $1 = monitor ] || { cibadmin --xml-text=secret; crm_mon; } 2>/dev/null; exit 0");
+        web("[ $1 = monitor ] || { cibadmin --xml-text=secret; crm_ticket; } 2>/dev/null; exit 0");
 
     host.run(web, Operation.START);
     host.run(web, Operation.MONITOR);

@@ -1,5 +1,6 @@
 package io.pacekeeper.agents.host;
 
+import io.pacekeeper.agents.tools.ToolFiles;
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
@@ -20,12 +21,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** A host whose agents are scripts of the test. */
 final class ScriptedHost implements AutoCloseable {
   final Map<String, String> attributes = new ConcurrentHashMap<>();
   final AtomicInteger score = new AtomicInteger();
+  final ScriptedStore store = new ScriptedStore();
+  final AtomicLong nanos = new AtomicLong();
   final AgentCatalog catalog;
   Duration timeout = Duration.ofSeconds(20);
   int stopRank;
@@ -42,6 +46,7 @@ final class ScriptedHost implements AutoCloseable {
     this.folder = folder;
     this.catalog = catalog;
     this.host = anotherProcess();
+    host.connect(store);
   }
 
   LocalAgentHost anotherProcess() {
@@ -49,7 +54,8 @@ final class ScriptedHost implements AutoCloseable {
         "node1",
         folder.resolve("node1"),
         catalog,
-        (name, value) -> attributes.compute(name, (key, before) -> value));
+        (name, value) -> attributes.compute(name, (key, before) -> value),
+        nanos::get);
   }
 
   /** Installs a script that runs in the test's folder, and notes its calls. */
@@ -59,7 +65,7 @@ final class ScriptedHost implements AutoCloseable {
     String text =
         "#!/bin/sh\ncd '%s'\necho $1 $OCF_RESOURCE_INSTANCE $OCF_RESKEY_ip >>calls\n%s\n"
             .formatted(folder, script);
-    AgentFolder.replace(file, text.getBytes(StandardCharsets.UTF_8), "rwx------");
+    ToolFiles.replace(file, text.getBytes(StandardCharsets.UTF_8), "rwx------");
     return new AgentDefinition(name);
   }
 

@@ -1,0 +1,207 @@
+package io.pacekeeper.agents.tools;
+
+import io.pacekeeper.agents.tools.Attribute.Scope;
+import io.pacekeeper.core.protocol.FeatureSet;
+import io.pacekeeper.runtime.external.AgentStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides where a value is read and written: in the store, on this node, or after a delay. */
+final class AgentAttributes {
+  private static final Logger LOG = LoggerFactory.getLogger(AgentAttributes.class);
+  private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final int MAX_DELAYED = 1000;
+
+  private record Delayed(@Nullable String value, long dueNanos) {}
+
+  private final String node;
+  private final Path knownFile;
+  private final LocalAttributes local;
+  private final @Nullable StoredAttributes stored;
+  private final LongSupplier clock;
+  private final Map<Attribute, Delayed> delayed = new HashMap<>();
+  private volatile KnownCluster known;
+  private long retryAtNanos;
+
+  AgentAttributes(
+      String node,
+      Path knownFile,
+      LocalAttributes local,
+      @Nullable AgentStore store,
+      LongSupplier clock) {
+    this.node = node;
+    this.knownFile = knownFile;
+    this.local = local;
+    this.stored = store == null ? null : new StoredAttributes(node, store);
+    this.clock = clock;
+    this.known = KnownCluster.read(knownFile);
+    this.retryAtNanos = clock.getAsLong();
+  }
+
+  StoredAttributes store() throws ToolFailure {
+    if (stored == null) {
+      throw new ToolFailure(ToolFailure.NOT_CONNECTED, "not connected: the node has ended");
+    }
+    return stored;
+  }
+
+  /**
+   * Reads the cluster.
+   *
+   * @param lenient whether the last reading will do if the store is away
+   */
+  KnownCluster cluster(boolean lenient) throws ToolFailure, IOException {
+    try {
+      refresh();
+    } catch (ToolFailure e) {
+      if (!lenient) {
+        throw e;
+      }
+    }
+    return known;
+  }
+
+  @Nullable String read(Attribute attribute, boolean ending) throws ToolFailure, IOException {
+    KnownCluster cluster = cluster(ending || staysLocal(attribute));
+    if (!ending) {
+      cluster.requireReadable(attribute.node());
+    }
+    if (cluster.isOlder() && attribute.scope() == Scope.TRANSIENT && !isOwn(attribute)) {
+      throw tooOld();
+    }
+    return lastKnown(attribute);
+  }
+
+  /** Reads a value, or the one that waits to replace it. */
+  @Nullable String readNewest(Attribute attribute, boolean ending) throws ToolFailure, IOException {
+    Delayed waiting = delayed.get(attribute);
+    return waiting == null ? read(attribute, ending) : waiting.value();
+  }
+
+  /** Never waits for the store. Unlike the other methods, it is thread-safe. */
+  @Nullable String lastKnown(Attribute attribute) {
+    synchronized (local) {
+      return local.over(attribute, known.value(attribute));
+    }
+  }
+
+  void write(Attribute attribute, @Nullable String value, boolean ending)
+      throws ToolFailure, IOException {
+    delayed.remove(attribute);
+    try {
+      refresh();
+      if (known.isOlder()) {
+        throw tooOld();
+      }
+      send(attribute, value);
+    } catch (ToolFailure e) {
+      boolean mayWait =
+          ending
+              && isOwn(attribute)
+              && attribute.scope() == Scope.TRANSIENT
+              && e.status == ToolFailure.NOT_CONNECTED;
+      if (!mayWait && !staysLocal(attribute)) {
+        throw e;
+      }
+      local.set(attribute, value);
+    }
+  }
+
+  /** Sets a transient attribute of this node once it has kept the value for so long. */
+  void dampen(Attribute attribute, @Nullable String value, Duration delay)
+      throws ToolFailure, IOException {
+    cluster(true);
+    String current = lastKnown(attribute);
+    Delayed waiting = delayed.get(attribute);
+    if (Objects.equals(current, value)) {
+      delayed.remove(attribute);
+    } else if (current == null || delayed.size() >= MAX_DELAYED) {
+      // Until the first value is there, a rule would stop what a probe has just found.
+      write(attribute, value, true);
+    } else if (waiting == null || !Objects.equals(waiting.value(), value)) {
+      delayed.put(attribute, new Delayed(value, clock.getAsLong() + delay.toNanos()));
+    }
+  }
+
+  /** Writes what has waited for its time or for the store. */
+  void advance() throws ToolFailure, IOException {
+    long now = clock.getAsLong();
+    for (Map.Entry<Attribute, Delayed> one : Map.copyOf(delayed).entrySet()) {
+      if (now - one.getValue().dueNanos() >= 0) {
+        write(one.getKey(), one.getValue().value(), true);
+      }
+    }
+    if (now - retryAtNanos >= 0 && !known.isOlder() && !local.unsent().isEmpty()) {
+      retryAtNanos = now + RETRY_NANOS;
+      cluster(true);
+    }
+  }
+
+  /** Ends the delays of values that would outlast this process in their files. */
+  void end() throws ToolFailure, IOException {
+    for (Attribute attribute : local.unsent()) {
+      Delayed waiting = delayed.remove(attribute);
+      if (waiting != null) {
+        local.set(attribute, waiting.value());
+      }
+    }
+  }
+
+  private void refresh() throws ToolFailure, IOException {
+    remember(store().read());
+    if (known.isOlder()) {
+      return;
+    }
+    for (Attribute attribute : local.unsent()) {
+      // What an administrator has set has always replaced the value in the file.
+      String set = attribute.scope() == Scope.PERMANENT ? known.value(attribute) : null;
+      try {
+        send(attribute, set == null ? lastKnown(attribute) : set);
+      } catch (ToolFailure e) {
+        if (e.status == ToolFailure.NOT_CONNECTED) {
+          throw e;
+        }
+        LOG.warn("the attribute {} is dropped: {}", attribute.name(), e.getMessage());
+      }
+      local.forget(attribute);
+    }
+  }
+
+  private void send(Attribute attribute, @Nullable String value) throws ToolFailure, IOException {
+    known.requireReadable(attribute.node());
+    if (!Objects.equals(known.value(attribute), value)) {
+      store().write(attribute, value);
+      remember(known.with(attribute, value));
+    }
+  }
+
+  private void remember(KnownCluster next) throws IOException {
+    if (!next.equals(known)) {
+      next.write(knownFile);
+      known = next;
+    }
+  }
+
+  private boolean isOwn(Attribute attribute) {
+    return attribute.node().equals(node);
+  }
+
+  private boolean staysLocal(Attribute attribute) {
+    return known.isOlder() && isOwn(attribute) && attribute.scope() != Scope.CAPACITY;
+  }
+
+  private static ToolFailure tooOld() {
+    return new ToolFailure(
+        ToolFailure.UNSUPPORTED,
+        "for a shared value below feature set " + FeatureSet.SHARED_ATTRIBUTES);
+  }
+}

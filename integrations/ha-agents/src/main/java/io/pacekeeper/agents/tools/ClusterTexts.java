@@ -1,0 +1,160 @@
+package io.pacekeeper.agents.tools;
+
+import com.google.common.xml.XmlEscapers;
+import io.pacekeeper.agents.tools.Attribute.Scope;
+import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.ClusterProperty;
+import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.protocol.FeatureSet;
+import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.status.ClusterView;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Puts a cluster into the words of Pacemaker's tools. */
+final class ClusterTexts {
+  private final ClusterView view;
+  private final ConfigDocument config;
+  private final Map<String, String> texts = new HashMap<>();
+
+  /** Agents search this by lines, and rely on the order of the attributes. */
+  private final StringBuilder xml = new StringBuilder();
+
+  private final StringBuilder text = new StringBuilder();
+
+  private ClusterTexts(ClusterView view) {
+    this.view = view;
+    this.config = StoredAttributes.config(view);
+  }
+
+  static KnownCluster of(ClusterView view) {
+    return new ClusterTexts(view).all();
+  }
+
+  private KnownCluster all() {
+    if (config.featureSet() < FeatureSet.SHARED_ATTRIBUTES) {
+      texts.put("older", "");
+    }
+    add(Scope.CLUSTER, "", config.agentValues());
+    add(Scope.CLUSTER, "", ClusterProperty.changed(view.cib().options()));
+
+    element("<pacemaker-result request='crm_mon'>");
+    element("  <nodes>");
+    text.append("Node List:\n");
+    view.cib().nodes().values().forEach(this::addNode);
+    element("  </nodes>");
+    element("  <resources>");
+    text.append("\nActive Resources:\n");
+    view.cib().resources().keySet().forEach(id -> texts.put("places/" + id, ""));
+    for (NodeState node : view.cib().nodes().values()) {
+      node.resources().forEach((name, state) -> addInstance(node.name(), name, state));
+    }
+    element("  </resources>");
+    element("  <status code='0' message='OK'/>");
+    element("</pacemaker-result>");
+    texts.put("xml", xml.toString());
+    texts.put("text", text.toString());
+    return new KnownCluster(texts);
+  }
+
+  private void addNode(NodeState node) {
+    String name = node.name();
+    boolean pending = node.membership() == Membership.PENDING;
+    boolean online = pending || node.membership() == Membership.ONLINE;
+    addLine("nodes", name);
+    if (online) {
+      addLine("members", name);
+    }
+    texts.put("id/" + name, id(name));
+    element(
+        "    <node name='?' id='?' online='?' standby='?' maintenance='?' pending='?' unclean='?' shutdown='?' type='member'/>",
+        name,
+        id(name),
+        online,
+        node.standby(),
+        node.maintenance(),
+        pending,
+        node.membership() == Membership.UNCLEAN,
+        node.leaving());
+    text.append("  * Node %s: %s\n".formatted(name, online ? "online" : node.membership()));
+
+    try {
+      NodeDocument settings = StoredAttributes.settings(view, name);
+      Map<String, String> transients =
+          new HashMap<>(settings.transients().of(StoredAttributes.incarnation(view, name)));
+      transients
+          .entrySet()
+          .removeIf(
+              one ->
+                  one.getKey().startsWith(NodeDocument.Transients.SCORE)
+                      && one.getValue().isEmpty());
+      add(Scope.TRANSIENT, name, transients);
+      add(Scope.PERMANENT, name, settings.attributes());
+      add(Scope.CAPACITY, name, node.capacity());
+    } catch (IllegalArgumentException e) {
+      // The agents of other nodes go on.
+      texts.put("unreadable/" + name, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /**
+   * Only a closed cluster numbers its nodes. Elsewhere the number must not depend on the others.
+   */
+  private String id(String node) {
+    Map<String, Integer> numbers = config.nodes();
+    int derived = Math.max(1, node.hashCode() & Integer.MAX_VALUE);
+    return Integer.toString(numbers == null ? derived : numbers.getOrDefault(node, derived));
+  }
+
+  private void addInstance(String node, String name, ResourceState state) {
+    if (!state.phase().isPossiblyActive() || state.isUnprobed()) {
+      return;
+    }
+    String id = InstanceName.resource(name);
+    ResourceDefinition definition = view.cib().resources().get(id);
+    AgentDefinition agent = definition == null ? null : definition.agent();
+    String type = agent == null ? "java" : agent.name();
+    boolean promoted = state.promotion().stage().isPossiblyPromoted();
+    String role =
+        promoted
+            ? "Promoted"
+            : definition != null && definition.isPromotable() ? "Unpromoted" : "Started";
+    boolean blocked = state.phase() == Phase.BLOCKED;
+    boolean failed = blocked || (state.phase() == Phase.FAILED && !state.outdated());
+    element(
+        "    <resource id='?' resource_agent='?' role='?' active='true' orphaned='?' blocked='?' failed='?' nodes_running_on='1'>",
+        name,
+        type,
+        role,
+        definition == null,
+        blocked,
+        failed);
+    element("      <node name='?' id='?'/>", node, id(node));
+    element("    </resource>");
+    text.append("  * %s\t(%s):\t %s %s\n".formatted(name, type, failed ? "FAILED" : role, node));
+    addLine("places/" + id, promoted ? node + " Promoted" : node);
+  }
+
+  private void element(String pattern, Object... values) {
+    String[] parts = pattern.replace('\'', '"').split("\\?", -1);
+    for (int i = 0; i < values.length; i++) {
+      xml.append(parts[i]).append(XmlEscapers.xmlAttributeEscaper().escape(values[i].toString()));
+    }
+    xml.append(parts[values.length]).append('\n');
+  }
+
+  private void addLine(String key, String line) {
+    texts.merge(key, line + "\n", String::concat);
+  }
+
+  private void add(Scope scope, String node, Map<String, ?> values) {
+    values.forEach(
+        (name, value) -> texts.put(new Attribute(scope, node, name).key(), String.valueOf(value)));
+  }
+}

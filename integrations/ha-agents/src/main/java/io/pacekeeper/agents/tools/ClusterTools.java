@@ -1,0 +1,181 @@
+package io.pacekeeper.agents.tools;
+
+import io.pacekeeper.agents.tools.Attribute.Scope;
+import io.pacekeeper.agents.tools.ToolChannel.Answer;
+import io.pacekeeper.core.cib.AttributeValue;
+import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.status.UnsupportedCalls;
+import io.pacekeeper.runtime.external.AgentStore;
+import io.pacekeeper.runtime.log.SafeLog;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Answers the calls of a node's agents, one at a time, on a thread of its own. Thread-safe. */
+public final class ClusterTools implements AutoCloseable {
+  private static final SafeLog LOG = new SafeLog(ClusterTools.class);
+  private static final long BUSY_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+  /** Between actions there are only delayed values, and the daemons that agents have left. */
+  private static final long IDLE_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+  private final String node;
+  private final ToolChannel channel;
+  private final LocalAttributes local;
+  private final AgentAttributes attributes;
+
+  /** The instances whose agents run, each with whether it is being stopped or demoted. */
+  private final Map<String, Boolean> running = new ConcurrentHashMap<>();
+
+  private final Thread thread = new Thread(this::serve, "ha-agent-tools");
+  private volatile boolean closed;
+
+  /**
+   * Begins to answer.
+   *
+   * @param store null in the companion
+   * @param report receives the attributes that the node has to report, and null for deleted ones
+   * @param clock the monotonic time in nanoseconds
+   */
+  public ClusterTools(
+      String node,
+      ToolFiles files,
+      @Nullable AgentStore store,
+      BiConsumer<String, @Nullable String> report,
+      LongSupplier clock)
+      throws IOException {
+    this.node = node;
+    this.channel = new ToolChannel(files.calls());
+    this.local = new LocalAttributes(node, files, report);
+    this.attributes = new AgentAttributes(node, files.known(), local, store, clock);
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  /**
+   * An action of an instance begins.
+   *
+   * @param ending whether it belongs to a stop or demotion, which must work without the store
+   */
+  public void begin(String instance, boolean ending) {
+    running.put(instance, ending);
+    LockSupport.unpark(thread);
+  }
+
+  /** That action has ended. */
+  public void end(String instance) {
+    running.remove(instance);
+  }
+
+  /** Reads the cluster if that is possible. */
+  public synchronized void refresh() throws IOException {
+    try {
+      attributes.cluster(false);
+    } catch (ToolFailure e) {
+      LOG.debug("the attributes stay as they were last read: {}", e.getMessage());
+    }
+  }
+
+  /** Returns the promotion score of an instance, as it was last read or written. */
+  public int promotionScore(String instance) {
+    String score =
+        attributes.lastKnown(
+            new Attribute(Scope.TRANSIENT, node, NodeDocument.Transients.SCORE + instance));
+    return AttributeValue.promotionScore(score == null ? "" : score);
+  }
+
+  /** Has the status warn of the first such call of an instance: agents often discard the error. */
+  public void noteUnsupportedCall(String instance, String call) {
+    try {
+      if (local.over(note(instance), null) == null) {
+        local.set(note(instance), call);
+      }
+    } catch (IOException | ToolFailure e) {
+      warn(instance, call);
+    }
+  }
+
+  /** Ends the warning for an instance that is not active. The log keeps the call. */
+  public void forgetUnsupportedCall(String instance) throws IOException {
+    String call = local.over(note(instance), null);
+    if (call != null) {
+      local.forget(note(instance));
+      warn(instance, call);
+    }
+  }
+
+  private static void warn(String instance, String call) {
+    LOG.warn("the agent of {} has called {}, which is not supported", instance, call);
+  }
+
+  private Attribute note(String instance) {
+    return new Attribute(Scope.TRANSIENT, node, UnsupportedCalls.ATTRIBUTE + instance);
+  }
+
+  private void serve() {
+    boolean failing = false;
+    while (!closed) {
+      try {
+        serveOnce();
+        failing = false;
+      } catch (IOException | ToolFailure | RuntimeException | Error e) {
+        // Without this thread, no later stop of such an agent could succeed.
+        if (!failing) {
+          LOG.warn("a call of an agent could not be carried out", e);
+        }
+        failing = true;
+      }
+      LockSupport.parkNanos(running.isEmpty() ? IDLE_POLL_NANOS : BUSY_POLL_NANOS);
+    }
+  }
+
+  private synchronized void serveOnce() throws IOException, ToolFailure {
+    if (!closed) {
+      channel.serve(this::answer);
+      attributes.advance();
+    }
+  }
+
+  private Answer answer(List<String> words) {
+    String instance = words.get(0);
+    String tool = words.get(2);
+    List<String> arguments = words.subList(3, words.size());
+    if (tool.equals("cibadmin") && arguments.equals(List.of("-Q"))) {
+      // No warning: the agents' library calls this only to feed crm_mon, which needs no input here.
+      return new Answer(ToolFailure.UNSUPPORTED, "INFO: Pacekeeper does not support cibadmin -Q\n");
+    }
+    try {
+      ToolCall call =
+          new ToolCall(node, attributes, words.get(1), running.getOrDefault(instance, false));
+      return new Answer(0, call.run(tool, arguments));
+    } catch (ToolFailure e) {
+      if (e.status != ToolFailure.UNSUPPORTED) {
+        return new Answer(e.status, tool + ": " + e.getMessage() + "\n");
+      }
+      String call = (tool + " " + e.getMessage()).strip();
+      noteUnsupportedCall(instance, call);
+      return new Answer(e.status, "ocf-exit-reason:Pacekeeper does not support " + call + "\n");
+    } catch (IllegalArgumentException e) {
+      return new Answer(ToolFailure.USAGE, tool + ": " + e.getMessage() + "\n");
+    } catch (IOException | RuntimeException | Error e) {
+      return new Answer(ToolFailure.ERROR, tool + ": " + e + "\n");
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    LockSupport.unpark(thread);
+    try {
+      attributes.end();
+    } catch (IOException | ToolFailure e) {
+      LOG.warn("a delayed attribute could not be written", e);
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package io.pacekeeper.agents.tools;
+
+import com.google.common.collect.Maps;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that the tools tell of a cluster, as texts, so that the companion can read it from a file.
+ */
+record KnownCluster(Map<String, String> texts) {
+  /** What is known before the first reading. */
+  static final KnownCluster NOTHING = new KnownCluster(Map.of());
+
+  static KnownCluster read(Path file) {
+    Properties stored = new Properties();
+    try (BufferedReader in = Files.newBufferedReader(file)) {
+      stored.load(in);
+      return new KnownCluster(Maps.fromProperties(stored));
+    } catch (IOException | IllegalArgumentException e) {
+      return NOTHING; // That must not keep a stop from running.
+    }
+  }
+
+  void write(Path file) throws IOException {
+    Properties stored = new Properties();
+    texts.forEach(stored::setProperty);
+    StringWriter text = new StringWriter();
+    stored.store(text, "What agents are told while they stop without the store");
+    ToolFiles.replace(file, text.toString());
+  }
+
+  /** Returns whether the cluster's feature set is known to be too low for shared attributes. */
+  boolean isOlder() {
+    return texts.containsKey("older");
+  }
+
+  @Nullable String value(Attribute attribute) {
+    return texts.get(attribute.key());
+  }
+
+  /** Throws if the attributes of a node are unknown, which is not the same as missing. */
+  void requireReadable(String node) throws ToolFailure {
+    String problem = texts.get("unreadable/" + node);
+    if (problem != null) {
+      throw new ToolFailure(ToolFailure.NOT_CONNECTED, problem);
+    }
+  }
+
+  KnownCluster with(Attribute attribute, @Nullable String value) {
+    Map<String, String> next = new HashMap<>(texts);
+    if (value == null) {
+      next.remove(attribute.key());
+    } else {
+      next.put(attribute.key(), value);
+    }
+    return new KnownCluster(next);
+  }
+
+  List<String> nodes() {
+    return text("nodes").lines().toList();
+  }
+
+  List<String> members() {
+    return text("members").lines().toList();
+  }
+
+  String id(String node) {
+    return text("id/" + node);
+  }
+
+  String status(boolean xml) {
+    return text(xml ? "xml" : "text");
+  }
+
+  /**
+   * Returns a line with the node and role of each active instance; null for an unknown resource.
+   */
+  @Nullable String places(String resource) {
+    return texts.get("places/" + resource);
+  }
+
+  private String text(String key) {
+    return texts.getOrDefault(key, "");
+  }
+}

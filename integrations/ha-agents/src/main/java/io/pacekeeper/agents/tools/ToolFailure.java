@@ -1,0 +1,20 @@
+package io.pacekeeper.agents.tools;
+
+/** The end of a call with one of Pacemaker's exit statuses. */
+final class ToolFailure extends Exception {
+  static final int ERROR = 1;
+  static final int UNSUPPORTED = 3;
+  static final int USAGE = 64;
+  static final int NOT_CONNECTED = 102;
+  static final int NO_SUCH_OBJECT = 105;
+
+  private static final long serialVersionUID = 1;
+
+  final int status;
+
+  /** Creates a failure. The text for an unsupported call continues the name of the tool. */
+  ToolFailure(int status, String text) {
+    super(text);
+    this.status = status;
+  }
+}
