@@ -150,7 +150,7 @@ record ExternalDuties(
     Map<String, String> all =
         new HashMap<>(member == null ? self.options.settings().attributes() : member.attributes());
     if (settings != null) {
-      all.putAll(settings.attributes());
+      all.putAll(settings.attributesWith(member));
     }
     return all;
   }
