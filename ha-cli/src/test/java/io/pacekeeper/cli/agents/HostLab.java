@@ -141,8 +141,12 @@ final class HostLab implements AutoCloseable {
 
   /** Pulls the cable and freezes every process, so that the host cannot clean up by itself. */
   void lose(String host) throws Exception {
-    shell("ip link set " + cable(host) + " down");
+    plug(host, false);
     on(host, "pkill -STOP -x 'java|corosync|pacemaker.*'");
+  }
+
+  void plug(String host, boolean in) throws Exception {
+    shell("ip link set " + cable(host) + (in ? " up" : " down"));
   }
 
   String on(String host, String script) throws Exception {
@@ -150,11 +154,15 @@ final class HostLab implements AutoCloseable {
   }
 
   String pk(String line) {
+    return pk(List.of(line.split(" ")));
+  }
+
+  String pk(List<String> words) {
     Run run =
         Run.pk(
             Map.of("PACEKEEPER_ZOOKEEPER", servers(), "PACEKEEPER_CLUSTER", "lab"),
-            line.split(" "));
-    assertThat(line.equals("status") ? "" : run.err()).as(run.out()).isEmpty();
+            words.toArray(String[]::new));
+    assertThat(words.equals(List.of("status")) ? "" : run.err()).as(run.out()).isEmpty();
     return run.out();
   }
 
