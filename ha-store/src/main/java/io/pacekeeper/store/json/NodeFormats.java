@@ -164,11 +164,14 @@ final class NodeFormats {
   }
 
   static void write(JsonWriter out, LeaseDocument lease) {
+    // A field of its own, because an older pk cannot read a lease with an unknown word.
+    boolean kept = lease.host() == LeaseDocument.Host.KEPT;
     out.word("state", lease.state())
         .text("incarnation", lease.incarnation())
         .text("length", lease.length())
         .text("margin", lease.margin())
-        .word("host", lease.host(), LeaseDocument.Host.UNKNOWN)
+        .word("host", kept ? LeaseDocument.Host.UNKNOWN : lease.host(), LeaseDocument.Host.UNKNOWN)
+        .flag("kept", kept, false)
         .text("replacedBy", lease.replacedBy())
         .number("renewed", lease.renewed(), 0)
         .numbers("stoodBy", lease.stoodBy());
@@ -180,7 +183,10 @@ final class NodeFormats {
         fields.text("incarnation"),
         fields.duration("length"),
         fields.duration("margin"),
-        fields.word("host", LeaseDocument.Host.class, LeaseDocument.Host.UNKNOWN),
+        fields.word(
+            "host",
+            LeaseDocument.Host.class,
+            fields.flag("kept", false) ? LeaseDocument.Host.KEPT : LeaseDocument.Host.UNKNOWN),
         fields.textOrNull("replacedBy"),
         fields.number("renewed", 0),
         fields.integers("stoodBy"));

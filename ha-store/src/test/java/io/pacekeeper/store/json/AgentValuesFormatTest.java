@@ -2,13 +2,16 @@ package io.pacekeeper.store.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
+import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.OrdersDocument.CloneView;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,6 +19,23 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class AgentValuesFormatTest {
+  @Test
+  void anOlderToolCanReadAndConfirmALeaseWithKeptResources() {
+    LeaseDocument kept =
+        new LeaseDocument(
+                LeaseDocument.State.RELEASED, "i", Duration.ofSeconds(10), Duration.ofSeconds(1))
+            .dead(LeaseDocument.Host.KEPT);
+    ObjectNode json = DocumentFormat.write(kept);
+
+    assertThat(json.has("host")).as("a word that releases refuse").isFalse();
+    assertThat(DocumentFormat.read(DocumentFormat.kindOf(kept), JsonReader.of(json)))
+        .isEqualTo(kept);
+
+    json.put("host", "off");
+    assertThat(DocumentFormat.read(DocumentFormat.kindOf(kept), JsonReader.of(json)))
+        .isEqualTo(kept.dead(LeaseDocument.Host.OFF));
+  }
+
   @Test
   void whatAgentsWriteAndAreToldIsReadAsItWasWritten() {
     CloneView view =
