@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.LossPolicy;
+import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.core.cib.DeclaredProperties;
+import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.engine.TinyHosts.Trouble;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
@@ -152,6 +154,45 @@ class KeptResourcesTest {
     hosts.cluster.write(DocumentKey.lease("n1"), hosts.cluster.lease("n1").dead(Host.OFF));
     hosts.pass(1);
     assertThat(hosts.calls).containsExactly("start db@n2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true,stop", "false,stop", "false,ignore"})
+  void thatAlsoHoldsForWhatRequiresNoFencing(boolean leaves, String policy) {
+    start(
+        agent("disk").requires(Requires.NOTHING),
+        agent("db").after("disk").requires(Requires.QUORUM));
+    set("no-quorum-policy", policy);
+    maintenance("resource", true);
+    if (leaves) {
+      hosts.leave("n1");
+    } else {
+      hosts.cluster.node("n1").disconnect();
+    }
+    hosts.pass(20);
+
+    maintenance("resource", false);
+
+    assertThat(hosts.calls).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"cluster,false", "cluster,true", "resource,false", "resource,true"})
+  void allNodesCanRestartTogether(String of, String lock) {
+    start(agent("disk").cloned(clone -> {}), agent("db").after("disk"));
+    set("shutdown-lock", lock);
+    maintenance(of, true);
+
+    hosts.cluster.node("n2").tell(new Input.LeaveRequested("the test asks for it"));
+    hosts.leave("n1");
+    assertThat(hosts.cluster.lease("n1").state()).isEqualTo(State.RELEASED);
+    assertThat(hosts.cluster.lease("n2").state()).isEqualTo(State.RELEASED);
+    hosts.start("n2");
+    maintenance(of, false);
+    hosts.start("n1");
+
+    assertThat(hosts.calls).allMatch(call -> call.endsWith("disk@n2"));
+    assertThat(hosts.running).containsExactly("db@n1", "disk@n1", "disk@n2");
   }
 
   @Test
