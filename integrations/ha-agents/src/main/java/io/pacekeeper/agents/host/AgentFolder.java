@@ -130,7 +130,7 @@ final class AgentFolder implements Closeable {
     return boot.resolve("processes").resolve(instance);
   }
 
-  /** Returns the file that exists from the promotion of an instance until its demotion. */
+  /** Returns the file that has the score of an instance from its promotion until its demotion. */
   Path promoted(String instance) {
     return boot.resolve("promoted").resolve(instance);
   }

@@ -11,6 +11,7 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.external.AgentFailure;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -151,6 +152,11 @@ final class AgentOperations {
       throws AgentFailure, IOException {
     if (status.isSuccess() || (status.isPromoted() && instance.isPromotable())) {
       active.put(instance);
+      String score = notedScore(instance.name());
+      if (status.isPromoted() && score.matches("\\d+")) {
+        // It has ended with the former incarnation, and some agents set it only in a promotion.
+        tools.restoreScore(instance.name(), score);
+      }
       notePromoted(instance, status.isPromoted());
       warnOfFixedPath(instance);
       return status.isSuccess() ? Found.STARTED : Found.PROMOTED;
@@ -189,13 +195,35 @@ final class AgentOperations {
 
   private void promote(Instance instance, Duration timeout)
       throws AgentFailure, IOException, InterruptedException {
+    long until = System.nanoTime() + timeout.toNanos();
     // The former primary may have ruled this one out, and the DC need not have read that yet.
-    tools.refresh();
+    if (!tools.refresh(until)) {
+      throw new AgentFailure("its promotion score cannot be read from the store", Recovery.HERE);
+    }
     if (tools.promotionScore(instance.name()) == -Score.INFINITY) {
       throw new AgentFailure("its promotion score has become -INFINITY", Recovery.HERE);
     }
     notePromoted(instance, true);
     require(act(instance, "promote", timeout));
+  }
+
+  /** Returns the promotion score of an instance, and keeps that of a primary for a takeover. */
+  int noteScore(String instance) {
+    int score = tools.promotionScore(instance);
+    Path file = folder.promoted(instance);
+    try {
+      if (Files.exists(file) && !notedScore(instance).equals(Integer.toString(score))) {
+        Files.writeString(file, Integer.toString(score));
+      }
+    } catch (IOException e) {
+      LOG.warn("the promotion score of {} cannot be kept in {}: {}", instance, file, e.toString());
+    }
+    return score;
+  }
+
+  private String notedScore(String instance) throws IOException {
+    Path file = folder.promoted(instance);
+    return Files.exists(file) ? Files.readString(file) : "";
   }
 
   private void notePromoted(Instance instance, boolean promoted) throws IOException {
@@ -224,14 +252,22 @@ final class AgentOperations {
   private void monitor(Instance instance, boolean promoted, AgentCall call)
       throws AgentFailure, IOException, InterruptedException {
     active.put(instance); // Its timeouts or its place in the order may have changed.
-    OcfStatus status =
-        act(
-            instance,
-            "monitor",
-            call.timeout(),
-            call.interval().isZero() ? NO_PROBE : call.interval());
-    if (status.code() != OcfStatus.UNIMPLEMENTED
-        && !(promoted ? status.isPromoted() : status.isSuccess())) {
+    long until = System.nanoTime() + call.timeout().toNanos();
+    Duration interval = call.interval().isZero() ? NO_PROBE : call.interval();
+    OcfStatus status = act(instance, "monitor", call.timeout(), interval);
+    // Some agents fail with their call, so a short break of the store would restart them
+    // everywhere.
+    if (!isWell(status, promoted)
+        && tools.hasMissedStore(instance.name())
+        && tools.refresh(until)) {
+      status =
+          act(
+              instance,
+              "monitor",
+              Duration.ofNanos(Math.max(1, until - System.nanoTime())),
+              interval);
+    }
+    if (!isWell(status, promoted)) {
       throw status.failure();
     }
     if (status.code() < OcfStatus.DEGRADED) {
@@ -239,6 +275,11 @@ final class AgentOperations {
     } else if (degraded.add(instance.name())) {
       LOG.warn("{} runs, but is {}", instance.name(), status.describe());
     }
+  }
+
+  private static boolean isWell(OcfStatus status, boolean promoted) {
+    return status.code() == OcfStatus.UNIMPLEMENTED
+        || (promoted ? status.isPromoted() : status.isSuccess());
   }
 
   private void stop(Instance instance) throws AgentFailure, IOException, InterruptedException {

@@ -74,7 +74,7 @@ public final class LocalAgentHost implements AgentHost {
       return host.operations().run(operation, call);
     } finally {
       if (operation.operation() != Operation.STOP && call.definition().isPromotable()) {
-        promotionScore.accept(host.tools().promotionScore(operation.resource()));
+        promotionScore.accept(host.operations().noteScore(operation.resource()));
       }
       if (!host.operations().mayBeActive(operation.resource())) {
         host.tools().forgetUnsupportedCall(operation.resource());

@@ -10,6 +10,7 @@ import io.pacekeeper.runtime.log.SafeLog;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -25,6 +26,8 @@ public final class ClusterTools implements AutoCloseable {
   /** Between actions there are only delayed values, and the daemons that agents have left. */
   private static final long IDLE_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
+  private static final long STORE_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
   private final String node;
   private final ToolChannel channel;
   private final LocalAttributes local;
@@ -32,6 +35,9 @@ public final class ClusterTools implements AutoCloseable {
 
   /** The instances whose agents run, each with whether it is being stopped or demoted. */
   private final Map<String, Boolean> running = new ConcurrentHashMap<>();
+
+  /** The instances in whose last action a call has failed for lack of the store. */
+  private final Set<String> missedStore = ConcurrentHashMap.newKeySet();
 
   private final Thread thread = new Thread(this::serve, "ha-agent-tools");
   private volatile boolean closed;
@@ -64,6 +70,7 @@ public final class ClusterTools implements AutoCloseable {
    * @param ending whether it belongs to a stop or demotion, which must work without the store
    */
   public void begin(String instance, boolean ending) {
+    missedStore.remove(instance);
     running.put(instance, ending);
     LockSupport.unpark(thread);
   }
@@ -73,21 +80,51 @@ public final class ClusterTools implements AutoCloseable {
     running.remove(instance);
   }
 
-  /** Reads the cluster if that is possible. */
-  public synchronized void refresh() throws IOException {
+  /** Returns whether a call in the last action of an instance has failed for lack of the store. */
+  public boolean hasMissedStore(String instance) {
+    return missedStore.contains(instance);
+  }
+
+  /** Reads the cluster. Returns false if that was not possible by this {@link System#nanoTime}. */
+  public boolean refresh(long untilNanos) throws IOException, InterruptedException {
+    while (!tryRefresh()) {
+      if (untilNanos - System.nanoTime() <= 2 * STORE_POLL_NANOS) {
+        return false;
+      }
+      TimeUnit.NANOSECONDS.sleep(STORE_POLL_NANOS);
+    }
+    return true;
+  }
+
+  private synchronized boolean tryRefresh() throws IOException {
     try {
       attributes.cluster(false);
+      return true;
     } catch (ToolFailure e) {
       LOG.debug("the attributes stay as they were last read: {}", e.getMessage());
+      return false;
     }
   }
 
   /** Returns the promotion score of an instance, as it was last read or written. */
   public int promotionScore(String instance) {
-    String score =
-        attributes.lastKnown(
-            new Attribute(Scope.TRANSIENT, node, NodeDocument.Transients.SCORE + instance));
+    String score = attributes.lastKnown(score(instance));
     return AttributeValue.promotionScore(score == null ? "" : score);
+  }
+
+  /** Sets the promotion score of an instance, unless it has one. */
+  public synchronized void restoreScore(String instance, String value) throws IOException {
+    try {
+      if (attributes.read(score(instance), true) == null) {
+        attributes.write(score(instance), value, true);
+      }
+    } catch (ToolFailure e) {
+      LOG.warn("{} has lost its promotion score: {}", instance, e.getMessage());
+    }
+  }
+
+  private Attribute score(String instance) {
+    return new Attribute(Scope.TRANSIENT, node, NodeDocument.Transients.SCORE + instance);
   }
 
   /** Has the status warn of the first such call of an instance: agents often discard the error. */
@@ -155,6 +192,9 @@ public final class ClusterTools implements AutoCloseable {
           new ToolCall(node, attributes, words.get(1), running.getOrDefault(instance, false));
       return new Answer(0, call.run(tool, arguments));
     } catch (ToolFailure e) {
+      if (e.status == ToolFailure.NOT_CONNECTED && running.containsKey(instance)) {
+        missedStore.add(instance);
+      }
       if (e.status != ToolFailure.UNSUPPORTED) {
         return new Answer(e.status, tool + ": " + e.getMessage() + "\n");
       }

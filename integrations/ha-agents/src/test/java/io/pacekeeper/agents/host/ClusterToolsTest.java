@@ -8,6 +8,7 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
@@ -15,6 +16,7 @@ import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ResourceState;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -117,6 +119,55 @@ class ClusterToolsTest {
 
     assertThatThrownBy(() -> run("", Operation.PROMOTE)).hasMessageContaining("-INFINITY");
     assertThat(host.lines("calls")).containsExactly("monitor web");
+  }
+
+  @Test
+  void aPromotionWaitsUntilItHasReadItsScore() throws Exception {
+    run("crm_master -v 100");
+    store.put(
+        DocumentKey.node("node1"),
+        NodeDocument.EMPTY.withTransients(
+            new NodeDocument.Transients("first", Map.of("master-web", "-INFINITY"))));
+    store.failingReads.set(2);
+
+    assertThatThrownBy(() -> run("", Operation.PROMOTE)).hasMessageContaining("-INFINITY");
+  }
+
+  @Test
+  void aPromotionFailsIfItCannotReadItsScore() throws Exception {
+    run("crm_master -v 100");
+    store.away = true;
+    host.timeout = Duration.ofMillis(300);
+
+    assertThatThrownBy(() -> run("", Operation.PROMOTE)).hasMessageContaining("cannot be read");
+  }
+
+  @Test
+  void aMonitorThatFailsForLackOfTheStoreIsRepeatedOnce() throws Exception {
+    store.failingReads.set(3);
+    run("attrd_updater -n link -v 1 || exit"); // As ethmonitor does.
+    assertThat(host.lines("calls")).hasSize(2);
+
+    store.damage(DocumentKey.node("Node2"));
+    assertThatThrownBy(() -> run("attrd_updater -N node2 -n link -Q || exit 7"))
+        .hasMessageContaining("not running");
+    assertThat(host.lines("calls")).hasSize(4);
+
+    assertThatThrownBy(() -> run("exit 7")).hasMessageContaining("not running");
+    assertThat(host.lines("calls")).hasSize(5);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"exit 8,10", "crm_master -v 3; exit 8,3", "exit 0,-1", "exit 7,-1"})
+  void onlyAPrimaryThatIsTakenOverKeepsItsScore(String probe, int score) throws Exception {
+    run("crm_master -v 10", Operation.PROMOTE);
+    store.incarnation = "second";
+    store.join("node1", "second", Map.of());
+
+    host.run(web(probe), new Callback.Probe());
+    run("crm_mon -1");
+
+    assertThat(host.score).as("the score after the takeover").hasValue(score);
   }
 
   @Test

@@ -29,7 +29,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class ScriptedStore implements AgentStore {
   private final Map<DocumentKey, Stored> documents = new ConcurrentHashMap<>();
   final AtomicInteger commits = new AtomicInteger();
+  final AtomicInteger failingReads = new AtomicInteger();
   volatile boolean away;
+  volatile String incarnation = "first";
   volatile Runnable beforeCommit = () -> {};
 
   ScriptedStore() {
@@ -85,12 +87,12 @@ final class ScriptedStore implements AgentStore {
 
   @Override
   public String incarnation() {
-    return "first";
+    return incarnation;
   }
 
   @Override
   public ClusterView read() {
-    if (away) {
+    if (away || failingReads.getAndDecrement() > 0) {
       throw new HaException("the store is away");
     }
     return ClusterView.of(documents.values(), Instant.EPOCH);
