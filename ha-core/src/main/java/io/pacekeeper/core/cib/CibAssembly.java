@@ -100,9 +100,15 @@ public final class CibAssembly {
     for (ResourceLocation switchover : effective.switchovers()) {
       NodeState node = nodes.get(String.valueOf(switchover.location().node()));
       ResourceDefinition definition = definitions.get(switchover.resource());
-      if (node != null && definition != null && !isReady(node, definition, effective)) {
+      if (switchover.location().score() > 0
+          && node != null
+          && definition != null
+          && !isReady(node, definition, effective)) {
         EditedDefinition edited = new EditedDefinition(definition);
-        edited.locations.remove(switchover.location());
+        // The ban of the old node goes, too: the caller may have been lost with the new one.
+        effective.switchovers().stream()
+            .filter(one -> one.resource().equals(switchover.resource()))
+            .forEach(one -> edited.locations.remove(one.location()));
         definitions = new TreeMap<>(definitions);
         definitions.put(definition.id(), edited.build());
       }

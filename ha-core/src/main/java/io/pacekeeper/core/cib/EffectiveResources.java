@@ -231,11 +231,7 @@ public record EffectiveResources(
         directives.crashes(),
         ShardPlacement.of(directives, now),
         groups.placing(directives.locations()).stream()
-            .filter(
-                one ->
-                    one.holds(now)
-                        && one.location().role() == Role.PROMOTED
-                        && one.location().score() > 0)
+            .filter(one -> one.holds(now) && one.location().role() == Role.PROMOTED)
             .toList(),
         extended);
   }
