@@ -36,7 +36,11 @@ final class RequestedStops {
     TICKET
   }
 
-  private record InRole(String resource, boolean promoted) {}
+  private record InRole(String resource, boolean promoted) {
+    static InRole after(Operation action, String resource) {
+      return new InRole(resource, action == Operation.PROMOTE);
+    }
+  }
 
   private final Cib cib;
   private final ListMultimap<String, ResourceDefinition> groups = ArrayListMultimap.create();
@@ -67,10 +71,10 @@ final class RequestedStops {
     if (!disabled.isEmpty() || !withoutTicket.isEmpty()) {
       cib.resources().values().forEach(this::addNeeds);
       for (ExtendedConstraints.Wait wait : cib.extended().waits()) {
-        if (wait.needed()) {
+        if (wait.needed() && wait.alternatives().isEmpty()) {
           dependents.put(
-              new InRole(wait.first(), wait.firstAction() == Operation.PROMOTE),
-              new InRole(wait.then(), wait.thenAction() == Operation.PROMOTE));
+              InRole.after(wait.firstAction(), wait.first()),
+              InRole.after(wait.thenAction(), wait.then()));
         }
       }
       spread(disabled, Cause.TARGET_ROLE);
@@ -139,7 +143,20 @@ final class RequestedStops {
       InRole next = open.remove();
       if (causes.putIfAbsent(next, cause) == null) {
         open.addAll(dependents.get(next));
+        cib.extended().waits().stream()
+            .filter(wait -> wait.first().equals(next.resource()) && hasNoAlternativeLeft(wait))
+            .forEach(wait -> open.add(InRole.after(wait.thenAction(), wait.then())));
       }
     }
+  }
+
+  private boolean hasNoAlternativeLeft(ExtendedConstraints.Wait wait) {
+    return wait.needed()
+        && !wait.alternatives().isEmpty()
+        && wait.alternatives().stream()
+            .allMatch(
+                all ->
+                    all.stream()
+                        .anyMatch(id -> causes.containsKey(InRole.after(wait.firstAction(), id))));
   }
 }

@@ -168,6 +168,20 @@ class ExtendedConstraintsTest {
   }
 
   @Test
+  void whatNeedsOneOfSeveralIsMissedUntilAllAreDisabled() {
+    hosts.declare(
+        service("a").avoids("n1"), service("b").targetRole(TargetRole.STOPPED), service("app"));
+    hosts.start("n1");
+    stopAll(true);
+    set("app", "constraint.o", "order a,b");
+    stopAll(false);
+    assertThat(missing()).containsExactly("a", "app");
+
+    set("a", "target-role", "Stopped");
+    assertThat(missing()).isEmpty();
+  }
+
+  @Test
   void aRuleBeginsAndEndsWithItsDates() {
     hosts.declare(service("app").prefers("n1", 10));
     hosts.start("n1", "n2");
@@ -242,6 +256,13 @@ class ExtendedConstraintsTest {
     hosts.pass(3);
 
     assertThat(hosts.calls).containsExactly("stop app@n2", "start app@n1");
+  }
+
+  private List<String> missing() {
+    return hosts.view().status().instances().stream()
+        .filter(count -> count.missing() > 0)
+        .map(count -> count.resource())
+        .toList();
   }
 
   private boolean isPromoted(String node) {
