@@ -114,9 +114,12 @@ public record ExtendedConstraints(
         admitted.addAll(score == null ? List.of() : held.members());
       }
       if (score != null) {
-        LocationConstraint here = new LocationConstraint(node, null, score, held.location().role());
-        // A ban of a group holds for each member; a preference must count only once.
-        for (String id : score <= -Score.INFINITY ? held.members() : held.members().subList(0, 1)) {
+        // A ban of a group holds for each member; a preference must count only once. The others
+        // get 0, which admits them to the node if the cluster is not symmetric.
+        for (String id : held.members()) {
+          boolean counts = score <= -Score.INFINITY || id.equals(held.members().get(0));
+          LocationConstraint here =
+              new LocationConstraint(node, null, counts ? score : 0, held.location().role());
           all.add(new Preference(id, here, held, discovery != Discovery.NEVER));
         }
       }

@@ -258,6 +258,18 @@ class ExtendedConstraintsTest {
     assertThat(hosts.calls).containsExactly("stop app@n2", "start app@n1");
   }
 
+  @Test
+  void aRuleAdmitsAWholeGroupToAnAsymmetricCluster() {
+    hosts.declare(service("a").group("all", 1), service("b").group("all", 2));
+    hosts.start("n1", "n2");
+    hosts.configure(config -> DeclaredProperties.set(config, "symmetric-cluster", "false"));
+
+    set("all", "constraint.l", "location score=5 rule #uname eq n2");
+    hosts.pass(3);
+
+    assertThat(hosts.running).containsExactly("a@n2", "b@n2");
+  }
+
   private List<String> missing() {
     return hosts.view().status().instances().stream()
         .filter(count -> count.missing() > 0)
