@@ -140,6 +140,8 @@ public final class ConstraintAssembly {
     String id = definition.id();
     later.put(new Act(id, Operation.START), new Act(id, Operation.PROMOTE));
     later.put(new Act(id, Operation.DEMOTE), new Act(id, Operation.STOP));
+    // A move or a restart could close a circle, too.
+    later.put(new Act(id, Operation.STOP), new Act(id, Operation.START));
     GroupMembership group = definition.group();
     List<String> members = group == null ? List.of() : groups.apply(group.name());
     int position = members.indexOf(id);

@@ -98,6 +98,18 @@ class ExtendedConstraintsTest {
   }
 
   @Test
+  void anOrderIsIgnoredIfTwoMovesWouldWaitForEachOther() {
+    hosts.declare(service("a").prefers("n1", 10), service("b").prefers("n1", 10));
+    hosts.start("n2", "n1");
+    set("b", "constraint.o", "order a then-action=stop");
+
+    hosts.leave("n1");
+
+    assertThat(hosts.running).containsExactly("a@n2", "b@n2");
+    assertThat(hosts.warnings()).anyMatch(line -> line.contains("symmetrical=false"));
+  }
+
+  @Test
   void aPromotionWaitsForAStartThatIsUnderWay() {
     hosts.declare(database(), service("disk").prefers("n2", 10));
     hosts.start("n1", "n2");
