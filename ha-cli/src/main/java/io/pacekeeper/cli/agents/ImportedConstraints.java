@@ -130,15 +130,19 @@ final class ImportedConstraints {
 
   private void addLocation(LocationDefinition source, Location location, String node, int score) {
     Role role = role(location.role().name());
-    // A ban of a group holds for each member; a preference must count only once.
-    long most = score <= -Score.INFINITY ? Long.MAX_VALUE : 1;
-    for (ResourceDefinition owner : members(location.resource()).stream().limit(most).toList()) {
+    // A ban of a group holds for each member; a preference must count only once. The others
+    // need a 0 if the cluster is not symmetric.
+    boolean ban = score <= -Score.INFINITY;
+    boolean all = ban || !edit.config().options().symmetricCluster();
+    List<ResourceDefinition> members = members(location.resource());
+    for (int i = 0; i < members.size() && (all || i == 0); i++) {
+      ResourceDefinition owner = members.get(i);
       if (role == Role.STARTED || owner.isPromotable()) {
         edit.add(
             new ResourceLocation(
                 newId(source.id()),
                 owner.id(),
-                new LocationConstraint(node, null, score, role),
+                new LocationConstraint(node, null, ban || i == 0 ? score : 0, role),
                 null));
       }
     }

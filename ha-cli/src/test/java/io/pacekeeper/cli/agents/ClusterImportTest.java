@@ -94,6 +94,19 @@ score='1' | expression attribute='zone' operation='eq' value='far west' | not on
   }
 
   @Test
+  void aLocationAdmitsAWholeGroupToAnAsymmetricCluster() throws IOException {
+    ImportedCluster imported =
+        read(
+            "<cluster_property_set id='o'><nvpair id='s' name='symmetric-cluster' value='false'/></cluster_property_set>",
+            "<group id='g'>" + APP + unit("log") + "</group>",
+            "<rsc_location id='l' rsc='g' node='a' score='5'/>");
+
+    assertThat(imported.config().constraints())
+        .map(one -> one.resource() + " " + one.location().score())
+        .containsExactly("app 5", "log 0");
+  }
+
+  @Test
   void whatIsNotCarriedOverIsNamed() throws IOException {
     ImportedCluster imported =
         read(
@@ -220,16 +233,22 @@ score='1' | expression attribute='zone' operation='eq' value='far west' | not on
   }
 
   private ImportedCluster read(String resources, String constraints) throws IOException {
+    return read("", resources, constraints);
+  }
+
+  private ImportedCluster read(String options, String resources, String constraints)
+      throws IOException {
     String cib =
         """
-        <cib validate-with='pacemaker-3.9' epoch='1' num_updates='0' admin_epoch='0'><configuration><crm_config/>
+        <cib validate-with='pacemaker-3.9' epoch='1' num_updates='0' admin_epoch='0'><configuration>
+        <crm_config>%s</crm_config>
         <nodes>
           <node id='1' uname='a'><instance_attributes id='n'><nvpair id='z' name='zone' value='west'/></instance_attributes></node>
           <node id='2' uname='b'/>
         </nodes>
         <resources>%s</resources><constraints>%s</constraints></configuration><status/></cib>
         """
-            .formatted(resources, constraints);
+            .formatted(options, resources, constraints);
     return CibFile.read(
         Files.writeString(folder.resolve("cib.xml"), cib), Instant.parse("2026-06-01T00:00:00Z"));
   }
