@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -116,7 +117,8 @@ final class LocalAttributes {
           }
         });
     found.putAll(notes);
-    for (String name : Sets.union(reported.keySet(), found.keySet())) {
+    Set<String> names = Sets.union(reported.keySet(), found.keySet());
+    for (String name : names) {
       if (!Objects.equals(reported.get(name), found.get(name))) {
         report.accept(name, found.get(name));
       }
