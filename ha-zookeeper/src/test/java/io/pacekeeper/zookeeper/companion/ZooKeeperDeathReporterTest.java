@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ElectedDocument;
 import io.pacekeeper.core.document.FencingDocument;
@@ -178,8 +179,10 @@ class ZooKeeperDeathReporterTest {
       CompletableFuture<String> confirming =
           CompletableFuture.supplyAsync(() -> record.confirm("i1", soon()));
       int version = 0;
-      while (!confirming.isDone() && version < 300) {
-        user.commit(new Transaction.Set(LEASE, version++, lease(State.HELD, "i1")));
+      while (version < 300
+          && user.commit(new Transaction.Set(LEASE, version, lease(State.HELD, "i1")))
+              instanceof Input.Committed) {
+        version++;
       }
       assertThat(confirming.orTimeout(30, TimeUnit.SECONDS).join()).contains("confirmed dead");
       assertThat(read(user, LEASE).document()).isEqualTo(lease(State.DEAD, "i1"));
