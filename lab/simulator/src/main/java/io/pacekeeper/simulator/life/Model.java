@@ -34,6 +34,9 @@ final class Model {
     final Map<String, ResourceDefinition> declared = new TreeMap<>();
     State state = State.RUNNING;
 
+    /** Whether a higher version has replaced all nodes of its own, and none has returned. */
+    boolean outdated;
+
     Node(String name, Release release) {
       this.name = name;
       this.release = release;
@@ -62,6 +65,7 @@ final class Model {
 
   void started(String name, Release release) {
     nodes.put(name, new Node(name, release));
+    nodes(node -> node.release.equals(release)).forEach(node -> node.outdated = false);
     changed();
   }
 
@@ -94,6 +98,8 @@ final class Model {
 
   /** Applies what takes a while: nodes and services are forgotten, and agreement takes effect. */
   void rest() {
+    nodes(node -> !living().isEmpty() && living().stream().allMatch(node::isBehind))
+        .forEach(node -> node.outdated = true);
     nodes
         .values()
         .removeIf(
@@ -231,7 +237,7 @@ final class Model {
   boolean isSuperseded(String id) {
     // Under a new name, a higher version takes a clone from the old one if it renumbers it.
     return newest(id).stream()
-        .allMatch(node -> isLastOfItsApplication(node) && isNumbered(node, id));
+        .allMatch(node -> isLastOfItsApplication(node) && (node.outdated || isNumbered(node, id)));
   }
 
   private static boolean isNumbered(Node node, String id) {
