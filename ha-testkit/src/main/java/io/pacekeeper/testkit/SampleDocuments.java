@@ -54,6 +54,7 @@ import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.Participation;
+import io.pacekeeper.core.document.PeerEndpoint;
 import io.pacekeeper.core.document.PlacementOptions;
 import io.pacekeeper.core.document.PlacementStrategy;
 import io.pacekeeper.core.document.PlanDocument;
@@ -149,8 +150,8 @@ public final class SampleDocuments {
         amounts("cpu", 8),
         new MemberDocument.LeftAlone(true, new TreeSet<>(List.of("ledger"))),
         published(),
-        new DeclaredKinds(
-            3, ImmutableSortedMap.of("mail", new ResourceKind(true, true, 4, false))));
+        new DeclaredKinds(3, ImmutableSortedMap.of("mail", new ResourceKind(true, true, 4, false))),
+        new PeerEndpoint("host:7400", "a2V5", PeerEndpoint.DEFAULT_LIMIT));
   }
 
   private static SortedMap<String, MemberDocument.Published> published() {

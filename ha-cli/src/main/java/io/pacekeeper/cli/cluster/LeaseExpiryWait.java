@@ -67,7 +67,8 @@ final class LeaseExpiryWait {
         over = false;
         unreported.add(node);
         LeaseObservation observed =
-            LeaseObservation.of(seen.get(node), lease, snapshot.config().options().maxLease(), now);
+            LeaseObservation.of(seen.get(node), lease, snapshot.config().options().maxLease(), now)
+                .withEndedWitnesses(lease, snapshot::stored, now);
         seen.put(node, observed);
         if (observed.hasLapsed(now)) {
           revoke(snapshot.config(), node, lease);

@@ -7,7 +7,9 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.promise.OutageLimits;
 import io.pacekeeper.core.status.ClusterView;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,6 +41,15 @@ public final class ConfigChecks {
                     stored.key().node(),
                     AttributeValue.durationOf(lease.length()),
                     stored.key().node()));
+      }
+      Duration limit = OutageLimits.neededBy(stored, config);
+      if (limit.compareTo(config.options().maxLease()) > 0) {
+        throw Refusals.notPossible(
+            "max-lease=%s is shorter than the outage limit of %s (%s): restart that node with a shorter limit first"
+                .formatted(
+                    AttributeValue.durationOf(config.options().maxLease()),
+                    stored.key().node(),
+                    AttributeValue.durationOf(limit)));
       }
     }
     return config;

@@ -12,10 +12,12 @@ import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.PeerEndpoint;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.fencing.FencingCall;
+import io.pacekeeper.core.promise.PeerMessage;
 import io.pacekeeper.core.scheduler.SchedulerRun;
 import java.time.Duration;
 import java.time.Instant;
@@ -266,13 +268,40 @@ public sealed interface Effect {
    * Set the limits of the lease, which are enforced outside the controller until the next such
    * effect.
    *
-   * @param beginUntilNanos after this time no start and no monitor may begin
+   * @param beginUntilNanos after this time no start may begin
    * @param killAtNanos at this time the JVM is halted if {@code armed}
    * @param armed whether any resource that must not run twice is or could be active
    * @param incarnation the incarnation that holds the lease, or null if there is none
+   * @param stopAtNanos at this time the node stops its resources, and no monitor may begin. It is
+   *     after {@code beginUntilNanos} if peers have promised more than the store
    */
-  record Guard(long beginUntilNanos, long killAtNanos, boolean armed, @Nullable String incarnation)
-      implements Effect {}
+  record Guard(
+      long beginUntilNanos,
+      long killAtNanos,
+      boolean armed,
+      @Nullable String incarnation,
+      long stopAtNanos)
+      implements Effect {
+    /** Creates the limits of a lease without promises. */
+    public Guard(
+        long beginUntilNanos, long killAtNanos, boolean armed, @Nullable String incarnation) {
+      this(beginUntilNanos, killAtNanos, armed, incarnation, beginUntilNanos);
+    }
+  }
+
+  /** An effect for the peer port. It must not block, and has no answer. */
+  sealed interface OfPeers extends Effect {}
+
+  /**
+   * Exchange messages with just these peers from now on.
+   *
+   * @param self the incarnation of this node
+   * @param peers how they are reached, by incarnation
+   */
+  record UsePeers(String self, Map<String, PeerEndpoint> peers) implements OfPeers {}
+
+  /** Send a message once, or drop it if that is not possible. */
+  record ToPeer(PeerMessage message) implements OfPeers {}
 
   /** Pass an event to the application. */
   record Publish(ClusterEvent event) implements Effect {}

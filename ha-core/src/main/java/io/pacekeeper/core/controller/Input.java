@@ -3,8 +3,10 @@ package io.pacekeeper.core.controller;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.PeerEndpoint;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.fencing.FencingCall;
+import io.pacekeeper.core.promise.PeerMessage;
 import io.pacekeeper.core.scheduler.Transition;
 import java.util.List;
 import java.util.Map;
@@ -224,6 +226,12 @@ public sealed interface Input {
    */
   @Deprecated
   record DecisionReady() implements Input {}
+
+  /** The node listens for its peers. This comes at most once, before the node joins. */
+  record PeerPortOpened(PeerEndpoint endpoint) implements Input {}
+
+  /** An authenticated message has arrived. The time of its step must be read after that. */
+  record FromPeer(PeerMessage message) implements Input {}
 
   /** Time has passed. */
   record Tick() implements Input {}

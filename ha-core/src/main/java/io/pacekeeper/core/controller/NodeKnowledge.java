@@ -5,6 +5,7 @@ import io.pacekeeper.api.LocalStatus;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.promise.PeerKnowledge;
 import java.util.List;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param effective the resources that the cluster is to run
  * @param report what the node has reported of its resources in this incarnation, or null
  * @param documents all documents of the cluster, or null if the node does not follow them all
+ * @param peers what it knows of its peers, or null if it has no peer port
  */
 public record NodeKnowledge(
     LocalStatus.State state,
@@ -28,7 +30,21 @@ public record NodeKnowledge(
     SortedSet<String> members,
     EffectiveResources effective,
     @Nullable ReportDocument report,
-    @Nullable List<Stored> documents) {
+    @Nullable List<Stored> documents,
+    @Nullable PeerKnowledge peers) {
+
+  /** Creates that of a node without a peer port. */
+  public NodeKnowledge(
+      LocalStatus.State state,
+      boolean connected,
+      @Nullable String dc,
+      SortedSet<String> members,
+      EffectiveResources effective,
+      @Nullable ReportDocument report,
+      @Nullable List<Stored> documents) {
+    this(state, connected, dc, members, effective, report, documents, null);
+  }
+
   public NodeKnowledge {
     members = ImmutableSortedSet.copyOfSorted(members);
   }

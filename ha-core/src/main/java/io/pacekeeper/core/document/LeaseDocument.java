@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param renewed the store's transaction that wrote a revoked lease last before that, or 0
  * @param stoodBy what version 0.3.0 noted of a forgotten node: the incarnations of another kind
  *     that it has outlived. It is kept as it was read, and decides nothing
+ * @param witnesses whose promises can extend it; nobody once it is over
  */
 public record LeaseDocument(
     State state,
@@ -31,7 +32,8 @@ public record LeaseDocument(
     Host host,
     @Nullable String replacedBy,
     long renewed,
-    SortedMap<String, Integer> stoodBy)
+    SortedMap<String, Integer> stoodBy,
+    Witnesses witnesses)
     implements Document {
   /** The holder of a lease that replaces a missing one. */
   private static final String NOBODY = "unknown";
@@ -106,12 +108,26 @@ public record LeaseDocument(
     this(state, incarnation, length, margin, host, replacedBy, renewed, ImmutableSortedMap.of());
   }
 
+  /** Creates the lease of a node without peers. */
+  public LeaseDocument(
+      State state,
+      String incarnation,
+      Duration length,
+      Duration margin,
+      Host host,
+      @Nullable String replacedBy,
+      long renewed,
+      SortedMap<String, Integer> stoodBy) {
+    this(state, incarnation, length, margin, host, replacedBy, renewed, stoodBy, Witnesses.NONE);
+  }
+
   public LeaseDocument {
     stoodBy = ImmutableSortedMap.copyOfSorted(stoodBy);
     length = Durations.atMostTenYears(length);
     margin = Durations.atMostTenYears(margin);
     Objects.requireNonNull(state, "state");
     Objects.requireNonNull(incarnation, "incarnation");
+    witnesses = state.isOver() ? Witnesses.NONE : witnesses;
     if (length.isNegative() || length.isZero() || margin.isNegative()) {
       throw new IllegalArgumentException(
           "a lease needs a length above zero and a margin of zero or more, but has "
@@ -139,7 +155,25 @@ public record LeaseDocument(
 
   /** Returns the same lease in another state. */
   public LeaseDocument with(State next) {
-    return new LeaseDocument(next, incarnation, length, margin, host);
+    return new LeaseDocument(next, incarnation, length, margin, host).with(witnesses);
+  }
+
+  /** Returns the same lease with other witnesses. */
+  public LeaseDocument with(Witnesses others) {
+    return new LeaseDocument(
+        state, incarnation, length, margin, host, replacedBy, renewed, stoodBy, others);
+  }
+
+  /** Returns the same lease that nothing can extend. Only who may revoke it may write that. */
+  public LeaseDocument lapsed() {
+    return with(State.ENDING).with(Witnesses.NONE);
+  }
+
+  /** Returns how long an observer waits that knows nothing of the promises for this lease. */
+  public Duration longestWait() {
+    Duration plain = length.plus(margin);
+    Duration promised = witnesses.limit().plus(witnesses.limit().dividedBy(10));
+    return witnesses.isEmpty() || promised.compareTo(plain) < 0 ? plain : promised;
   }
 
   /** Returns the same lease revoked, given the transaction that wrote it last. */

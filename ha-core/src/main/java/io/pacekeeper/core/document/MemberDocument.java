@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param leftAlone what it leaves as it is, as the DC
  * @param published what the services have published that are active on it, by resource or instance
  * @param kinds the kinds that its Java code is written for; null if its version does not say
+ * @param peer how its peers reach it; null if it has no peer port
  */
 public record MemberDocument(
     String incarnation,
@@ -51,7 +52,8 @@ public record MemberDocument(
     SortedMap<String, Integer> capacity,
     LeftAlone leftAlone,
     SortedMap<String, Published> published,
-    @Nullable DeclaredKinds kinds)
+    @Nullable DeclaredKinds kinds,
+    @Nullable PeerEndpoint peer)
     implements Document {
 
   /**
@@ -91,7 +93,7 @@ public record MemberDocument(
     published = ImmutableSortedMap.copyOfSorted(published);
   }
 
-  /** Makes one that says nothing of the kinds of its code. */
+  /** Makes one without a peer port that says nothing of the kinds of its code. */
   public MemberDocument(
       String incarnation,
       String host,
@@ -126,6 +128,7 @@ public record MemberDocument(
         capacity,
         leftAlone,
         published,
+        null,
         null);
   }
 
@@ -226,29 +229,35 @@ public record MemberDocument(
 
   /** Returns the same without what is said of fencing devices. */
   public MemberDocument withoutDevices() {
-    return with(agents, ImmutableSortedMap.of(), published, kinds);
+    return with(agents, ImmutableSortedMap.of(), published, kinds, peer);
   }
 
   /** Returns the same with other published values. */
   public MemberDocument withPublished(SortedMap<String, Published> others) {
-    return with(agents, devices, others, kinds);
+    return with(agents, devices, others, kinds, peer);
   }
 
   /** Returns the same with code for other resources. */
   public MemberDocument withAgents(SortedSet<String> others) {
-    return with(others, devices, published, kinds);
+    return with(others, devices, published, kinds, peer);
   }
 
   /** Returns the same with other kinds of its code. */
   public MemberDocument withKinds(DeclaredKinds others) {
-    return with(agents, devices, published, others);
+    return with(agents, devices, published, others, peer);
+  }
+
+  /** Returns the same with a peer port. */
+  public MemberDocument withPeer(PeerEndpoint other) {
+    return with(agents, devices, published, kinds, other);
   }
 
   private MemberDocument with(
       SortedSet<String> otherAgents,
       SortedMap<String, String> otherDevices,
       SortedMap<String, Published> others,
-      @Nullable DeclaredKinds otherKinds) {
+      @Nullable DeclaredKinds otherKinds,
+      @Nullable PeerEndpoint otherPeer) {
     return new MemberDocument(
         incarnation,
         host,
@@ -266,6 +275,7 @@ public record MemberDocument(
         capacity,
         leftAlone,
         others,
-        otherKinds);
+        otherKinds,
+        otherPeer);
   }
 }

@@ -2,6 +2,8 @@ package io.pacekeeper.core.lease;
 
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Witnesses;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * committed, and counts from the moment before it was sent. If the holder finds a version that it
  * did not write, it has lost the lease.
  *
- * @param document the content, which stays the same while the incarnation holds the lease
+ * @param document the content that the holder has written, in which only the witnesses change
  * @param version the last version that the holder has written, as far as it knows
  * @param untilNanos when its right ends
  * @param sentNanos when the renewal under way was sent, or null if none is
@@ -81,5 +83,15 @@ public record HeldLease(
   /** Returns whether the right is valid at this time. */
   public boolean isValidAt(long nowNanos) {
     return nowNanos - untilNanos < 0;
+  }
+
+  /** Returns the same lease with other witnesses. */
+  public HeldLease with(Witnesses witnesses) {
+    return new HeldLease(document.with(witnesses), version, untilNanos, sentNanos, unsure, lost);
+  }
+
+  /** Returns whether a whole interval has passed since a renewal was due. */
+  public boolean hasMissedARenewal(Duration renewEvery, long nowNanos) {
+    return nowNanos - untilNanos + document.length().toNanos() > 2 * renewEvery.toNanos();
   }
 }

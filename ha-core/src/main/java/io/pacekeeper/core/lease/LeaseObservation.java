@@ -1,8 +1,11 @@
 package io.pacekeeper.core.lease;
 
+import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
 import java.time.Duration;
+import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,14 +14,29 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The lease can be revoked if it has kept that version for its length and margin, counted from
  * an answer that showed it or a later transaction. The right that the version gave has ended by
- * then.
+ * then. If it lists witnesses, the same time must have passed since the last promise of one of
+ * them, or else the limit of all promises.
  *
  * @param created the store's transaction that created the lease, 0 if it is absent
  * @param version its version, -1 if it is absent
  * @param sinceNanos when the first such answer was handled
- * @param waitNanos how long the version must stay the same before the lease can be revoked
+ * @param waitNanos how long the version must stay the same before the right that it gave has ended
+ * @param longestWaitNanos the same for all that promises can add
+ * @param promisedByNanos a time after which one of its witnesses has promised nothing, or null if
+ *     that is not known
  */
-public record LeaseObservation(long created, int version, long sinceNanos, long waitNanos) {
+public record LeaseObservation(
+    long created,
+    int version,
+    long sinceNanos,
+    long waitNanos,
+    long longestWaitNanos,
+    @Nullable Long promisedByNanos) {
+  /** Creates the observation of a lease without witnesses. */
+  public LeaseObservation(long created, int version, long sinceNanos, long waitNanos) {
+    this(created, version, sinceNanos, waitNanos, waitNanos, null);
+  }
+
   /**
    * How long a lease has to be missing before it is replaced; until then the news may just be late.
    */
@@ -43,19 +61,57 @@ public record LeaseObservation(long created, int version, long sinceNanos, long 
     if (before != null && before.created == created && before.version == version) {
       return before;
     }
-    long wait = waitNanos(stored, maxLease);
-    if (before != null && (stored == null || stored.as(LeaseDocument.class) == null)) {
+    LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
+    if (lease != null) {
+      long wait = lease.length().toNanos() + lease.margin().toNanos();
+      return new LeaseObservation(
+          created, version, nowNanos, wait, lease.longestWait().toNanos(), null);
+    }
+    long wait = maxLease.toNanos() + maxLease.toNanos() / 10;
+    if (before != null) {
       // A damaged or deleted lease lasts as long as it did before.
-      wait = Math.max(wait, before.waitNanos);
+      wait = Math.max(wait, before.longestWaitNanos);
     }
     return new LeaseObservation(created, version, nowNanos, wait);
   }
 
-  private static long waitNanos(@Nullable Stored stored, Duration maxLease) {
-    LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
-    return lease == null
-        ? maxLease.toNanos() + maxLease.toNanos() / 10
-        : lease.length().toNanos() + lease.margin().toNanos();
+  /** Returns the same observation, given that a witness has promised nothing after this time. */
+  public LeaseObservation promisedBy(long nanos) {
+    return promisedByNanos != null && promisedByNanos - nanos <= 0
+        ? this
+        : new LeaseObservation(created, version, sinceNanos, waitNanos, longestWaitNanos, nanos);
+  }
+
+  /**
+   * Returns the same observation after a look at the leases of its witnesses. One whose lease is
+   * over promises nothing any more.
+   *
+   * @param stored the observed lease
+   * @param documents what was read before this time
+   */
+  public LeaseObservation withEndedWitnesses(
+      @Nullable Stored stored, Function<DocumentKey, @Nullable Stored> documents, long nowNanos) {
+    if (stored != null && stored.document() instanceof LeaseDocument lease) {
+      for (Map.Entry<String, String> witness : lease.witnesses().listed().entrySet()) {
+        if (hasEnded(
+            witness.getValue(), documents.apply(DocumentKey.lease(witness.getKey())), stored)) {
+          return promisedBy(nowNanos);
+        }
+      }
+    }
+    return this;
+  }
+
+  private static boolean hasEnded(String witness, @Nullable Stored stored, Stored listing) {
+    if (stored == null || !(stored.document() instanceof LeaseDocument lease)) {
+      return false;
+    }
+    if (lease.incarnation().equals(witness)) {
+      return lease.state().isOver();
+    }
+    // A reading that is older than the list may show the witness's predecessor.
+    return stored.modified() > listing.modified()
+        && (lease.state().isOver() || !lease.isOfNobody());
   }
 
   /**
@@ -63,7 +119,27 @@ public record LeaseObservation(long created, int version, long sinceNanos, long 
    * missing one.
    */
   public long dueAtNanos() {
-    return sinceNanos + (isAbsent() ? VACANT_NANOS : waitNanos);
+    if (isAbsent()) {
+      return sinceNanos + VACANT_NANOS;
+    }
+    long promised =
+        promisedByNanos == null ? longestWaitNanos : Math.max(0, promisedByNanos - sinceNanos);
+    return sinceNanos + Math.min(longestWaitNanos, promised + waitNanos);
+  }
+
+  /** Returns when to look again. The end of a witness may shorten a long wait at any time. */
+  public long lookAtNanos(long nowNanos) {
+    return nowNanos + Math.min(dueAtNanos() - nowNanos, Math.max(waitNanos, VACANT_NANOS));
+  }
+
+  /** Returns the observation of the right to start something, which no promise extends. */
+  public LeaseObservation ofRenewals() {
+    return new LeaseObservation(created, version, sinceNanos, waitNanos);
+  }
+
+  /** Returns whether the renewals have ended, and nothing is known of the promises. */
+  public boolean waitsForLimit(long nowNanos) {
+    return promisedByNanos == null && ofRenewals().hasLapsed(nowNanos) && !hasLapsed(nowNanos);
   }
 
   /**
@@ -90,6 +166,7 @@ public record LeaseObservation(long created, int version, long sinceNanos, long 
 
   /** Returns the same observation, started again, for an observer that was away. */
   public LeaseObservation afresh(long nowNanos) {
-    return new LeaseObservation(created, version, nowNanos, waitNanos);
+    return new LeaseObservation(
+        created, version, nowNanos, waitNanos, longestWaitNanos, promisedByNanos);
   }
 }

@@ -81,7 +81,7 @@ public final class NodeConfirmations {
               config.options().maxLease(),
               answeredNanos);
       leases.put(node, lease);
-      if (lease.hasLapsed(sentNanos) || isDone(node, reading)) {
+      if (lease.ofRenewals().hasLapsed(sentNanos) || isDone(node, reading)) {
         open.remove(node);
       }
     }

@@ -29,8 +29,8 @@ package io.pacekeeper.core.protocol;
  * <p>9: the leases of former nodes are deleted, and a revoked lease names its last renewal.
  *
  * <p>10: what administrators set for a group is stored under its name, the DC finishes restarts,
- * starts that end JVMs are delayed, agents share their attributes, and moves and restarts may name
- * a shard.
+ * starts that end JVMs are delayed, agents share their attributes, moves and restarts may name a
+ * shard, and peers keep each other's leases.
  */
 public final class FeatureSet {
   /** The oldest feature set that this version supports. */
@@ -94,6 +94,9 @@ public final class FeatureSet {
 
   /** The first feature set in which claims and constraints may name a shard. */
   public static final int SHARDS = 10;
+
+  /** The first feature set in which a lease may list witnesses. */
+  public static final int PEERS = 10;
 
   private FeatureSet() {}
 }

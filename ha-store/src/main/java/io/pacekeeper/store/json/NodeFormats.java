@@ -9,11 +9,15 @@ import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.MemberDocument.LeftAlone;
 import io.pacekeeper.core.document.MemberDocument.Published;
 import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.PeerEndpoint;
 import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.document.Witnesses;
 import io.pacekeeper.core.protocol.FeatureSet;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +97,21 @@ final class NodeFormats {
               .number("version", kinds.version())
               .objects("clones", kinds.clones(), NodeFormats::cloneKind));
     }
+    PeerEndpoint peer = member.peer();
+    if (peer != null) {
+      out.object(
+          "peer",
+          JsonWriter.empty()
+              .text("address", peer.address())
+              .text("key", peer.key())
+              .text("limit", peer.limit()));
+    }
+  }
+
+  private static @Nullable PeerEndpoint peer(@Nullable JsonReader fields) {
+    return fields == null
+        ? null
+        : new PeerEndpoint(fields.text("address"), fields.text("key"), fields.duration("limit"));
   }
 
   private static void cloneKind(JsonWriter out, ResourceKind kind) {
@@ -160,7 +179,8 @@ final class NodeFormats {
         fields.integers("capacity"),
         leftAlone(fields.objectOrNull("leftAlone")),
         fields.objects("published", (service, published) -> published(published)),
-        kinds(fields.objectOrNull("kinds")));
+        kinds(fields.objectOrNull("kinds")),
+        peer(fields.objectOrNull("peer")));
   }
 
   static void write(JsonWriter out, LeaseDocument lease) {
@@ -169,27 +189,50 @@ final class NodeFormats {
     out.word("state", lease.state())
         .text("incarnation", lease.incarnation())
         .text("length", lease.length())
-        .text("margin", lease.margin())
+        // An older pk knows no witnesses, and has to wait like any stranger.
+        .text("margin", lease.longestWait().minus(lease.length()))
         .word("host", kept ? LeaseDocument.Host.UNKNOWN : lease.host(), LeaseDocument.Host.UNKNOWN)
         .flag("kept", kept, false)
         .text("replacedBy", lease.replacedBy())
         .number("renewed", lease.renewed(), 0)
         .numbers("stoodBy", lease.stoodBy());
+    Witnesses witnesses = lease.witnesses();
+    if (!witnesses.equals(Witnesses.NONE)) {
+      out.object(
+          "witnesses",
+          JsonWriter.empty()
+              .text("margin", lease.margin())
+              .text("limit", witnesses.limit())
+              .texts("listed", witnesses.listed())
+              .textArray("unreached", witnesses.unreached()));
+    }
+  }
+
+  private static Witnesses witnesses(@Nullable JsonReader fields) {
+    return fields == null
+        ? Witnesses.NONE
+        : new Witnesses(
+            fields.duration("limit"),
+            fields.texts("listed"),
+            Set.copyOf(fields.textArray("unreached")));
   }
 
   static LeaseDocument lease(JsonReader fields) {
+    Duration margin = fields.duration("margin");
+    JsonReader witnesses = fields.objectOrNull("witnesses");
     return new LeaseDocument(
         fields.word("state", LeaseDocument.State.class),
         fields.text("incarnation"),
         fields.duration("length"),
-        fields.duration("margin"),
+        witnesses == null ? margin : witnesses.duration("margin"),
         fields.word(
             "host",
             LeaseDocument.Host.class,
             fields.flag("kept", false) ? LeaseDocument.Host.KEPT : LeaseDocument.Host.UNKNOWN),
         fields.textOrNull("replacedBy"),
         fields.number("renewed", 0),
-        fields.integers("stoodBy"));
+        fields.integers("stoodBy"),
+        witnesses(witnesses));
   }
 
   static void write(JsonWriter out, TermDocument term) {

@@ -28,6 +28,7 @@ import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.node.CrashCount;
+import io.pacekeeper.core.promise.OutageLimits;
 import io.pacekeeper.core.scheduler.SchedulerRun;
 import io.pacekeeper.core.scheduler.Transition;
 import java.time.Duration;
@@ -191,6 +192,9 @@ public final class DesignatedController {
       tracker.forgetOrders();
       number = Math.max(number, succession.reserved());
     }
+    if (!lifecycle.hasLease(now)) {
+      wedgedNodes.forget();
+    }
     Draft draft = waiting;
     if (draft != null && !isInformed(now)) {
       waiting = null; // As if its transaction had failed.
@@ -259,8 +263,9 @@ public final class DesignatedController {
         ineffective = IneffectiveSettings.of(config, documents.effective().definitions().values());
       }
       warnings.addAll(ineffective);
-      Transaction.Step raised = writer.isUnderWay() ? null : featureSets.raise(now);
-      if (raised != null) {
+      Transaction.Step raised = featureSets.raise(now);
+      raised = raised != null ? raised : OutageLimits.raise(documents, self.node(), now.wall());
+      if (raised != null && !writer.isUnderWay()) {
         writer.commit(List.of(raised), () -> {});
       }
     }
@@ -458,7 +463,7 @@ public final class DesignatedController {
           var seen = observations.get(node);
           boolean live = !entry.reading().ended();
           if (live && seen != null && !node.equals(self.node()) && !entry.lapsed()) {
-            dueAtNanos = WakeTimes.earlier(dueAtNanos, seen.dueAtNanos());
+            dueAtNanos = WakeTimes.earlier(dueAtNanos, seen.lookAtNanos(now.nanos()));
           }
         });
     dueAtNanos = WakeTimes.earlier(dueAtNanos, wedgedNodes.wakeAtNanos());

@@ -190,7 +190,7 @@ public final class Election {
       return goneSince;
     }
     goneSince = null;
-    LeaseObservation seen = observations.observe(term.node(), now);
+    LeaseObservation seen = observations.observe(term.node(), now).ofRenewals();
     // A much shorter lease than this node's would seem to end between two looks.
     return seen.sinceNanos()
         + Math.max(
@@ -356,10 +356,9 @@ public final class Election {
       return steps;
     }
     return List.of(
-        lease.state() == LeaseDocument.State.ENDING
+        lease.equals(lease.lapsed())
             ? new Transaction.Check(stored.key(), stored.version())
-            : new Transaction.Set(
-                stored.key(), stored.version(), lease.with(LeaseDocument.State.ENDING)));
+            : new Transaction.Set(stored.key(), stored.version(), lease.lapsed()));
   }
 
   /** Returns the steps that revoke a lease that has not been renewed for long enough. */
@@ -401,7 +400,8 @@ public final class Election {
         before++;
       }
     }
-    return before;
+    // Only its witnesses can replace a lost DC in time.
+    return term != null && observations.isWitnessOf(dc) ? Math.min(before, OBSERVERS - 1) : before;
   }
 
   public long wakeAtNanos(Moment now) {

@@ -246,6 +246,9 @@ final class FencingCoordinator {
     if (lease.state().isOver()) {
       return leftoverReason(node, lease, entry, nodes, now);
     }
+    if (!lease.witnesses().isEmpty()) {
+      return null; // It may run on promises.
+    }
     if (lease.state() == State.ENDING) {
       return "its lease was ended, but has not expired yet";
     }

@@ -3,13 +3,17 @@ package io.pacekeeper.core.controller.dc;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.lease.LeaseObservation;
 import io.pacekeeper.core.lease.RenewalTimes;
+import io.pacekeeper.core.promise.GivenPromises;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaseObservations {
   private final ClusterDocuments documents;
+  private final NodeLifecycle lifecycle;
+  private final GivenPromises given;
   private final SortedMap<String, LeaseObservation> leases = new TreeMap<>();
   private final RenewalTimes renewals = new RenewalTimes();
 
@@ -29,8 +35,11 @@ public final class LeaseObservations {
    */
   private int pruneAt;
 
-  public LeaseObservations(ClusterDocuments documents) {
+  public LeaseObservations(
+      ClusterDocuments documents, NodeLifecycle lifecycle, GivenPromises given) {
     this.documents = documents;
+    this.lifecycle = lifecycle;
+    this.given = given;
   }
 
   /** Takes in a committed write of this node's own lease. */
@@ -48,12 +57,29 @@ public final class LeaseObservations {
     Stored stored = documents.get(DocumentKey.lease(node));
     long since =
         stored == null ? now.nanos() : renewals.committedBy(stored.modified(), now.nanos());
-    LeaseObservation seen = LeaseObservation.of(leases.get(node), stored, maxLease(), since);
+    LeaseObservation seen =
+        LeaseObservation.of(leases.get(node), stored, maxLease(), since)
+            .withEndedWitnesses(stored, documents::get, now.nanos());
     if (leases.put(node, seen) == null && leases.size() >= pruneAt) {
       leases.keySet().removeIf(other -> !other.equals(node) && isForgotten(other));
       pruneAt = 2 * leases.size();
     }
-    return seen;
+    return withOwnPromise(node, seen);
+  }
+
+  /** The result is never kept, because this node may promise again. */
+  private LeaseObservation withOwnPromise(String node, LeaseObservation seen) {
+    LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
+    return lease != null && isWitnessOf(node)
+        ? seen.promisedBy(
+            Objects.requireNonNullElse(given.lastTo(lease.incarnation()), seen.sinceNanos()))
+        : seen;
+  }
+
+  /** Returns whether the lease of a node lists this incarnation. */
+  boolean isWitnessOf(String node) {
+    LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
+    return lease != null && lease.witnesses().listed().containsValue(lifecycle.incarnation());
   }
 
   private boolean isForgotten(String node) {
@@ -62,7 +88,8 @@ public final class LeaseObservations {
 
   /** Returns the last observation, or null. */
   @Nullable LeaseObservation get(String node) {
-    return leases.get(node);
+    LeaseObservation seen = leases.get(node);
+    return seen == null ? null : withOwnPromise(node, seen);
   }
 
   /** Starts again if an outage that this node has ridden out was too long for a shorter lease. */

@@ -53,6 +53,11 @@ final class Revocations {
           }
           LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
           if (!documents.expiryProvesDeath(lease)) {
+            if (lease != null && !lease.witnesses().isEmpty()) {
+              // Once this is committed, a device cannot hit a node that runs on promises.
+              DocumentKey key = DocumentKey.lease(node);
+              steps.add(Transaction.write(key, documents.get(key), lease.lapsed()));
+            }
             announcer.lapsed(node, entry);
             return entry.unclean();
           }

@@ -33,9 +33,7 @@ public final class StaleReports {
   public void advance(Moment now) {
     HeldLease lease = lifecycle.lease();
     boolean missed =
-        lease != null
-            && now.nanos() - lease.untilNanos() + lease.document().length().toNanos()
-                > 2 * self.options.lease().renewEvery().toNanos();
+        lease != null && lease.hasMissedARenewal(self.options.lease().renewEvery(), now.nanos());
     if (missed != away) {
       away = missed;
       awayAtNanos = now.nanos();

@@ -64,6 +64,11 @@ final class WedgedNodeDetector {
         });
   }
 
+  /** Gives all nodes their time again, because nobody can answer while the store is away. */
+  void forget() {
+    owed.clear();
+  }
+
   private @Nullable Debt debt(String node, NodeTracker.Entry entry) {
     Stored lease = documents.get(DocumentKey.lease(node));
     LeaseDocument read = lease == null ? null : lease.as(LeaseDocument.class);

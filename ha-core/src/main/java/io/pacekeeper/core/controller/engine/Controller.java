@@ -16,6 +16,7 @@ import io.pacekeeper.core.controller.membership.KnowledgeAnnouncer;
 import io.pacekeeper.core.controller.membership.LeaseKeeper;
 import io.pacekeeper.core.controller.membership.Leaving;
 import io.pacekeeper.core.controller.membership.Predecessors;
+import io.pacekeeper.core.controller.membership.PromiseKeeper;
 import io.pacekeeper.core.controller.membership.Reporter;
 import io.pacekeeper.core.controller.membership.ServiceDirectory;
 import io.pacekeeper.core.controller.resources.AdministratorRequests;
@@ -74,6 +75,7 @@ public final class Controller {
   private final ForbiddenOperations forbidden;
   private final RemovedResources removed;
   private final CheckpointKeeper checkpoints;
+  private final PromiseKeeper promises;
   private final LeaseKeeper keeper;
   private final Predecessors predecessors;
   private final Joining joining;
@@ -111,7 +113,8 @@ public final class Controller {
     forbidden = new ForbiddenOperations(self, documents, out, reads, profile, services);
     removed = new RemovedResources(documents, profile, services);
     checkpoints = new CheckpointKeeper(self, out, reads, lifecycle, services);
-    keeper = new LeaseKeeper(self, documents, out, reads, lifecycle, profile, services);
+    promises = new PromiseKeeper(self, documents, out, lifecycle, profile);
+    keeper = new LeaseKeeper(self, documents, out, reads, lifecycle, profile, services, promises);
     predecessors = new Predecessors(self, documents, out, reads);
     joining =
         new Joining(self, documents, out, reads, lifecycle, profile, notices, services, keeper);
@@ -123,7 +126,7 @@ public final class Controller {
     requests = new AdministratorRequests(self, documents, out, reads, lifecycle, services);
     leaving =
         new Leaving(self, documents, out, reads, lifecycle, notices, services, reporter, joining);
-    observations = new LeaseObservations(documents);
+    observations = new LeaseObservations(documents, lifecycle, promises.given());
     staleReports = new StaleReports(self, documents, lifecycle);
     election = new Election(self, documents, out, reads, lifecycle, observations);
     decisions = new DecisionRequests(out, options.lease(), false);
@@ -161,7 +164,7 @@ public final class Controller {
   }
 
   private void take(Input input, Moment now) {
-    if (checkpoints.take(input, now) || predecessors.take(input, now)) {
+    if (checkpoints.take(input, now) || predecessors.take(input, now) || profile.take(input)) {
       return;
     }
     if (input instanceof Input.Connected connected) {
@@ -226,20 +229,12 @@ public final class Controller {
       services.publish(published.resource(), published.token(), published.values());
     } else if (input instanceof Input.PromotionScoreSet set) {
       services.promotionScore(set.resource(), set.token(), set.score());
-    } else if (input instanceof Input.ResourceAdded added) {
-      profile.declare(added.definition());
-    } else if (input instanceof Input.ResourceRemoved gone) {
-      profile.withdraw(gone.resource());
-    } else if (input instanceof Input.EligibilityChanged changed) {
-      profile.setObstacle(changed.obstacle());
-    } else if (input instanceof Input.GuardChanged changed) {
-      profile.setUnguarded(changed.unguarded());
+    } else if (input instanceof Input.FromPeer peer) {
+      promises.heard(peer.message(), now);
     } else if (input instanceof Input.Measured measured) {
       healthMonitor.measured(measured, now);
     } else if (input instanceof Input.LocationsWanted) {
       directory.wanted();
-    } else if (input instanceof Input.AttributeSet set) {
-      profile.attributes().set(set.name(), set.value());
     } else if (input instanceof Input.DeviceChanged device) {
       agentDevices.changed(device);
     } else if (input instanceof Input.Fenced fenced) {
@@ -281,7 +276,9 @@ public final class Controller {
   private void disconnected(Moment now) {
     HeldLease lease = lifecycle.lease();
     if (reads.isConnected() && lifecycle.takesPart() && lease != null) {
-      Duration remaining = Duration.ofNanos(Math.max(0, lease.untilNanos() - now.nanos()));
+      long until =
+          lifecycle.hasPromises(now) ? lifecycle.promised().limitNanos() : lease.untilNanos();
+      Duration remaining = Duration.ofNanos(Math.max(0, until - now.nanos()));
       out.publish(new ClusterEvent.ConnectionLost(self.node(), remaining));
     }
     reads.disconnect();
@@ -398,8 +395,8 @@ public final class Controller {
     }
     checkpoints.advance(now, conditions(now));
     requests.answer(now);
-    directory.advance();
-    knowledge.advance();
+    directory.advance(now);
+    knowledge.advance(promises.knowledge());
     reader.resync(now);
     if (lifecycle.phase() != NodeLifecycle.Phase.FINISHED) {
       reader.read(now);
@@ -464,6 +461,7 @@ public final class Controller {
     boolean alone = documents.isInMaintenance(self.node());
     return new LocalResources.Conditions(
         lifecycle.mayAct(now),
+        lifecycle.mayAct(now) || lifecycle.hasPromises(now),
         rules,
         profile::definition,
         definition -> alone || definition.maintenance());

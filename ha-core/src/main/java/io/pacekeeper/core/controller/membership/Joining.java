@@ -2,8 +2,6 @@ package io.pacekeeper.core.controller.membership;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.ClusterEvent;
-import io.pacekeeper.api.OperationDefinition;
-import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.LeaseOptions;
@@ -38,7 +36,6 @@ import io.pacekeeper.core.runs.RunLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +77,7 @@ public final class Joining {
 
   private @Nullable String lastReason;
   private long refusedAtNanos;
+  private long readAtNanos = Long.MAX_VALUE;
   private boolean warned;
 
   public Joining(
@@ -109,6 +107,9 @@ public final class Joining {
   public void advance(Moment now) {
     takeover.forgetWait();
     vanished.look(now);
+    if (now.nanos() - readAtNanos >= 0) {
+      readAtNanos = Long.MAX_VALUE;
+    }
     if (lifecycle.phase() == NodeLifecycle.Phase.LOST && !services.isArmed()) {
       joinAgain();
     }
@@ -241,7 +242,10 @@ public final class Joining {
   private void await(
       @Nullable Stored stored, @Nullable LeaseDocument lease, Duration maxLease, Moment now) {
     LeaseObservation before = observation;
-    LeaseObservation seen = LeaseObservation.of(before, stored, maxLease, now.nanos());
+    LeaseObservation seen =
+        LeaseObservation.of(before, stored, maxLease, now.nanos())
+            .withEndedWitnesses(stored, documents::get, now.nanos());
+    readWitnesses(lease, now);
     boolean held = lease != null && lease.state() == LeaseDocument.State.HELD;
     observation = seen;
     waitsForConfirmation = seen.hasLapsed(now.nanos()) && !documents.expiryProvesDeath(lease);
@@ -253,12 +257,22 @@ public final class Joining {
       join(stored, lease, now);
     } else if (seen.isVacant(now.nanos())) {
       put(new Transaction.Create(self.leaseKey, seen.substitute()));
-    } else if (before != null && !before.equals(seen) && held && heldWhenObserved) {
+    } else if (before != null
+        && !before.ofRenewals().equals(seen.ofRenewals())
+        && held
+        && heldWhenObserved) {
       refuse(
           "its name is used by another running JVM"
               + holder()
               + ": choose another name, or stop that JVM",
           now);
+    } else if (lease != null && seen.waitsForLimit(now.nanos())) {
+      delayed(
+          "its former incarnation may run on the promises of %s for %s ms more: if all of them are dead, run pk fence confirm %s"
+              .formatted(
+                  String.join(", ", lease.witnesses().listed().keySet()),
+                  Duration.ofNanos(seen.dueAtNanos() - now.nanos()).toMillis(),
+                  self.node()));
     } else {
       String what =
           stored == null || (lease != null && lease.isOfNobody())
@@ -266,10 +280,18 @@ public final class Joining {
               : lease == null
                   ? "its lease is unreadable, and counts as held for "
                   : "the lease of its former incarnation may last ";
-      long left = seen.sinceNanos() + seen.waitNanos() - now.nanos();
+      long left = Math.max(0, seen.sinceNanos() + seen.waitNanos() - now.nanos());
       delayed(what + Duration.ofNanos(left).toMillis() + " ms more");
     }
     heldWhenObserved = held;
+  }
+
+  /** The end of a witness shortens the wait, and a node that joins watches no other leases. */
+  private void readWitnesses(@Nullable LeaseDocument lease, Moment now) {
+    if (lease != null && !lease.witnesses().isEmpty() && readAtNanos == Long.MAX_VALUE) {
+      readAtNanos = now.nanos() + self.options.lease().renewEvery().toNanos();
+      lease.witnesses().listed().keySet().forEach(node -> out.refresh(DocumentKey.lease(node)));
+    }
   }
 
   /** Says why nothing could be read, if joining waits for that. */
@@ -409,39 +431,9 @@ public final class Joining {
     out.publish(new ClusterEvent.Joined(self.node(), lifecycle.incarnation()));
     if (!warned) {
       warned = true;
-      profile.declared().values().forEach(this::warnOfDefinition);
-    }
-  }
-
-  /** Warns of definitions that are dangerous or cannot work. */
-  private void warnOfDefinition(ResourceDefinition definition) {
-    LeaseOptions lease = self.options.lease();
-    Duration stop = definition.stop().timeout();
-    if (definition.requires() != Requires.FENCING) {
-      warn(
-          "resource %s requires %s: it may be active twice while nodes are cut off; keep requires at fencing for resources that must never run twice"
-              .formatted(definition.id(), definition.requires().name().toLowerCase(Locale.ROOT)));
-    }
-    if (definition.agent() == null
-        && definition.isPromotable()
-        && !definition.monitors().isEmpty()
-        && definition.monitors().stream().noneMatch(monitor -> monitor.isFor(true))) {
-      warn(
-          "no monitor checks the promoted instance of %s: add one with the role PROMOTED"
-              .formatted(definition.id()));
-    }
-    if (definition.agent() == null
-        && !definition.handling().longStop()
-        && stop.compareTo(lease.stopBudget()) > 0
-        && !stop.equals(OperationDefinition.DEFAULT_TIMEOUT)) {
-      warn(
-          "the stop timeout of %s is %s ms, but if the lease of %s ms cannot be renewed, the JVM is halted after %s ms of stopping: make the lease %s ms or longer, or the timeout shorter"
-              .formatted(
-                  definition.id(),
-                  stop.toMillis(),
-                  lease.length().toMillis(),
-                  lease.stopBudget().toMillis(),
-                  stop.toMillis() * 4));
+      for (ResourceDefinition definition : profile.declared().values()) {
+        DefinitionWarnings.of(definition, self.options.lease()).forEach(this::warn);
+      }
     }
   }
 
@@ -469,7 +461,8 @@ public final class Joining {
         self.options.settings().capacity(),
         notices.leftAlone(),
         ImmutableSortedMap.of(),
-        profile.kinds());
+        profile.kinds(),
+        profile.peer());
   }
 
   /** Returns the steps that show that this JVM waits, if it will have to wait after it has left. */
@@ -488,7 +481,7 @@ public final class Joining {
             && observation != null
             && reads.isConnected()
             && !waitsForConfirmation
-        ? observation.dueAtNanos()
+        ? WakeTimes.earlier(observation.dueAtNanos(), readAtNanos)
         : WakeTimes.earlier(takeover.wakeAtNanos(), vanished.untilNanos());
   }
 }

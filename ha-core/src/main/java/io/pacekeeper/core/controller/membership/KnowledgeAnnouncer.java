@@ -15,6 +15,7 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.promise.PeerKnowledge;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -59,10 +60,10 @@ public final class KnowledgeAnnouncer {
             || key.equals(self.reportKey);
   }
 
-  public void advance() {
+  public void advance(@Nullable PeerKnowledge peers) {
     EffectiveResources effective = documents.effective();
     LocalStatus.State state = state(lifecycle.phase());
-    if (!changed && isTold(state, effective)) {
+    if (!changed && isTold(state, effective, peers)) {
       return;
     }
     changed = false;
@@ -76,18 +77,21 @@ public final class KnowledgeAnnouncer {
             members,
             effective,
             report(),
-            knowsAll() ? documents.all() : null);
+            knowsAll() ? documents.all() : null,
+            peers);
     out.add(new Effect.Known(told));
   }
 
   // The resources are made anew after each change, so the same object says that nothing changed.
   @SuppressWarnings("ReferenceEquality")
-  private boolean isTold(LocalStatus.State state, EffectiveResources effective) {
+  private boolean isTold(
+      LocalStatus.State state, EffectiveResources effective, @Nullable PeerKnowledge peers) {
     NodeKnowledge last = told;
     return last != null
         && last.state() == state
         && last.connected() == reads.isConnected()
         && last.effective() == effective
+        && Objects.equals(last.peers(), peers)
         && (last.documents() != null) == knowsAll();
   }
 

@@ -14,6 +14,7 @@ import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.controller.state.WakeTimes;
+import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.NoQuorumPolicy;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
@@ -34,6 +35,7 @@ public final class LeaseKeeper {
   private final NodeLifecycle lifecycle;
   private final NodeProfile profile;
   private final LocalResources services;
+  private final PromiseKeeper promises;
   private final ThreadLiveness threads;
   private boolean wasRead;
 
@@ -59,7 +61,8 @@ public final class LeaseKeeper {
       ReadState reads,
       NodeLifecycle lifecycle,
       NodeProfile profile,
-      LocalResources services) {
+      LocalResources services,
+      PromiseKeeper promises) {
     this.self = self;
     this.documents = documents;
     this.out = out;
@@ -67,6 +70,7 @@ public final class LeaseKeeper {
     this.lifecycle = lifecycle;
     this.profile = profile;
     this.services = services;
+    this.promises = promises;
     this.threads = new ThreadLiveness(self, out, lifecycle);
   }
 
@@ -117,13 +121,18 @@ public final class LeaseKeeper {
   }
 
   public void advance(Moment now) {
+    keep(now);
+    promises.advance(threads, now);
+  }
+
+  private void keep(Moment now) {
     if (checksThreads) {
       checksThreads = false;
       threads.ask(now);
     }
     threads.advance(now);
     HeldLease lease = lifecycle.lease();
-    if (lease == null || lifecycle.hasLease(now)) {
+    if (lease == null || lifecycle.hasLease(now) || lifecycle.hasPromises(now)) {
       // Past the lease, the end of a maintenance would arm the guard, which halts the JVM at once.
       services.kept().follow(documents);
     }
@@ -132,7 +141,7 @@ public final class LeaseKeeper {
     }
     if (wasRead && lease.sentNanos() == null) {
       wasRead = false;
-      lease = lease.observed(original(documents.get(self.leaseKey)));
+      lease = asStored(lease).observed(original(documents.get(self.leaseKey)));
       lifecycle.setLease(lease);
     }
     expired |= !lease.isValidAt(now.nanos());
@@ -140,7 +149,7 @@ public final class LeaseKeeper {
     if (lifecycle.takesPart() && lease.lost() && !lifecycle.isReleasing()) {
       lifecycle.enter(NodeLifecycle.Phase.LOST);
       stopAll("its lease was taken away", now);
-    } else if (lifecycle.takesPart() && now.nanos() - lifecycle.beginUntilNanos() >= 0) {
+    } else if (lifecycle.takesPart() && now.nanos() - lifecycle.stopAtNanos() >= 0) {
       endSoon(now);
     } else {
       ending = false;
@@ -152,6 +161,14 @@ public final class LeaseKeeper {
     if (lifecycle.phase() == NodeLifecycle.Phase.LOST) {
       services.kept().letGo(now);
     }
+  }
+
+  /** A renewal without a clear answer may have changed the witnesses, or not. */
+  private HeldLease asStored(HeldLease lease) {
+    LeaseDocument read = documents.get(self.leaseKey, LeaseDocument.class);
+    return read != null && lifecycle.promised().mayBeStored(read.witnesses())
+        ? lease.with(read.witnesses())
+        : lease;
   }
 
   /**
@@ -242,15 +259,16 @@ public final class LeaseKeeper {
       return;
     }
     renewAtNanos = now.nanos() + self.options.lease().renewEvery().toNanos();
-    lifecycle.setLease(lease.renewing(now.nanos()));
+    HeldLease next = lease.with(promises.renewing()).renewing(now.nanos());
+    lifecycle.setLease(next);
     String life = lifecycle.incarnation();
     out.commit(
-        List.of(new Transaction.Set(self.leaseKey, lease.version(), lease.document())),
-        answer -> answered(life, answer));
+        List.of(new Transaction.Set(self.leaseKey, lease.version(), next.document())),
+        answer -> answered(life, answer, now));
     threads.ask(now);
   }
 
-  private void answered(String life, Outbox.Answer answer) {
+  private void answered(String life, Outbox.Answer answer, Moment sent) {
     HeldLease lease = lifecycle.lease();
     if (lease == null || !life.equals(lifecycle.incarnation())) {
       return;
@@ -259,6 +277,7 @@ public final class LeaseKeeper {
       Stored written = original(answer.written(self.leaseKey));
       lifecycle.setLease(
           written == null ? lease.unanswered().observed(null) : lease.renewed(written.version()));
+      promises.renewed(sent.nanos());
     } else {
       lifecycle.setLease(lease.unanswered());
       out.refresh(self.leaseKey);
@@ -285,11 +304,12 @@ public final class LeaseKeeper {
       long never = told.killAtNanos() - Long.MAX_VALUE / 2;
       next = new Effect.Guard(never, told.killAtNanos(), isArmed(), null);
     } else {
-      long killAt = lease.untilNanos() - self.options.lease().killBudget().toNanos();
+      long killAt = lifecycle.untilNanos() - self.options.lease().killBudget().toNanos();
       boolean mayBegin = lifecycle.takesPart() && !lifecycle.isReleasing() && !lease.lost();
-      long beginUntil =
-          mayBegin ? lifecycle.beginUntilNanos() : lease.untilNanos() - Long.MAX_VALUE / 2;
-      next = new Effect.Guard(beginUntil, killAt, isArmed(), lifecycle.incarnation());
+      long never = lease.untilNanos() - Long.MAX_VALUE / 2;
+      long beginUntil = mayBegin ? lifecycle.beginUntilNanos() : never;
+      long stopAt = mayBegin ? lifecycle.stopAtNanos() : never;
+      next = new Effect.Guard(beginUntil, killAt, isArmed(), lifecycle.incarnation(), stopAt);
     }
     if (!next.equals(guard)) {
       guard = next;
@@ -309,6 +329,7 @@ public final class LeaseKeeper {
         && threads.areAlive(now)) {
       wake = WakeTimes.earlier(wake, renewAtNanos);
     }
-    return ending ? wake : WakeTimes.earlier(wake, lifecycle.beginUntilNanos());
+    wake = WakeTimes.earlier(wake, promises.wakeAtNanos());
+    return ending ? wake : WakeTimes.earlier(wake, lifecycle.stopAtNanos());
   }
 }

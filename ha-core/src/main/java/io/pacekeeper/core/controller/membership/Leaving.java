@@ -285,8 +285,7 @@ public final class Leaving {
    * Returns whether there is no lease to release: it is lost, or has expired without a connection.
    */
   private boolean isOver(@Nullable HeldLease lease, Moment now) {
-    return lease != null
-        && (lease.lost() || (!reads.isConnected() && !lease.isValidAt(now.nanos())));
+    return lease != null && (lease.lost() || (!reads.isConnected() && !lifecycle.hasRight(now)));
   }
 
   /**
@@ -369,7 +368,6 @@ public final class Leaving {
     if (lifecycle.phase() != NodeLifecycle.Phase.LEAVING) {
       return Long.MAX_VALUE;
     }
-    HeldLease lease = lifecycle.lease();
     long wake =
         now.nanos() - drainUntilNanos < 0
             ? drainUntilNanos
@@ -379,8 +377,6 @@ public final class Leaving {
     if (exit != null && !halting) {
       wake = WakeTimes.earlier(wake, exit);
     }
-    return lease != null && lease.isValidAt(now.nanos())
-        ? WakeTimes.earlier(wake, lease.untilNanos())
-        : wake;
+    return lifecycle.hasRight(now) ? WakeTimes.earlier(wake, lifecycle.untilNanos()) : wake;
   }
 }

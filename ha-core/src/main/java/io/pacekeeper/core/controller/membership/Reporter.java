@@ -251,6 +251,7 @@ public final class Reporter {
         && Objects.equals(shown.obstacle(), profile.obstacle())
         && shown.devices().equals(profile.devices())
         && Objects.equals(shown.unguarded(), profile.unguarded())
+        && Objects.equals(shown.peer(), profile.peer())
         && Objects.equals(shown.notice(), notices.notice())
         && shown.leftAlone().equals(notices.leftAlone())
         && hasAttributes(shown, now)

@@ -7,6 +7,7 @@ import io.pacekeeper.api.Role;
 import io.pacekeeper.api.ShardOwner;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.PublishedValues;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
@@ -96,12 +97,12 @@ public final class ServiceDirectory {
     changed = true;
   }
 
-  public void advance() {
+  public void advance(Moment now) {
     Effect.Located news = changed ? look() : null;
     changed = false;
     boolean followed = reads.hasRead();
     // A renewal says nothing about documents that have not been read since a gap.
-    Long until = followed ? rightEnds() : told.untilNanos();
+    Long until = followed || ridesOut(now) ? rightEnds() : told.untilNanos();
     if (news != null || followed != told.followed() || !Objects.equals(until, told.untilNanos())) {
       Effect.Located known = news == null ? told : news;
       told =
@@ -119,7 +120,14 @@ public final class ServiceDirectory {
 
   /** Returns when this node begins to stop its services, or null if it holds no lease. */
   private @Nullable Long rightEnds() {
-    return lifecycle.takesPart() && lifecycle.lease() != null ? lifecycle.beginUntilNanos() : null;
+    return lifecycle.takesPart() && lifecycle.lease() != null ? lifecycle.stopAtNanos() : null;
+  }
+
+  /** Nothing moves during an outage, so what was known at its beginning holds. */
+  private boolean ridesOut(Moment now) {
+    Long until = told.untilNanos();
+    boolean away = !reads.isConnected() || !lifecycle.hasLease(now);
+    return away && lifecycle.hasPromises(now) && until != null && now.nanos() - until < 0;
   }
 
   /** Returns what the documents say, or null if that has been told. */

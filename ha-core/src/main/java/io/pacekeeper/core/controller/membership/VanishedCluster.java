@@ -8,7 +8,6 @@ import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.core.lease.HeldLease;
 import io.pacekeeper.core.lease.LeaseObservation;
 import java.time.Duration;
 
@@ -48,9 +47,11 @@ final class VanishedCluster {
     long created = stored == null ? 0 : stored.created();
     // The configuration may be deleted last. A lease that is over proves nothing, because the DC
     // deletes those of forgotten nodes.
-    HeldLease lease = lifecycle.lease();
+
     boolean leaseIsMissing =
-        lease != null && lease.isValidAt(now.nanos()) && !documents.has(self.leaseKey);
+        lifecycle.lease() != null
+            && now.nanos() - lifecycle.untilNanos() < 0
+            && !documents.has(self.leaseKey);
     if ((configCreated != 0 && created != configCreated) || (leaseIsMissing && !leaseWasMissing)) {
       untilNanos = now.nanos() + LeaseObservation.of(null, null, maxLease, now.nanos()).waitNanos();
     }

@@ -178,8 +178,13 @@ public final class CheckpointKeeper {
     for (OwnedCheckpoints own : queue) {
       own.expire(now);
       if (ending) {
-        // The services have to stop now, and must not wait for the store.
-        own.giveUp(Reason.UNAVAILABLE, "the node's lease is about to end");
+        // The services must not wait for the store: they have to stop, or it may stay away for
+        // long.
+        own.giveUp(
+            Reason.UNAVAILABLE,
+            lifecycle.hasPromises(now)
+                ? "the node cannot reach the store"
+                : "the node's lease is about to end");
       }
     }
     queue.removeIf(own -> !own.hasWork());

@@ -43,6 +43,7 @@ public final class LocalResources {
   /** What this node may do now, and the definitions that apply. */
   public record Conditions(
       boolean mayBegin,
+      boolean mayMonitor,
       FailureRules failures,
       Function<String, ResourceDefinition> definitions,
       Function<ResourceDefinition, Boolean> leftAlone) {
@@ -50,11 +51,16 @@ public final class LocalResources {
     /** Returns the same with more resources that the cluster leaves alone. */
     public Conditions withLeftAlone(Predicate<ResourceDefinition> more) {
       return new Conditions(
-          mayBegin, failures, definitions, one -> leftAlone.apply(one) || more.test(one));
+          mayBegin,
+          mayMonitor,
+          failures,
+          definitions,
+          one -> leftAlone.apply(one) || more.test(one));
     }
 
     Conditions withStartsThatMayFail() {
-      return new Conditions(mayBegin, failures.withStartsThatMayFail(), definitions, leftAlone);
+      return new Conditions(
+          mayBegin, mayMonitor, failures.withStartsThatMayFail(), definitions, leftAlone);
     }
 
     ResourceDefinition definition(LocalResource service) {

@@ -315,7 +315,7 @@ final class OperationStarter {
       ResourceDefinition definition = given.definition(service);
       MonitorDefinition monitor = due.monitor().definition();
       boolean held = service.run() != null || service.isToEnd();
-      if (held || !given.mayBegin() || given.leftAlone().apply(definition)) {
+      if (held || !given.mayMonitor() || given.leftAlone().apply(definition)) {
         table.monitors.schedule(service, due.monitor(), now);
         continue;
       }

@@ -1,12 +1,12 @@
 package io.pacekeeper.core.controller.state;
 
 import io.pacekeeper.core.controller.ControllerOptions;
-import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.lease.HeldLease;
 import io.pacekeeper.core.node.Documents;
+import io.pacekeeper.core.promise.PromisedRight;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +36,7 @@ public final class NodeLifecycle {
   private Phase phase = Phase.JOINING;
   private String incarnation;
   private @Nullable HeldLease lease;
+  private PromisedRight promised;
   private long joinedNanos;
   private boolean releasing;
   private @Nullable String leaveReason;
@@ -45,6 +46,7 @@ public final class NodeLifecycle {
     this.documents = documents;
     this.reads = reads;
     this.incarnation = self.process;
+    this.promised = new PromisedRight(options.lease().length());
   }
 
   /** Returns whether an incarnation was of this JVM, is over, and has nothing active any more. */
@@ -71,6 +73,12 @@ public final class NodeLifecycle {
   public void beginIncarnation() {
     lived.add(incarnation);
     incarnation = options.incarnations().get();
+    promised = new PromisedRight(options.lease().length());
+  }
+
+  /** Returns what peers have promised this incarnation. */
+  public PromisedRight promised() {
+    return promised;
   }
 
   public @Nullable HeldLease lease() {
@@ -123,12 +131,41 @@ public final class NodeLifecycle {
    * take.
    */
   public long beginUntilNanos() {
+    return renewedUntilNanos() - budgetNanos();
+  }
+
+  /** Returns when the right to be active ends, by renewals and promises. */
+  public long untilNanos() {
+    return promised.orLater(renewedUntilNanos());
+  }
+
+  /** Returns when the node has to begin to stop its resources. */
+  public long stopAtNanos() {
+    return untilNanos() - budgetNanos();
+  }
+
+  /** Returns how long before the end of its right the node stops its resources. */
+  public long budgetNanos() {
+    return options.lease().stopBudget().toNanos() + options.lease().killBudget().toNanos();
+  }
+
+  private long renewedUntilNanos() {
     HeldLease held = lease;
     if (held == null) {
       throw new IllegalStateException("no lease is held");
     }
-    LeaseOptions terms = options.lease();
-    return held.untilNanos() - terms.stopBudget().toNanos() - terms.killBudget().toNanos();
+    return held.untilNanos();
+  }
+
+  /** Returns whether the node has a right to be active, as far as it knows. */
+  public boolean hasRight(Moment now) {
+    HeldLease held = lease;
+    return held != null && !held.lost() && now.nanos() - untilNanos() < 0;
+  }
+
+  /** Returns whether promises alone would keep the resources active. They allow no start. */
+  public boolean hasPromises(Moment now) {
+    return !releasing && hasRight(now) && promised.outlasts(now.nanos() + budgetNanos());
   }
 
   /** Returns whether the lease allows this node to start operations and to decide. */

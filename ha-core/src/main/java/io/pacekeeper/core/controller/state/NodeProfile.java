@@ -5,7 +5,9 @@ import com.google.common.collect.Sets;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.KindsInForce;
 import io.pacekeeper.core.controller.ControllerOptions;
+import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.DeclaredKinds;
+import io.pacekeeper.core.document.PeerEndpoint;
 import io.pacekeeper.core.document.ResourceKind;
 import java.util.Collections;
 import java.util.Set;
@@ -31,6 +33,7 @@ public final class NodeProfile {
 
   private @Nullable String obstacle;
   private @Nullable String unguarded;
+  private @Nullable PeerEndpoint peer;
 
   public NodeProfile(ControllerOptions options, ClusterDocuments documents) {
     this.documents = documents;
@@ -38,6 +41,31 @@ public final class NodeProfile {
     this.version = options.settings().application().version();
     options.resources().forEach(this::put);
     options.fencing().devices().keySet().forEach(this::addDevice);
+  }
+
+  /** Takes in an input if it changes the profile, and returns whether it does. */
+  public boolean take(Input input) {
+    if (input instanceof Input.ResourceAdded added) {
+      declare(added.definition());
+    } else if (input instanceof Input.ResourceRemoved gone) {
+      withdraw(gone.resource());
+    } else if (input instanceof Input.EligibilityChanged changed) {
+      obstacle = changed.obstacle();
+    } else if (input instanceof Input.GuardChanged changed) {
+      unguarded = changed.unguarded();
+    } else if (input instanceof Input.AttributeSet set) {
+      attributes.set(set.name(), set.value());
+    } else if (input instanceof Input.PeerPortOpened opened) {
+      peer = opened.endpoint();
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  /** Returns how peers reach this node, or null if it has no peer port. */
+  public @Nullable PeerEndpoint peer() {
+    return peer;
   }
 
   public NodeAttributes attributes() {
@@ -117,17 +145,9 @@ public final class NodeProfile {
     return obstacle;
   }
 
-  public void setObstacle(@Nullable String reason) {
-    obstacle = reason;
-  }
-
   /** Returns why no companion guards this node; empty if one does, null if that is not known. */
   public @Nullable String unguarded() {
     return unguarded;
-  }
-
-  public void setUnguarded(@Nullable String reason) {
-    unguarded = reason;
   }
 
   /** Returns why each fencing device of this node cannot be used; empty if it can. */

@@ -10,9 +10,11 @@ import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.PeerEndpoint;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.fencing.FencingCall;
+import io.pacekeeper.core.promise.PeerMessage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -68,6 +70,8 @@ class EveryInputTest {
           new Input.LocationsWanted(),
           new Input.Decided(new Effect.Decide(null, Instant.EPOCH, false), null, new Error()),
           new Input.DecisionReady(),
+          new Input.PeerPortOpened(new PeerEndpoint("n1:7400", "key", Duration.ofMinutes(1))),
+          new Input.FromPeer(new PeerMessage(PeerMessage.Kind.ASK, "other", "life1", 1)),
           new Input.Tick());
 
   private final MemoryCluster cluster = new MemoryCluster((node, step) -> step.get());

@@ -210,6 +210,7 @@ public final class LocalResourcesBench {
   private LocalResources.Conditions conditions() {
     return new LocalResources.Conditions(
         mayBegin,
+        mayBegin,
         new FailureRules(startFailureIsFatal, false, false),
         this::lookUp,
         definition -> leftAlone.contains(definition.id()));

@@ -1,0 +1,216 @@
+package io.pacekeeper.core.controller.membership;
+
+import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
+import io.pacekeeper.core.controller.state.NodeProfile;
+import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.WakeTimes;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.PeerEndpoint;
+import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.document.Witnesses;
+import io.pacekeeper.core.lease.HeldLease;
+import io.pacekeeper.core.promise.GivenPromises;
+import io.pacekeeper.core.promise.OutageLimits;
+import io.pacekeeper.core.promise.PeerKnowledge;
+import io.pacekeeper.core.promise.PeerMessage;
+import io.pacekeeper.core.promise.Peers;
+import io.pacekeeper.core.promise.PromisedRight;
+import io.pacekeeper.core.promise.WitnessChoice;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Asks this node's witnesses for promises, and gives promises to its peers. */
+public final class PromiseKeeper {
+  /** How many rounds there are within the length of a lease. */
+  private static final int ROUNDS = 16;
+
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final Outbox out;
+  private final NodeLifecycle lifecycle;
+  private final NodeProfile profile;
+  private final GivenPromises given;
+  private final Peers peers;
+
+  private Effect.@Nullable UsePeers used;
+  private WitnessChoice choice = WitnessChoice.NOBODY;
+  private long lastRound;
+  private long askAtNanos = Long.MAX_VALUE;
+  private long repeatAtNanos = Long.MAX_VALUE;
+  private @Nullable PeerKnowledge knowledge;
+
+  public PromiseKeeper(
+      NodeIdentity self,
+      ClusterDocuments documents,
+      Outbox out,
+      NodeLifecycle lifecycle,
+      NodeProfile profile) {
+    this.self = self;
+    this.documents = documents;
+    this.out = out;
+    this.lifecycle = lifecycle;
+    this.profile = profile;
+    this.given = new GivenPromises(self.options.lease().renewEvery());
+    this.peers = new Peers(self.options.lease().length());
+  }
+
+  /** Returns the promises that this JVM has given. */
+  public GivenPromises given() {
+    return given;
+  }
+
+  /** Takes in a message. */
+  public void heard(PeerMessage message, Moment now) {
+    if (!mayTalk(now)
+        || !message.to().equals(lifecycle.incarnation())
+        || !peers.heard(message, now.nanos())) {
+      return;
+    }
+    switch (message.kind()) {
+      case ASK, ASK_WITHOUT_STORE -> {
+        if (given.grant(message, now.nanos())) {
+          out.add(new Effect.ToPeer(message.answer()));
+        }
+      }
+      case PROBE -> out.add(new Effect.ToPeer(message.answer()));
+      case PROMISE -> lifecycle.promised().count(message);
+      case ECHO -> {
+        // It only shows that the peer is reached.
+      }
+    }
+  }
+
+  /** Without a right a node neither asks, counts nor answers: rules P4 and P5. */
+  private boolean mayTalk(Moment now) {
+    return lifecycle.takesPart() && !lifecycle.isReleasing() && lifecycle.hasRight(now);
+  }
+
+  /** Returns the list for the renewal that is about to be sent. */
+  Witnesses renewing() {
+    PeerEndpoint own = profile.peer();
+    if (own == null || !OutageLimits.allows(documents.config(), own.limit())) {
+      return lifecycle.promised().renewing(Witnesses.NONE);
+    }
+    choose();
+    return lifecycle
+        .promised()
+        .renewing(new Witnesses(own.limit(), choice.listed(), choice.unreached()));
+  }
+
+  /** The renewal that was sent at this time is committed. */
+  void renewed(long sentNanos) {
+    lifecycle.promised().renewed(sentNanos);
+    given.renewed(sentNanos);
+  }
+
+  /** Asks if that is due. Like a renewal, it needs operation threads that answer. */
+  void advance(ThreadLiveness threads, Moment now) {
+    if (profile.peer() == null) {
+      return;
+    }
+    if (!mayTalk(now) || !threads.areAlive(now)) {
+      askAtNanos = Long.MAX_VALUE;
+      repeatAtNanos = Long.MAX_VALUE;
+    } else if (askAtNanos == Long.MAX_VALUE || now.nanos() - askAtNanos >= 0) {
+      long pause = self.options.lease().length().toNanos() / ROUNDS;
+      askAtNanos = now.nanos() + pause;
+      repeatAtNanos = now.nanos() + pause / 2;
+      followMembers(now);
+      ask(now);
+      if (isWithoutStore(now)) {
+        threads.ask(now);
+      }
+    } else if (lifecycle.promised().missing().isEmpty()) {
+      repeatAtNanos = Long.MAX_VALUE;
+    } else if (repeatAtNanos != Long.MAX_VALUE && now.nanos() - repeatAtNanos >= 0) {
+      repeatAtNanos = Long.MAX_VALUE;
+      askTheMissing(now);
+    }
+    announce(now);
+  }
+
+  private void followMembers(Moment now) {
+    peers.follow(
+        documents.all(DocumentKey.Kind.MEMBER), lifecycle.promised().witnesses(), now.nanos());
+    Effect.UsePeers next =
+        new Effect.UsePeers(lifecycle.incarnation(), peers.endpoints(self.node()));
+    if (!next.equals(used)) {
+      used = next;
+      given.retain(next.peers().keySet());
+      out.add(next);
+    }
+  }
+
+  private void choose() {
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
+    choice = peers.choose(lifecycle.incarnation(), term == null ? "" : term.incarnation());
+  }
+
+  private void ask(Moment now) {
+    PromisedRight right = lifecycle.promised();
+    choose();
+    right.ask(++lastRound, now.nanos());
+    askTheMissing(now);
+    Set<String> asked = new TreeSet<>(right.missing());
+    for (String contact : choice.contacts()) {
+      if (asked.add(contact)) {
+        send(PeerMessage.Kind.PROBE, contact, lastRound);
+      }
+    }
+    peers.asked(asked);
+  }
+
+  private void askTheMissing(Moment now) {
+    PeerMessage.Kind kind =
+        isWithoutStore(now) ? PeerMessage.Kind.ASK_WITHOUT_STORE : PeerMessage.Kind.ASK;
+    PromisedRight right = lifecycle.promised();
+    right.missing().forEach(witness -> send(kind, witness, right.round()));
+  }
+
+  private boolean isWithoutStore(Moment now) {
+    HeldLease lease = lifecycle.lease();
+    return lease == null || lease.hasMissedARenewal(self.options.lease().renewEvery(), now.nanos());
+  }
+
+  private void send(PeerMessage.Kind kind, String to, long round) {
+    out.add(new Effect.ToPeer(new PeerMessage(kind, lifecycle.incarnation(), to, round)));
+  }
+
+  private void announce(Moment now) {
+    PromisedRight right = lifecycle.promised();
+    boolean promised = lifecycle.hasPromises(now);
+    Set<String> witnesses = promised ? peers.nodes(right.witnesses()) : Set.of();
+    Long stopsAt =
+        promised && !lifecycle.hasLease(now) ? right.limitNanos() - lifecycle.budgetNanos() : null;
+    if (stopsAt != null
+        && !witnesses.isEmpty()
+        && (knowledge == null || knowledge.stopsAtNanos() == null)) {
+      Instant until = now.wall().plusNanos(stopsAt - now.nanos()).truncatedTo(ChronoUnit.SECONDS);
+      out.publish(
+          new ClusterEvent.Warned(
+              self.node(),
+              "%s cannot renew its lease, and runs on the promises of %s until %s at the latest: nothing starts there before it reaches the store again"
+                  .formatted(self.node(), String.join(", ", new TreeSet<>(witnesses)), until),
+              Warning.Kind.LEASE));
+    }
+    knowledge = new PeerKnowledge(witnesses, choice.unreached(), stopsAt);
+  }
+
+  /** Returns what the node knows of its peers, or null if it has no peer port. */
+  public @Nullable PeerKnowledge knowledge() {
+    return knowledge;
+  }
+
+  long wakeAtNanos() {
+    return WakeTimes.earlier(askAtNanos, repeatAtNanos);
+  }
+}

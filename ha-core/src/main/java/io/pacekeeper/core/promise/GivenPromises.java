@@ -1,0 +1,81 @@
+package io.pacekeeper.core.promise;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What a witness has promised, and whom it refuses: rule P5. */
+public final class GivenPromises {
+  /**
+   * How long a node may be without the store while its witness has it. That is enough to reconnect.
+   * After it the node has to give up its resources, because it hears no orders.
+   */
+  public static final Duration PATIENCE = Duration.ofSeconds(20);
+
+  private record Given(long round, long nanos, @Nullable Long withoutStoreSince) {}
+
+  private final Map<String, Given> given = new HashMap<>();
+  private final long gapNanos;
+
+  /** The last promise to any holder that was forgotten. It stands for all of them. */
+  private @Nullable Long forgottenNanos;
+
+  private @Nullable Long renewedNanos;
+  private long renewsSinceNanos;
+
+  public GivenPromises(Duration renewEvery) {
+    gapNanos = 3 * renewEvery.toNanos();
+  }
+
+  /** A renewal of the witness's own lease, which was sent at this time, is committed. */
+  public void renewed(long sentNanos) {
+    if (renewedNanos == null || sentNanos - renewedNanos > gapNanos) {
+      renewsSinceNanos = sentNanos;
+    }
+    renewedNanos = sentNanos;
+  }
+
+  /** Notes a request, and returns whether to answer it. The caller must have a right itself. */
+  public boolean grant(PeerMessage request, long nowNanos) {
+    Given last = given.get(request.from());
+    if (last != null && request.round() <= last.round()) {
+      return request.round() == last.round();
+    }
+    Long since = null;
+    if (request.kind() == PeerMessage.Kind.ASK_WITHOUT_STORE) {
+      since = Objects.requireNonNullElse(last == null ? null : last.withoutStoreSince(), nowNanos);
+      if (hasLostPatience(since)) {
+        return false;
+      }
+    }
+    given.put(request.from(), new Given(request.round(), nowNanos, since));
+    return true;
+  }
+
+  private boolean hasLostPatience(long sinceNanos) {
+    return renewedNanos != null
+        && Math.min(renewedNanos - sinceNanos, renewedNanos - renewsSinceNanos)
+            >= PATIENCE.toNanos();
+  }
+
+  /** Returns a time after which this incarnation got no promise, or null if it never got one. */
+  public @Nullable Long lastTo(String holder) {
+    Given last = given.get(holder);
+    return last == null ? forgottenNanos : Long.valueOf(last.nanos());
+  }
+
+  /** Forgets all other incarnations. */
+  public void retain(Set<String> holders) {
+    given.forEach(
+        (holder, last) -> {
+          if (!holders.contains(holder)
+              && (forgottenNanos == null || last.nanos() - forgottenNanos > 0)) {
+            forgottenNanos = last.nanos();
+          }
+        });
+    given.keySet().retainAll(holders);
+  }
+}

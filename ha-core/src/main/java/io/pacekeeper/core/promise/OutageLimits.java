@@ -1,0 +1,65 @@
+package io.pacekeeper.core.promise;
+
+import io.pacekeeper.core.cib.AttributeValue;
+import io.pacekeeper.core.cib.ClusterProperty;
+import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.PeerEndpoint;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.node.Documents;
+import io.pacekeeper.core.protocol.FeatureSet;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps {@code max-lease} at least as long as any node may run on promises. So whoever waits for a
+ * deleted or damaged lease also waits for its promises.
+ */
+public final class OutageLimits {
+  private OutageLimits() {}
+
+  /** Returns whether a node with this limit may list witnesses. */
+  public static boolean allows(@Nullable ConfigDocument config, Duration limit) {
+    return config != null
+        && config.featureSet() >= FeatureSet.PEERS
+        && limit.compareTo(config.options().maxLease()) <= 0;
+  }
+
+  /** Returns the limit that a lease or a member document needs, or zero. */
+  public static Duration neededBy(Stored stored, ConfigDocument config) {
+    if (stored.document() instanceof LeaseDocument lease) {
+      return lease.witnesses().limit();
+    }
+    PeerEndpoint peer = stored.document() instanceof MemberDocument member ? member.peer() : null;
+    return peer == null || config.featureSet() < FeatureSet.PEERS ? Duration.ZERO : peer.limit();
+  }
+
+  /**
+   * Returns the step by which a DC raises {@code max-lease} for a member, or null if none needs it.
+   */
+  public static Transaction.@Nullable Step raise(Documents documents, String dc, Instant now) {
+    Stored stored = documents.get(DocumentKey.CONFIG);
+    if (stored == null || !(stored.document() instanceof ConfigDocument config)) {
+      return null;
+    }
+    for (Stored member : documents.all(DocumentKey.Kind.MEMBER)) {
+      Duration limit = neededBy(member, config);
+      if (limit.compareTo(config.options().maxLease()) > 0) {
+        String value = AttributeValue.durationOf(limit);
+        String what = "max-lease=%s, the outage limit of %s".formatted(value, member.key().node());
+        ConfigDocument raised =
+            config.withOptions(ClusterProperty.of("max-lease").set(config.options(), value));
+        return new Transaction.Set(
+            stored.key(),
+            stored.version(),
+            raised.with(new ChangeNote(dc, "the DC", now, dc, what)));
+      }
+    }
+    return null;
+  }
+}
