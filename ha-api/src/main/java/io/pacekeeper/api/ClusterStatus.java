@@ -226,6 +226,8 @@ public record ClusterStatus(
    * @param maintenanceClaims who put the node in maintenance
    * @param health the health of the node, or null if the cluster ignores it
    * @param capacity the capacity of the node, by name
+   * @param witnesses the peers that have answered the node, and keep its lease while the store is
+   *     away; null if it has no peer port
    */
   public record NodeDetails(
       @Nullable Integer id,
@@ -238,13 +240,43 @@ public record ClusterStatus(
       List<Claim> standbyClaims,
       List<Claim> maintenanceClaims,
       @Nullable NodeHealth health,
-      SortedMap<String, Capacity> capacity) {
+      SortedMap<String, Capacity> capacity,
+      @Nullable List<String> witnesses) {
     /** No details. */
     public static final NodeDetails NONE =
         new NodeDetails(
             null, null, null, null, null, true, null, List.of(), List.of(), null, new TreeMap<>());
 
+    /** Creates the details of a node without a peer port. */
+    public NodeDetails(
+        @Nullable Integer id,
+        @Nullable String session,
+        @Nullable Instant since,
+        @Nullable Boolean guarded,
+        @Nullable String unguarded,
+        boolean enabled,
+        @Nullable String waitsFor,
+        List<Claim> standbyClaims,
+        List<Claim> maintenanceClaims,
+        @Nullable NodeHealth health,
+        SortedMap<String, Capacity> capacity) {
+      this(
+          id,
+          session,
+          since,
+          guarded,
+          unguarded,
+          enabled,
+          waitsFor,
+          standbyClaims,
+          maintenanceClaims,
+          health,
+          capacity,
+          null);
+    }
+
     public NodeDetails {
+      witnesses = witnesses == null ? null : List.copyOf(witnesses);
       capacity = Collections.unmodifiableSortedMap(new TreeMap<>(capacity));
       standbyClaims = List.copyOf(standbyClaims);
       maintenanceClaims = List.copyOf(maintenanceClaims);

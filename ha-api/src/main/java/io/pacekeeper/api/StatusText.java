@@ -160,7 +160,12 @@ final class StatusText {
     if (details.waitsFor() != null) {
       return line + ", " + details.waitsFor() + notes;
     }
-    return line + guard(details) + ", incarnation " + shortened(node.incarnation()) + notes;
+    return line
+        + guard(details)
+        + witnesses(details)
+        + ", incarnation "
+        + shortened(node.incarnation())
+        + notes;
   }
 
   private String capacity(NodeStatus node) {
@@ -179,6 +184,14 @@ final class StatusText {
       return "";
     }
     return guarded ? ", guarded" : ", NOT guarded (" + details.unguarded() + ")";
+  }
+
+  private static String witnesses(NodeDetails details) {
+    List<String> witnesses = details.witnesses();
+    if (witnesses == null) {
+      return "";
+    }
+    return witnesses.isEmpty() ? ", NO witnesses" : ", witnessed by " + String.join(" ", witnesses);
   }
 
   /** Returns the claims as text; empty if there are none. */

@@ -194,7 +194,8 @@ final class ManualFencing {
     return request.scope() == Scope.HOST
         ? DisplayText.word(request.action()) + " by " + setup.means(node)
         : "it has no fencing device, so its lease is ended: the node stops everything, or its companion kills it, within %s"
-            .formatted(Durations.format(lease.length().plus(lease.margin())));
+                .formatted(Durations.format(lease.length().plus(lease.margin())))
+            + (lease.witnesses().isEmpty() ? "" : " of the last promise of its witnesses");
   }
 
   private void requireMeans(boolean device, @Nullable FencingAction wanted, LeaseDocument lease) {

@@ -88,6 +88,7 @@ final class ClusterChecks {
     List<Finding> findings = new ArrayList<>(credentials);
     findings.addAll(absentNodes());
     members.forEach(member -> findings.add(companion(member).about(member.name())));
+    findings.addAll(PeerChecks.of(members));
     if (fencing == null) {
       // The view then has no resources, which must not pass for resources without a fault.
       for (String check : List.of("stop-timeouts", "monitors", "fencing-devices", "suspension")) {

@@ -4,6 +4,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Witnesses;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,8 +19,10 @@ import java.util.Optional;
  *
  * @param lease the length of its lease
  * @param session the id of its session in the store
+ * @param witnesses the peers that keep its lease
  */
-record Member(String name, MemberDocument document, Duration lease, long session) {
+record Member(
+    String name, MemberDocument document, Duration lease, long session, Witnesses witnesses) {
   /** Returns the members of a cluster, by name. */
   static List<Member> of(ClusterView view) {
     Map<DocumentKey, Stored> documents = new HashMap<>();
@@ -34,10 +37,15 @@ record Member(String name, MemberDocument document, Duration lease, long session
           && lease.document() instanceof LeaseDocument held
           && held.state() == LeaseDocument.State.HELD
           && held.incarnation().equals(document.incarnation())) {
-        members.add(new Member(node, document, held.length(), member.owner()));
+        members.add(new Member(node, document, held.length(), member.owner(), held.witnesses()));
       }
     }
     return members;
+  }
+
+  /** Returns how long its lease can last without the store. */
+  Duration leaseWithPromises() {
+    return witnesses.isEmpty() ? lease : witnesses.limit();
   }
 
   /** Returns the shortest lease of these members, unless there are none. */

@@ -18,6 +18,7 @@ import io.pacekeeper.zookeeper.connection.EnsembleAnswers.Answer;
 import io.pacekeeper.zookeeper.connection.EnsembleAnswers.Server;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -269,7 +270,8 @@ final class ZooKeeperChecks {
   private Finding syncLimit(Server server) {
     Long tick = setting(server, "tickTime");
     Long limit = setting(server, "syncLimit");
-    Duration lease = Member.shortestLease(members).orElse(null);
+    Duration lease =
+        members.stream().map(Member::leaseWithPromises).min(Comparator.naturalOrder()).orElse(null);
     if (isAlone(server)) {
       return unchecked("sync-limit", "a single server has no syncLimit", "run an ensemble");
     } else if (tick == null || limit == null) {
@@ -359,6 +361,9 @@ final class ZooKeeperChecks {
   }
 
   private static Finding session(Duration granted, Member member) {
+    if (!member.witnesses().isEmpty()) {
+      return ok("session-timeout", "it has witnesses, so no device waits for its session");
+    }
     String text =
         "ZooKeeper has granted a session of %s, and the lease is %s"
             .formatted(format(granted), format(member.lease()));

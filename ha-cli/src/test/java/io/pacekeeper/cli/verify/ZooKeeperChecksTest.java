@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.cli.verify.Finding.Result;
 import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.Witnesses;
 import io.pacekeeper.zookeeper.connection.AnonymousRead;
 import io.pacekeeper.zookeeper.connection.EnsembleAnswers;
 import io.pacekeeper.zookeeper.connection.EnsembleAnswers.Answer;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -104,6 +106,16 @@ class ZooKeeperChecksTest {
 
     assertThat(results("servers")).containsExactly(OK, UNCHECKED);
     assertThat(findings("servers").get(1).text()).contains("only 2 of the 3 servers");
+  }
+
+  @Test
+  void witnessesCarryAShortLeaseThroughAnElection() {
+    Witnesses witnesses = new Witnesses(Duration.ofMinutes(15), Map.of("node2", "run"), Set.of());
+    members.set(
+        0, new Member("node1", members.get(0).document(), Duration.ofSeconds(3), 1, witnesses));
+    set(0, "syncLimit", 5);
+
+    assertThat(results("sync-limit")).containsOnly(OK);
   }
 
   /** The rows of "A silent server" in docs/zookeeper.md, and one tick more. */
@@ -209,7 +221,7 @@ class ZooKeeperChecksTest {
   private static Member member(String name, String host, int leaseSeconds, long session) {
     MemberDocument document =
         new MemberDocument("run", host, 2, "1", Instant.EPOCH, new TreeSet<>(), new TreeMap<>());
-    return new Member(name, document, Duration.ofSeconds(leaseSeconds), session);
+    return new Member(name, document, Duration.ofSeconds(leaseSeconds), session, Witnesses.NONE);
   }
 
   private void answer(int server, String word, String text) {

@@ -9,6 +9,7 @@ import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HostDocument;
+import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.node.NodeReading;
@@ -65,7 +66,13 @@ record NodeAssembly(
         said == null ? List.of() : claims(said.standby(), now),
         said == null ? List.of() : claims(said.maintenance(), now),
         placement.health(state),
-        placement.capacity(state));
+        placement.capacity(state),
+        member == null || member.peer() == null ? null : witnesses(name));
+  }
+
+  private List<String> witnesses(String node) {
+    LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
+    return lease == null ? List.of() : List.copyOf(lease.witnesses().listed().keySet());
   }
 
   private String session(DocumentKey trace) {

@@ -378,6 +378,7 @@ record StatusAssembly(
     warnings.addAll(
         Kind.FENCING_DEVICE, new DeviceWarnings(documents, cib.nodes().values()).of(config));
     LeaseWarnings.addTo(warnings, documents, now);
+    PeerWarnings.addTo(warnings, documents);
     LeftoverWarnings.addTo(warnings, documents, cib.nodes().values());
     RestartWarnings.addTo(warnings, config, directives, now);
     new NodeNotices(documents, config).addTo(warnings);

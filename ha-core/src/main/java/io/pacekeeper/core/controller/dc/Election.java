@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
@@ -22,6 +23,7 @@ import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.LeaseObservation;
 import io.pacekeeper.core.node.Documents;
+import io.pacekeeper.core.promise.GivenPromises;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,6 +66,7 @@ public final class Election {
   private final LeaseObservations observations;
   private boolean underWay;
   private boolean suspicious;
+  private boolean warned;
 
   /** The plan of a DC is tried once, so that it cannot hold up the election. */
   private boolean planTried;
@@ -246,7 +249,25 @@ public final class Election {
                   : succession(leaseStored, dc, now));
       steps.addAll(raise(stored, term.term()));
       elect(steps);
+    } else if (!gone) {
+      warnOfLongWait(dc, seen, now);
     }
+  }
+
+  /** Says once why there is no DC, when a witness that lives would have taken over by now. */
+  private void warnOfLongWait(String dc, LeaseObservation seen, Moment now) {
+    long ago = now.nanos() - GivenPromises.PATIENCE.toNanos() - seen.waitNanos();
+    boolean waits = seen.waitsForLimit(ago);
+    if (waits && !warned) {
+      String text =
+          "the DC %s is lost with its witnesses, and may run on their promises for %s s more: if you are sure that it is dead, run pk fence confirm %s"
+              .formatted(
+                  dc,
+                  Duration.ofNanos(Math.max(0, seen.dueAtNanos() - now.nanos())).toSeconds(),
+                  dc);
+      out.publish(new ClusterEvent.Warned(self.node(), text, Warning.Kind.FENCING));
+    }
+    warned = waits;
   }
 
   /** Returns whether there has been no DC for so long that it is this candidate's turn. */

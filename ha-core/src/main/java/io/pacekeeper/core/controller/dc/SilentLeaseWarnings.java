@@ -87,6 +87,9 @@ final class SilentLeaseWarnings {
                 node,
                 Duration.ofNanos(now.nanos() - since).toMillis(),
                 Duration.ofNanos(Math.max(0, seen.dueAtNanos() - now.nanos())).toMillis());
+    if (!lease.witnesses().isEmpty()) {
+      text += ", unless its witnesses still hear from it";
+    }
     history.lease(node, text);
     out.publish(new ClusterEvent.Warned(self.node(), text, Warning.Kind.LEASE));
   }

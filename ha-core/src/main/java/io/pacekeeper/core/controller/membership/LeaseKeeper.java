@@ -277,7 +277,10 @@ public final class LeaseKeeper {
       Stored written = original(answer.written(self.leaseKey));
       lifecycle.setLease(
           written == null ? lease.unanswered().observed(null) : lease.renewed(written.version()));
-      promises.renewed(sent.nanos());
+      if (promises.renewed(sent.nanos())) {
+        // Whoever watches the status reads a lease only when it is written off the beat.
+        renewAtNanos = sent.nanos();
+      }
     } else {
       lifecycle.setLease(lease.unanswered());
       out.refresh(self.leaseKey);

@@ -106,10 +106,10 @@ public final class PromiseKeeper {
         .renewing(new Witnesses(own.limit(), choice.listed(), choice.unreached()));
   }
 
-  /** The renewal that was sent at this time is committed. */
-  void renewed(long sentNanos) {
-    lifecycle.promised().renewed(sentNanos);
+  /** The renewal that was sent at this time is committed. Returns whether the list is new. */
+  boolean renewed(long sentNanos) {
     given.renewed(sentNanos);
+    return lifecycle.promised().renewed(sentNanos);
   }
 
   /** Asks if that is due. Like a renewal, it needs operation threads that answer. */

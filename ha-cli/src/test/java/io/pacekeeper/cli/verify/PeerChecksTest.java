@@ -1,0 +1,75 @@
+package io.pacekeeper.cli.verify;
+
+import static io.pacekeeper.cli.verify.Finding.Result.OK;
+import static io.pacekeeper.cli.verify.Finding.Result.PROBLEM;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.PeerEndpoint;
+import io.pacekeeper.core.document.Witnesses;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class PeerChecksTest {
+  private static final Duration LIMIT = Duration.ofMinutes(15);
+
+  @Test
+  void aClusterWithoutPeerPortsIsNotChecked() {
+    assertThat(PeerChecks.of(List.of(withoutPort("n1", "a")))).isEmpty();
+  }
+
+  @Test
+  void nodesOnTwoHostsThatAnswerEachOtherAreFine() {
+    assertThat(
+            PeerChecks.of(
+                List.of(
+                    node("n1", "a", Set.of("n2"), Set.of("gone")),
+                    node("n2", "b", Set.of("n1"), Set.of()))))
+        .extracting(Finding::result)
+        .containsExactly(OK, OK);
+  }
+
+  @Test
+  void eachGapIsAProblemOfItsOwn() {
+    List<Finding> found =
+        PeerChecks.of(
+            List.of(
+                withoutPort("n1", "a"),
+                node("n2", "b", Set.of(), Set.of("n3")),
+                node("n3", "c", Set.of(), Set.of()),
+                node("n4", "c", Set.of("n3"), Set.of())));
+
+    assertThat(found).extracting(Finding::result).containsOnly(PROBLEM);
+    assertThat(found)
+        .extracting(finding -> finding.text().replaceAll("[,;].*", ""))
+        .containsExactly(
+            "it has no peer port",
+            "it gets no answer from n3",
+            "it has no witnesses",
+            "all its witnesses are on its own host");
+  }
+
+  private static Member withoutPort(String name, String host) {
+    MemberDocument document =
+        new MemberDocument(name, host, 2, "1", Instant.EPOCH, new TreeSet<>(), new TreeMap<>());
+    return new Member(name, document, Duration.ofSeconds(3), 1, Witnesses.NONE);
+  }
+
+  private static Member node(String name, String host, Set<String> listed, Set<String> unreached) {
+    MemberDocument document =
+        withoutPort(name, host).document().withPeer(new PeerEndpoint(host + ":7400", "key", LIMIT));
+    return new Member(
+        name,
+        document,
+        Duration.ofSeconds(3),
+        1,
+        new Witnesses(
+            LIMIT, listed.stream().collect(Collectors.toMap(one -> one, one -> one)), unreached));
+  }
+}
