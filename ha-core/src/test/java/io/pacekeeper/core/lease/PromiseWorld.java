@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 
 /**
  * One moment of a lease, its holder, the peers A and B, and any number of strangers, under the
- * rules of docs/decisions/0042-promises.md. It models a design, and uses no code of the product.
+ * rules of docs/decisions/0042-promises.md. It checks the rules, and uses no code of the product.
  *
  * <p>Observers are as early as they can be: they learn of a write when it is committed, and all
  * have the fastest clock. No step has to be taken, which covers slower clocks, late reads, pauses,

@@ -6,19 +6,37 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
+import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.OrdersDocument.CloneView;
+import io.pacekeeper.core.document.Witnesses;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class AgentValuesFormatTest {
+  @Test
+  void anOlderToolWaitsForALeaseWithWitnessesLikeAStranger() {
+    LeaseDocument lease =
+        new LeaseDocument(
+                LeaseDocument.State.HELD, "i", Duration.ofSeconds(3), Duration.ofMillis(300))
+            .with(new Witnesses(Duration.ofSeconds(100), Map.of("n2", "i2"), Set.of("n3")));
+    ObjectNode json = DocumentFormat.write(lease);
+
+    assertThat(DocumentFormat.read(Kind.LEASE, JsonReader.of(json))).isEqualTo(lease);
+
+    json.remove("witnesses");
+    assertThat(((LeaseDocument) DocumentFormat.read(Kind.LEASE, JsonReader.of(json))).longestWait())
+        .hasSeconds(110);
+  }
+
   @Test
   void anOlderToolCanReadAndConfirmALeaseWithKeptResources() {
     LeaseDocument kept =

@@ -31,11 +31,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -114,6 +114,7 @@ final class TinyCluster {
     Function<Effect.RunOperation, @Nullable String> service = run -> null;
     Predicate<Effect.Decide> holdsDecisions = request -> false;
     Function<Transaction, Fate> fate = transaction -> Fate.DONE;
+    Consumer<Effect.OfPeers> port = effect -> {};
     private final ArrayDeque<Transaction> late = new ArrayDeque<>();
 
     Node(ControllerOptions options) {
@@ -250,6 +251,8 @@ final class TinyCluster {
         directory = found;
       } else if (effect instanceof Effect.Known news) {
         known = news;
+      } else if (effect instanceof Effect.OfPeers sent) {
+        port.accept(sent);
       } else if (effect instanceof Effect.Halt halt) {
         halted = halt.reason();
         kill();
@@ -400,12 +403,7 @@ final class TinyCluster {
 
   /** Returns the highest place in its term of an order in the store. */
   long highestOrder() {
-    return store.values().stream()
-        .map(stored -> stored.as(OrdersDocument.class))
-        .filter(Objects::nonNull)
-        .mapToLong(orders -> orders.number().number())
-        .max()
-        .orElse(0);
+    return documents.highestOrder();
   }
 
   /** Has everybody do what there is to do, without time passing. */

@@ -10,6 +10,7 @@ import io.pacekeeper.core.document.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -191,5 +192,14 @@ final class TinyStore {
       }
     }
     return orders;
+  }
+
+  long highestOrder() {
+    return stored.values().stream()
+        .map(one -> one.as(OrdersDocument.class))
+        .filter(Objects::nonNull)
+        .mapToLong(orders -> orders.number().number())
+        .max()
+        .orElse(0);
   }
 }

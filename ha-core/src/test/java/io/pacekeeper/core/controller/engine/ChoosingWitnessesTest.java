@@ -1,0 +1,110 @@
+package io.pacekeeper.core.controller.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pacekeeper.core.admin.ConfigChecks;
+import io.pacekeeper.core.cib.DeclaredProperties;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.JoinOptions;
+import io.pacekeeper.core.document.ClusterOptions;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Witnesses;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ChoosingWitnessesTest {
+  @Test
+  void theWitnessesAreTheDcAndTheTwoOldestMembers() {
+    TinyPeers peers = new TinyPeers(5);
+
+    assertThat(peers.witnesses("n1")).containsExactly("n2", "n3");
+    assertThat(peers.witnesses("n5")).containsExactly("n1", "n2", "n3");
+    assertThat(peers.status().toText()).contains("witnessed by n1 n2 n3");
+  }
+
+  @Test
+  void theLossOfAZoneLeavesAWitness() {
+    TinyPeers peers = new TinyPeers(8);
+    peers.cluster.nodes.forEach(
+        (name, node) ->
+            node.tell(new Input.AttributeSet("zone", name.equals("n8") ? "west" : "east")));
+    peers.pass(4);
+
+    assertThat(peers.witnesses("n5")).containsExactly("n1", "n2", "n8");
+
+    IntStream.rangeClosed(1, 7).forEach(i -> peers.node("n" + i).kill());
+    peers.pass(3.5);
+
+    assertThat(peers.running()).hasSize(8);
+  }
+
+  @Test
+  void aNodeThatDoesNotReachTheDcListsNobodyAndTheStatusSaysWhy() {
+    TinyPeers peers = new TinyPeers(4);
+    peers.passes = (from, to) -> !(from.equals("n1") && to.equals("n4"));
+    peers.pass(3);
+
+    assertThat(peers.witnesses("n4")).isEmpty();
+    assertThat(peers.status().toText())
+        .contains("NO witnesses", "n4 gets no answer from n1 at n1:7400");
+
+    peers.passes = (from, to) -> true;
+    peers.pass(1);
+
+    assertThat(peers.witnesses("n4")).hasSize(3);
+    assertThat(peers.status().warnings()).isEmpty();
+  }
+
+  @Test
+  void aWitnessThatLeavesIsReplacedWithinHalfALease() {
+    TinyPeers peers = new TinyPeers(5);
+    peers.node("n1").tell(new Input.LeaveRequested("a deployment"));
+    peers.pass(1.5);
+
+    assertThat(peers.witnesses("n5")).containsExactly("n2", "n3", "n4");
+  }
+
+  @Test
+  void peersWaitForTheFeatureSet() {
+    TinyPeers peers = new TinyPeers(0);
+    peers.cluster.write(DocumentKey.CONFIG, ConfigDocument.EMPTY.withFeatureSet(9));
+    peers.join("n1", new JoinOptions(false, 1, 9), true);
+    peers.join("n2");
+    peers.join("n3");
+    peers.pass(5);
+
+    assertThat(peers.cluster.lease("n2").witnesses()).isEqualTo(Witnesses.NONE);
+    assertThat(peers.config().options().maxLease()).isEqualTo(ClusterOptions.DEFAULTS.maxLease());
+
+    peers.node("n1").tell(new Input.LeaveRequested("an upgrade"));
+    peers.pass(5);
+
+    assertThat(peers.witnesses("n2")).containsExactly("n3");
+    assertThat(peers.config().options().maxLease()).isEqualTo(TinyPeers.LIMIT);
+  }
+
+  @Test
+  void maxLeaseCannotBeLoweredBelowTheLimit() {
+    TinyPeers peers = new TinyPeers(2);
+    ConfigDocument lower = DeclaredProperties.set(peers.config(), "max-lease", "1min");
+
+    assertThatThrownBy(() -> ConfigChecks.options(List.copyOf(peers.cluster.store.values()), lower))
+        .hasMessageContaining("shorter than the outage limit of n1 (2min)");
+  }
+
+  @Test
+  void aNodeWithoutAPortSendsNothingAndIsNoWitness() {
+    TinyPeers peers = new TinyPeers(2);
+    peers.join("n3", JoinOptions.DEFAULTS, false);
+    peers.pass(5);
+    String plain = peers.cluster.lease("n3").incarnation();
+
+    assertThat(peers.sent)
+        .isNotEmpty()
+        .noneMatch(one -> one.from().equals(plain) || one.to().equals(plain));
+    assertThat(peers.cluster.lease("n3").witnesses()).isEqualTo(Witnesses.NONE);
+  }
+}
