@@ -217,14 +217,19 @@ final class NodeFormats {
             Set.copyOf(fields.textArray("unreached")));
   }
 
+  private static Duration margin(JsonReader lease, @Nullable JsonReader witnesses) {
+    Duration forStrangers = lease.duration("margin"); // Unread, it would be kept as unknown.
+    return witnesses == null ? forStrangers : witnesses.duration("margin");
+  }
+
   static LeaseDocument lease(JsonReader fields) {
-    Duration margin = fields.duration("margin");
+
     JsonReader witnesses = fields.objectOrNull("witnesses");
     return new LeaseDocument(
         fields.word("state", LeaseDocument.State.class),
         fields.text("incarnation"),
         fields.duration("length"),
-        witnesses == null ? margin : witnesses.duration("margin"),
+        margin(fields, witnesses),
         fields.word(
             "host",
             LeaseDocument.Host.class,
