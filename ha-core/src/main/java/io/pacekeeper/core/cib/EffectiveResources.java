@@ -187,7 +187,7 @@ public record EffectiveResources(
         (id, definition) -> Overrides.apply(definition, groups.overrides(id), warnings));
     Instant nextEnd = directives.nextEnd(now);
     Map<String, List<LocationConstraint>> locations = new HashMap<>();
-    for (ResourceLocation constraint : groups.placing(constraints(config, directives))) {
+    for (ResourceLocation constraint : groups.admitting(constraints(config, directives))) {
       if (constraint.holds(now)) {
         nextEnd = Claim.earlier(nextEnd, constraint.until());
         locations

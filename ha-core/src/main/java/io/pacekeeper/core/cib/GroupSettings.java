@@ -1,7 +1,10 @@
 package io.pacekeeper.core.cib;
 
 import io.pacekeeper.api.GroupMembership;
+import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Role;
+import io.pacekeeper.api.Score;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
@@ -90,6 +93,21 @@ public final class GroupSettings {
             one ->
                 new ResourceLocation(one.id(), first(one.resource()), one.location(), one.until()))
         .toList();
+  }
+
+  /** Like {@link #placing}. Later members get a 0, which they need in an asymmetric cluster. */
+  List<ResourceLocation> admitting(List<ResourceLocation> stored) {
+    List<ResourceLocation> all = new ArrayList<>(placing(stored));
+    for (ResourceLocation one : stored) {
+      LocationConstraint own = one.location();
+      if (own.score() > -Score.INFINITY && own.role() == Role.STARTED) {
+        LocationConstraint zero = new LocationConstraint(own.node(), own.rule(), 0, own.role());
+        members(one.resource()).stream()
+            .skip(1)
+            .forEach(id -> all.add(new ResourceLocation(one.id(), id, zero, one.until())));
+      }
+    }
+    return all;
   }
 
   /** Returns the claims on a resource and on its group; of each owner the one that lasts longer. */

@@ -353,6 +353,10 @@ final class EngineInput {
   }
 
   private void addLocation(int r, LocationConstraint location) {
+    boolean admits = location.score() == 0 && location.role() == Role.STARTED;
+    if (admits && decisionIndex.options.symmetricCluster() && decisionIndex.groupOf(r) != null) {
+      return; // It would only clutter the explanation.
+    }
     int before = constraints.size();
     addLocation("location", r, decisionIndex.matching(location), location.score(), location.role());
     for (int i = before; origins != null && i < constraints.size(); i++) {

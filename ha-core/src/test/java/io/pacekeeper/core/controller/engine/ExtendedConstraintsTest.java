@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.Role;
@@ -13,6 +14,7 @@ import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.controller.engine.TinyHosts.Trouble;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.ResourceLocation;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -279,6 +281,18 @@ class ExtendedConstraintsTest {
     set("all", "constraint.l", "location score=5 rule #uname eq n2");
     hosts.pass(3);
 
+    assertThat(hosts.running).containsExactly("a@n2", "b@n2");
+  }
+
+  @Test
+  void aPlainLocationAdmitsAWholeGroupToAnAsymmetricCluster() {
+    hosts.declare(service("a").group("all", 1), service("b").group("all", 2));
+    hosts.start("n1", "n2");
+    hosts.configure(config -> DeclaredProperties.set(config, "symmetric-cluster", "false"));
+    ResourceLocation location =
+        new ResourceLocation("l", "all", LocationConstraint.onNode("n2", 5), null);
+    hosts.configure(config -> config.withConstraints(List.of(location)));
+    hosts.pass(3);
     assertThat(hosts.running).containsExactly("a@n2", "b@n2");
   }
 
