@@ -4,7 +4,9 @@ import io.pacekeeper.api.ColocationConstraint;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.policy.rule.Expression;
 import io.pacekeeper.core.policy.rule.Rule;
 import io.pacekeeper.core.policy.rule.RuleContext;
 import io.pacekeeper.core.policy.rule.RuleTime;
@@ -130,6 +132,25 @@ public record ExtendedConstraints(
             all.add(
                 new Preference(id, LocationConstraint.onNode(node, -Score.INFINITY), held, false)));
     return all;
+  }
+
+  /** Returns whether the date alone bans a resource, or its promotion, from all possible nodes. */
+  public boolean pauses(String resource, boolean promoted) {
+    return locations.stream()
+        .filter(held -> held.members().contains(resource) && holdsAnywhere(held.settled()))
+        .map(HeldLocation::location)
+        .anyMatch(
+            one ->
+                one.scoreAttribute() == null
+                    && one.score() <= -Score.INFINITY
+                    && (promoted || one.role() != Role.PROMOTED));
+  }
+
+  private static boolean holdsAnywhere(Expression settled) {
+    return settled instanceof Rule rule
+        && (rule.any()
+            ? rule.expressions().stream().anyMatch(ExtendedConstraints::holdsAnywhere)
+            : rule.expressions().stream().allMatch(ExtendedConstraints::holdsAnywhere));
   }
 
   /** Returns all colocations of a resource, each with its further options. */

@@ -33,7 +33,8 @@ final class RequestedStops {
   /** How somebody asked for a stop. */
   enum Cause {
     TARGET_ROLE,
-    TICKET
+    TICKET,
+    DATE
   }
 
   private record InRole(String resource, boolean promoted) {
@@ -51,9 +52,13 @@ final class RequestedStops {
     this.cib = cib;
     List<InRole> disabled = new ArrayList<>();
     List<InRole> withoutTicket = new ArrayList<>();
+    List<InRole> paused = new ArrayList<>();
     for (ResourceDefinition one : cib.resources().values()) {
       if (one.targetRole() == TargetRole.STOPPED || one.targetRole() == TargetRole.UNPROMOTED) {
         disabled.add(new InRole(one.id(), one.targetRole() == TargetRole.UNPROMOTED));
+      }
+      if (cib.extended().pauses(one.id(), true)) {
+        paused.add(new InRole(one.id(), !cib.extended().pauses(one.id(), false)));
       }
       GroupMembership group = one.group();
       if (group != null) {
@@ -68,7 +73,7 @@ final class RequestedStops {
         }
       }
     }
-    if (!disabled.isEmpty() || !withoutTicket.isEmpty()) {
+    if (!disabled.isEmpty() || !withoutTicket.isEmpty() || !paused.isEmpty()) {
       cib.resources().values().forEach(this::addNeeds);
       for (ExtendedConstraints.Wait wait : cib.extended().waits()) {
         if (wait.needed() && wait.alternatives().isEmpty()) {
@@ -79,6 +84,7 @@ final class RequestedStops {
       }
       spread(disabled, Cause.TARGET_ROLE);
       spread(withoutTicket, Cause.TICKET);
+      spread(paused, Cause.DATE);
     }
   }
 

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * meters and health checks alike.
  *
  * <p>Everything that is declared is wanted, unless somebody asked for its stop: by disabling it, by
- * stopping all resources, by withholding a ticket, or by doing so to what it depends on. Failures
- * and maintenance explain a stop, but do not make it wanted.
+ * stopping all resources, by withholding a ticket, by a date rule, or by doing so to what it
+ * depends on. Failures and maintenance explain a stop, but do not make it wanted.
  */
 public final class WantedInstances {
   private static final String EXPLAIN = "see pk resource explain";
@@ -96,7 +96,9 @@ public final class WantedInstances {
    */
   public static @Nullable Integer configured(String id, EffectiveResources effective) {
     ResourceDefinition definition = effective.definitions().get(id);
-    if (definition == null || Tickets.missing(definition, effective.tickets()) != null) {
+    if (definition == null
+        || Tickets.missing(definition, effective.tickets()) != null
+        || effective.extended().pauses(id, true)) {
       return null;
     }
     ClonePolicy cloning = definition.cloning();
@@ -222,9 +224,11 @@ public final class WantedInstances {
       if (tally.equals(Tally.NONE)) {
         idleBecause.put(
             id,
-            cause == RequestedStops.Cause.TARGET_ROLE
-                ? "depends on a disabled resource"
-                : "depends on a resource without its ticket");
+            switch (cause) {
+              case TARGET_ROLE -> "depends on a disabled resource";
+              case TICKET -> "depends on a resource without its ticket";
+              case DATE -> "stopped by a date rule";
+            });
       }
       return running;
     }

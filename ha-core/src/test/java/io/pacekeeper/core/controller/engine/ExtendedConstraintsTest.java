@@ -10,11 +10,14 @@ import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.cib.DeclaredProperties;
+import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.controller.engine.TinyHosts.Trouble;
+import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.status.WantedInstances;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -294,6 +297,26 @@ class ExtendedConstraintsTest {
     hosts.configure(config -> config.withConstraints(List.of(location)));
     hosts.pass(3);
     assertThat(hosts.running).containsExactly("a@n2", "b@n2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "started,date lt 2999-01-01,0",
+    "promoted,date lt 2999-01-01,0",
+    "started,defined x or date lt 2999-01-01,0",
+    "started,not_defined x and date lt 2999-01-01,3",
+    "started,not_defined x or date gt 2999-01-01,3"
+  })
+  void whatADateAloneStopsIsNotMissed(String role, String rule, int missed) {
+    hosts.declare(database(), service("app").afterPromotion("db"));
+    hosts.start("n1");
+    set("db", "constraint.l", "location score=-INFINITY role=" + role + " rule " + rule);
+    hosts.pass(2);
+    assertThat(hosts.running).doesNotContain("app@n1");
+    assertThat(missing()).hasSize(missed);
+    ConfigDocument config = hosts.cluster.read(DocumentKey.CONFIG, ConfigDocument.class);
+    assertThat(WantedInstances.configured("db", EffectiveResources.of(config)))
+        .isEqualTo(missed == 0 ? null : 1);
   }
 
   private List<String> missing() {
