@@ -77,7 +77,7 @@ public final class ConstraintAssembly {
                 (holder, value) -> {
                   String id = name.substring(ExtendedConstraint.PREFIX.length());
                   try {
-                    add(id, holder, ExtendedConstraint.parse(value));
+                    add(id, holder, ExtendedConstraint.parse(value), warnings);
                   } catch (IllegalArgumentException e) {
                     warnings.add("constraint %s is ignored: %s".formatted(id, e.getMessage()));
                   }
@@ -90,9 +90,17 @@ public final class ConstraintAssembly {
     return dates.nextChange();
   }
 
-  private void add(String id, String holder, ExtendedConstraint constraint) {
+  private void add(String id, String holder, ExtendedConstraint constraint, List<String> warnings) {
     if (constraint instanceof ActionOrder order) {
-      addOrder(holder, order);
+      List<String> declared =
+          order.others().stream().filter(one -> !members(one).isEmpty()).toList();
+      addOrder(holder, declared.isEmpty() ? order : order.withOthers(declared));
+      for (String other : order.others()) {
+        if (!declared.contains(other)) {
+          warnings.add(
+              "constraint %s holds only in part: no application declares %s".formatted(id, other));
+        }
+      }
     } else if (constraint instanceof RuleLocation location) {
       require(holder, location.role() != Role.STARTED);
       locations.add(

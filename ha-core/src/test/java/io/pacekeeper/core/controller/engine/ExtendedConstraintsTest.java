@@ -319,6 +319,17 @@ class ExtendedConstraintsTest {
         .isEqualTo(missed == 0 ? null : 1);
   }
 
+  @Test
+  void anOrderAfterOneOfSeveralHoldsForThoseThatAreDeclared() {
+    hosts.declare(service("a"), service("app"));
+    hosts.start("n1");
+    set("app", "constraint.o", "order a,b");
+    assertThat(hosts.running).hasSize(2);
+    set("a", "target-role", "Stopped");
+    assertThat(hosts.running).isEmpty();
+    assertThat(hosts.warnings()).anyMatch(line -> line.contains("no application declares b"));
+  }
+
   private List<String> missing() {
     return hosts.view().status().instances().stream()
         .filter(count -> count.missing() > 0)
