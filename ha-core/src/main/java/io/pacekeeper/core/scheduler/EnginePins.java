@@ -3,6 +3,8 @@ package io.pacekeeper.core.scheduler;
 import io.pacekeeper.api.ColocationConstraint;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.constraint.DetailedColocation;
+import io.pacekeeper.core.constraint.RuleText;
 import io.pacekeeper.core.policy.working.ResourceFlag;
 import io.pacekeeper.core.policy.working.WorkingGroup;
 import io.pacekeeper.core.policy.working.WorkingNode;
@@ -13,9 +15,13 @@ import io.pacekeeper.core.scheduler.ResourceStatus.Place;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Tells the policy engine of the {@link Pins}. Its input cannot name one instance of a clone, so
@@ -96,13 +102,14 @@ final class EnginePins {
   List<Ban> bans() {
     List<Ban> bans = new ArrayList<>();
     for (int r = 0; !pins.fixed().isEmpty() && r < decisionIndex.resources.size(); r++) {
-      for (ColocationConstraint apart :
-          decisionIndex.resources.get(r).constraints().colocations()) {
+      for (DetailedColocation detailed :
+          decisionIndex.extended.colocationsOf(decisionIndex.resources.get(r))) {
+        ColocationConstraint apart = detailed.basic();
         if (apart.score() > -Score.INFINITY) {
           continue;
         }
         for (int other : decisionIndex.members(apart.with())) {
-          BitSet nodes = fixedOn(r, apart.role());
+          BitSet nodes = alike(fixedOn(r, apart.role()), detailed.attribute());
           history.of(other).active().stream()
               .filter(place -> apart.withRole() != Role.PROMOTED || place.isPromoted())
               .forEach(place -> nodes.clear(place.node()));
@@ -113,6 +120,26 @@ final class EnginePins {
       }
     }
     return bans;
+  }
+
+  /** Returns the nodes that share the value of an attribute with one of these. */
+  private BitSet alike(BitSet nodes, String attribute) {
+    if (attribute.equals(RuleText.NODE_NAME)) {
+      return nodes;
+    }
+    Set<Optional<String>> values =
+        nodes.stream().mapToObj(n -> value(n, attribute)).collect(Collectors.toSet());
+    BitSet all = new BitSet();
+    for (int n = 0; n < decisionIndex.nodes.size(); n++) {
+      all.set(n, values.contains(value(n, attribute)));
+    }
+    return all;
+  }
+
+  /** As in the engine, case does not matter, and all nodes without the attribute are alike. */
+  private Optional<String> value(int node, String attribute) {
+    return Optional.ofNullable(decisionIndex.nodes.get(node).attributes().get(attribute))
+        .map(text -> text.toLowerCase(Locale.ROOT));
   }
 
   private BitSet fixedOn(int r, Role role) {

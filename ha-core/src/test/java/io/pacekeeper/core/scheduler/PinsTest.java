@@ -208,6 +208,18 @@ class PinsTest {
         .isEmpty();
   }
 
+  @Test
+  void nothingStartsInTheZoneOfWhatStaysAndHasToAvoidIt() {
+    assertThat(
+            ifRestless(
+                "node n1 zone=east\nnode n2 zone=East\nnode n3 zone=west",
+                "resource a\ncolocate a b -INFINITY",
+                "constraint a colocation b score=-INFINITY node-attribute=zone",
+                "resource b\nlocation b n3 -INFINITY",
+                "state a n1 started"))
+        .isEmpty();
+  }
+
   /** Returns what is done if the resource {@code a} has reached the limit of moves. */
   private static List<String> ifRestless(String... lines) {
     return actions(cib(lines).withRestless(Set.of("a")));

@@ -31,7 +31,9 @@ import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.cib.ShardPlacement;
 import io.pacekeeper.core.cib.StartOrder;
+import io.pacekeeper.core.constraint.ConstraintAssembly;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.Failure;
@@ -74,6 +76,7 @@ import org.jspecify.annotations.Nullable;
  *     [multiple-active=RESPONSE] [migratable] [shards=N]
  * colocate ID WITH SCORE [ROLE WITHROLE]
  * after ID FIRST [mandatory | optional | serialize] [promoted]
+ * constraint ID EXTENDED-CONSTRAINT
  * location ID NODE SCORE
  * location ID SCORE if RULE
  * state ID NODE PHASE [failcount=N] [failed=OPERATION:ON-FAIL] [ago=SECONDS]
@@ -99,6 +102,7 @@ public final class Scenario {
   private final Map<String, SortedMap<String, ResourceState>> states = new HashMap<>();
   private final Map<String, TicketConstraint> needed = new HashMap<>();
   private final SortedMap<String, TicketStatus> tickets = new TreeMap<>();
+  private final Map<String, Map<String, String>> extended = new HashMap<>();
   private final List<String> explained = new ArrayList<>();
 
   /** Reads a cluster. */
@@ -126,6 +130,9 @@ public final class Scenario {
       case "location" -> readLocation(rest);
       case "colocate" -> readColocation(rest);
       case "after" -> readOrder(rest);
+      case "constraint" ->
+          extended.put(
+              rest.get(0), Map.of("constraint.c", String.join(" ", rest.subList(1, rest.size()))));
       case "needs" ->
           needed.put(
               rest.get(0),
@@ -262,7 +269,16 @@ public final class Scenario {
                 clusterOptions.withPlacement(placement()),
                 options.getOrDefault("min-members", "0"));
     StartOrder starts = StartOrder.of(definitions);
-    return new Cib(clusterOptions, starts.definitions(), nodeStates, starts.circles(), tickets);
+    return new Cib(
+        clusterOptions,
+        starts.definitions(),
+        nodeStates,
+        starts.circles(),
+        tickets,
+        Set.of(),
+        ShardPlacement.NONE,
+        new ConstraintAssembly(starts.definitions(), group -> List.of(), NOW)
+            .assemble(extended, new ArrayList<>()));
   }
 
   private PlacementOptions placement() {
