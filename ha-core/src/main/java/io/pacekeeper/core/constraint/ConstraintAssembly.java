@@ -173,7 +173,7 @@ public final class ConstraintAssembly {
     List<Wait> all = new ArrayList<>();
     for (String first : Iterables.concat(firsts)) {
       for (String then : members(holder)) {
-        all.add(new Wait(first, order.first(), then, order.then(), alternatives, needed));
+        all.add(new Wait(first, order.first(), then, order.then(), alternatives, needed, order));
         if (order.symmetrical()) {
           all.add(
               new Wait(
@@ -182,7 +182,8 @@ public final class ConstraintAssembly {
                   first,
                   ActionOrder.opposite(order.first()),
                   List.of(),
-                  false));
+                  false,
+                  order));
         }
       }
     }

@@ -3,6 +3,7 @@ package io.pacekeeper.core.constraint;
 import io.pacekeeper.api.ColocationConstraint;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
@@ -49,6 +50,7 @@ public record ExtendedConstraints(
    *
    * @param alternatives lists of resources, of which one has to be done; empty if this one has to
    * @param needed whether the second action is impossible without the first
+   * @param source the order that it follows from
    */
   public record Wait(
       String first,
@@ -56,7 +58,12 @@ public record ExtendedConstraints(
       String then,
       Operation thenAction,
       List<List<String>> alternatives,
-      boolean needed) {}
+      boolean needed,
+      ActionOrder source) {
+    public boolean serializes() {
+      return source.kind() == OrderKind.SERIALIZE;
+    }
+  }
 
   /**
    * A location with the resources that it is for.

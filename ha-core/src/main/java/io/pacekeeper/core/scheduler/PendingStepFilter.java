@@ -58,7 +58,14 @@ final class PendingStepFilter {
   /** The extended orders, by the resource that acts second. */
   private final ListMultimap<Integer, Wait> waits;
 
+  /** Those of the kind serialize, by the resource that acts first. */
+  private final ListMultimap<Integer, Wait> turns;
+
   PendingStepFilter(DecisionIndex decisionIndex, History history) {
+    this.turns =
+        Multimaps.index(
+            decisionIndex.extended.waits().stream().filter(Wait::serializes).toList(),
+            wait -> decisionIndex.resource(wait.first()));
     this.waits =
         Multimaps.index(
             decisionIndex.extended.waits(), wait -> decisionIndex.resource(wait.then()));
@@ -176,6 +183,11 @@ final class PendingStepFilter {
         return true;
       }
     }
+    for (Wait turn : turns.get(r)) {
+      if (turn.firstAction() == step.operation() && hasBegun(turn.thenAction(), turn.then())) {
+        return true;
+      }
+    }
     Place own = history.place(r, step.name(), step.node());
     if ((own != null && isUnsure(r, own)) || history.blocked().holds(step, own)) {
       return true;
@@ -189,6 +201,25 @@ final class PendingStepFilter {
               || (decisionIndex.resources.get(r).isGloballyUnique() && waitsForMember(step));
       default -> false;
     };
+  }
+
+  /** Returns whether an action of a resource is, or may be, under way. */
+  private boolean hasBegun(Operation action, String id) {
+    return decisionIndex.nodes.stream()
+        .filter(node -> node.membership() == Membership.ONLINE)
+        .flatMap(node -> node.instances(id))
+        .filter(state -> !state.isUnprobed() && state.failedProbe() == null)
+        .anyMatch(
+            state ->
+                switch (action) {
+                  case START -> state.phase() == Phase.STARTING || state.phase() == Phase.UNKNOWN;
+                  case STOP -> state.phase() == Phase.STOPPING;
+                  case PROMOTE ->
+                      state.promotion().stage() == Stage.PROMOTING
+                          || state.promotion().stage() == Stage.UNKNOWN;
+                  case DEMOTE -> state.promotion().stage() == Stage.DEMOTING;
+                  case MONITOR -> false;
+                });
   }
 
   /** Returns whether the action that an extended order puts first is still to come. */

@@ -330,6 +330,34 @@ class ExtendedConstraintsTest {
     assertThat(hosts.warnings()).anyMatch(line -> line.contains("no application declares b"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "b"})
+  void serializedStopsWaitForWhicheverHasBegun(String slow) {
+    hosts.declare(service("a"), service("b"));
+    hosts.start("n1");
+    set("b", "constraint.o", "order a first-action=stop then-action=stop kind=serialize");
+    hosts.troubles.put(slow + "@n1", Trouble.SLOW);
+    set(slow, "target-role", "Stopped");
+    stopAll(true);
+    assertThat(hosts.running).hasSize(2);
+    heal();
+    assertThat(hosts.running).isEmpty();
+  }
+
+  @Test
+  void aStartWaitsForASerializedPromotionThatHasBegun() {
+    hosts.declare(
+        database().targetRole(TargetRole.UNPROMOTED), service("a").targetRole(TargetRole.STOPPED));
+    hosts.start("n1");
+    set("db", "constraint.o", "order a then-action=promote kind=serialize");
+    hosts.troubles.put("db@n1", Trouble.SLOW);
+    set("db", "target-role", "Started");
+    set("a", "target-role", "Started");
+    assertThat(hosts.running).containsExactly("db@n1");
+    heal();
+    assertThat(hosts.running).contains("a@n1");
+  }
+
   private List<String> missing() {
     return hosts.view().status().instances().stream()
         .filter(count -> count.missing() > 0)
