@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +61,23 @@ public record ExtendedConstraints(
       List<List<String>> alternatives,
       boolean needed,
       ActionOrder source) {
+    /** Returns the lists of resources of which one has to be done. */
+    public List<List<String>> choices() {
+      return alternatives.isEmpty() ? List.of(List.of(first)) : alternatives;
+    }
+
+    /** Returns whether the second action is impossible without these resources. */
+    public boolean failsWithout(Predicate<String> lacking) {
+      return needed && choices().stream().allMatch(all -> all.stream().anyMatch(lacking));
+    }
+
+    /**
+     * Returns whether the second resource stops if it loses what it needs. None is only demoted.
+     */
+    public boolean binds() {
+      return needed && source.symmetrical() && thenAction == Operation.START;
+    }
+
     public boolean serializes() {
       return source.kind() == OrderKind.SERIALIZE;
     }

@@ -1,6 +1,7 @@
 package io.pacekeeper.core.scheduler;
 
 import io.pacekeeper.api.ColocationConstraint;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.OrderConstraint;
 import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.ResourceDefinition;
@@ -8,6 +9,7 @@ import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.cib.Tickets;
+import io.pacekeeper.core.constraint.ExtendedConstraints.Wait;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.ResourceStatus.Hold;
@@ -118,6 +120,12 @@ final class BlockedResources {
           stops |= colocation.role() != Role.PROMOTED;
           demotes = true;
         }
+      }
+    }
+    for (Wait wait : decisionIndex.extended.waits()) {
+      if (wait.binds() && wait.then().equals(definition.id())) {
+        Role role = wait.firstAction() == Operation.PROMOTE ? Role.PROMOTED : Role.STARTED;
+        stops |= wait.failsWithout(one -> ends(decisionIndex.members(one), role));
       }
     }
     toStop.set(r, stops);

@@ -329,7 +329,7 @@ final class EngineInput {
     UnaryOperator<String> names =
         name -> Objects.requireNonNullElse(decisionIndex.engineRef(name), name);
     for (ExtendedConstraints.HeldOrder held : decisionIndex.extended.orders()) {
-      if (!history.hasMet(held.order(), decisionIndex)) {
+      if (!history.hasMet(held.order(), decisionIndex) && !history.stuck().staysWithout(held)) {
         constraints.add(held.order().forEngine(nextId("order"), held.holder(), names));
       }
     }

@@ -8,6 +8,8 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.core.constraint.ExtendedConstraints.HeldOrder;
+import io.pacekeeper.core.constraint.ExtendedConstraints.Wait;
 import io.pacekeeper.core.scheduler.ResourceStatus.Hold;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
 import java.util.ArrayDeque;
@@ -56,6 +58,12 @@ final class StuckResources {
     return staying.get(r) && decisionIndex.members(needed).stream().anyMatch(missing::get);
   }
 
+  /** The same for an extended order. */
+  boolean staysWithout(HeldOrder held) {
+    return decisionIndex.members(held.holder()).stream()
+        .anyMatch(r -> held.order().others().stream().allMatch(one -> staysWithout(r, one)));
+  }
+
   private void hold() {
     Deque<Integer> open = new ArrayDeque<>();
     decisionIndex.circles.forEach(
@@ -74,6 +82,13 @@ final class StuckResources {
     while (!open.isEmpty()) {
       int needed = open.remove();
       String id = decisionIndex.resources.get(needed).id();
+      for (Wait wait : decisionIndex.extended.waits()) {
+        if (wait.binds()
+            && wait.first().equals(id)
+            && wait.failsWithout(one -> missing.get(decisionIndex.resource(one)))) {
+          add(List.of(needed), decisionIndex.resource(wait.then()), dependents);
+        }
+      }
       for (int r : dependents.getOrDefault(needed, List.of())) {
         boolean inactive = statuses[r].active().isEmpty();
         if (!missing.get(r) && (inactive || isToStay(r))) {

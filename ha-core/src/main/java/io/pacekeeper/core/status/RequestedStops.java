@@ -75,13 +75,6 @@ final class RequestedStops {
     }
     if (!disabled.isEmpty() || !withoutTicket.isEmpty() || !paused.isEmpty()) {
       cib.resources().values().forEach(this::addNeeds);
-      for (ExtendedConstraints.Wait wait : cib.extended().waits()) {
-        if (wait.needed() && wait.alternatives().isEmpty()) {
-          dependents.put(
-              InRole.after(wait.firstAction(), wait.first()),
-              InRole.after(wait.thenAction(), wait.then()));
-        }
-      }
       spread(disabled, Cause.TARGET_ROLE);
       spread(withoutTicket, Cause.TICKET);
       spread(paused, Cause.DATE);
@@ -157,12 +150,6 @@ final class RequestedStops {
   }
 
   private boolean hasNoAlternativeLeft(ExtendedConstraints.Wait wait) {
-    return wait.needed()
-        && !wait.alternatives().isEmpty()
-        && wait.alternatives().stream()
-            .allMatch(
-                all ->
-                    all.stream()
-                        .anyMatch(id -> causes.containsKey(InRole.after(wait.firstAction(), id))));
+    return wait.failsWithout(id -> causes.containsKey(InRole.after(wait.firstAction(), id)));
   }
 }

@@ -104,4 +104,19 @@ class StuckResourcesTest {
                 "resource app\nafter app x", "resource web\nafter web app\nstate web n1 started"))
         .isEmpty();
   }
+
+  @Test
+  void whatNeedsAnyOneOfTheCircleKeepsRunning() {
+    assertThat(
+            actions(
+                "resource app\nconstraint app order x,y\nstate app n1 started",
+                "resource web\nafter web app\nstate web n2 started"))
+        .isEmpty();
+  }
+
+  @Test
+  void whatHasAnAlternativeToTheCircleStarts() {
+    assertThat(actions("resource app\nconstraint app order x,z", "resource z\nstate z n1 started"))
+        .containsExactly("START app n1");
+  }
 }

@@ -14,6 +14,7 @@ import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -142,5 +143,29 @@ class BlockedResourceEndsTest {
 
     assertThat(hosts.calls).containsExactly("stop address@n1");
     assertThat(stage()).isEqualTo(Stage.UNPROMOTED);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "order a,b;0",
+        "order a,c;1",
+        "order a then-action=promote;1",
+        "order a first-action=stop then-action=stop;1"
+      })
+  void anExtendedOrderKeepsNothingRunningWithoutItsTicket(String order, int left) {
+    runOnN1AndBlockOnN2(
+        "db",
+        agent("a").ticket("site", LossPolicy.STOP),
+        agent("b").ticket("site", LossPolicy.STOP),
+        agent("c").avoids("n2"),
+        agent("db").promotable(clone -> {}));
+    hosts.override("db", "constraint.o", order);
+
+    end("revoke", "a", "Stopped");
+
+    assertThat(hosts.running)
+        .containsExactlyElementsOf(left == 0 ? List.of("c@n1") : List.of("c@n1", "db@n1"));
   }
 }
