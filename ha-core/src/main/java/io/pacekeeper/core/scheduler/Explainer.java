@@ -6,6 +6,8 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.OrderConstraint;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.constraint.ActionOrder;
+import io.pacekeeper.core.constraint.ExtendedConstraints.Wait;
 import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.policy.explain.Cause;
@@ -18,6 +20,7 @@ import io.pacekeeper.core.scheduler.ResourceStatus.Hold;
 import io.pacekeeper.core.scheduler.ResourceStatus.Lock;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -275,8 +278,8 @@ final class Explainer {
     if (decisionIndex.lackOfMembers != null) {
       return " once min-members nodes are online";
     }
-    for (OrderConstraint order : decisionIndex.resources.get(resource).constraints().orders()) {
-      for (int first : decisionIndex.members(order.first())) {
+    for (String needed : startsAfter()) {
+      for (int first : decisionIndex.members(needed)) {
         List<Place> places = history.of(first).active();
         String id = decisionIndex.resources.get(first).id();
         if (places.stream().anyMatch(Place::isStarting)) {
@@ -288,6 +291,28 @@ final class Explainer {
       }
     }
     return "";
+  }
+
+  /** Returns what it starts after, without the alternatives to something that is there. */
+  private List<String> startsAfter() {
+    List<String> names = new ArrayList<>();
+    for (OrderConstraint order : decisionIndex.resources.get(resource).constraints().orders()) {
+      names.add(order.first());
+    }
+    for (Wait wait : decisionIndex.extended.waits()) {
+      if (decisionIndex.resource(wait.then()) == resource
+          && wait.thenAction() == Operation.START
+          && ActionOrder.activates(wait.firstAction())
+          && wait.alternatives().stream().noneMatch(all -> all.stream().allMatch(this::runs))) {
+        names.add(wait.first());
+      }
+    }
+    return names;
+  }
+
+  private boolean runs(String id) {
+    return history.of(decisionIndex.resource(id)).active().stream()
+        .anyMatch(place -> place.phase() == Phase.STARTED);
   }
 
   private List<Step> steps(Operation operation) {

@@ -178,6 +178,7 @@ class ExtendedConstraintsTest {
     hosts.troubles.put("a@n2", Trouble.SLOW);
 
     stopAll(false);
+    assertThat(hosts.explain("app").summary()).contains("once a has started");
     assertThat(hosts.running).isEmpty();
 
     heal();
