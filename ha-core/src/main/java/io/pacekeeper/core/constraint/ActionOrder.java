@@ -73,7 +73,8 @@ public record ActionOrder(
     return action == Operation.START || action == Operation.PROMOTE;
   }
 
-  static Operation opposite(Operation action) {
+  /** Returns the action that undoes another one. */
+  public static Operation opposite(Operation action) {
     return switch (action) {
       case START -> Operation.STOP;
       case STOP -> Operation.START;

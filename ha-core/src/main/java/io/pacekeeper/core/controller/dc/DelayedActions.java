@@ -76,7 +76,8 @@ final class DelayedActions {
     this.nodes = nodes;
     this.number = number;
     this.effective = effective;
-    this.prerequisites = new Prerequisites(effective.definitions().values());
+    this.prerequisites =
+        new Prerequisites(effective.definitions().values(), effective.extended().waits());
   }
 
   /**
@@ -100,11 +101,13 @@ final class DelayedActions {
     }
     read();
     for (ResourceAction action : actions) {
-      if (action.operation() == Operation.START && !freshFrom.equals(OrderNumber.NONE)) {
-        prerequisites.of(action.resource()).forEach(need -> awaitReport(action, need, freshFrom));
+      if (!freshFrom.equals(OrderNumber.NONE)) {
+        prerequisites
+            .of(action.operation(), action.resource())
+            .forEach(anyOf -> awaitReport(action, anyOf, freshFrom));
       }
     }
-    Set<Need> relied = prerequisites.restarting(unreported());
+    Set<Need> relied = prerequisites.outlasting(unreported());
     actions.stream()
         .filter(action -> undoes(action, relied))
         .forEach(action -> delayed.add(action.id()));
@@ -184,9 +187,12 @@ final class DelayedActions {
    */
   private boolean hasLostNothing(ResourceAction stop) {
     return Stream.concat(
-            prerequisites.of(stop.resource()).stream(),
-            prerequisites.restarting(List.of(stop.resource())).stream())
-        .allMatch(need -> isOnlyOn(stop.node(), need.resource()) || isKept(need));
+            prerequisites.of(Operation.START, stop.resource()).stream(),
+            prerequisites.restarting(List.of(stop.resource())).stream().map(need -> List.of(need)))
+        .allMatch(
+            anyOf ->
+                anyOf.stream()
+                    .anyMatch(need -> isOnlyOn(stop.node(), need.resource()) || isKept(need)));
   }
 
   private boolean isOnlyOn(String node, String resource) {
@@ -207,17 +213,22 @@ final class DelayedActions {
         : Stream.empty();
   }
 
-  /** Delays a start if only stale reports say that what it needs is there. */
-  private void awaitReport(ResourceAction start, Need need, OrderNumber freshFrom) {
+  private List<Place> holders(Need need, String node) {
     List<Place> all =
         places.get(need.resource()).stream().filter(one -> one.has(need.operation())).toList();
     // An instance of a clone may need the one on its own node.
-    List<Place> local = all.stream().filter(one -> one.node().equals(start.node())).toList();
-    List<Place> holders = local.isEmpty() ? all : local;
+    List<Place> local = all.stream().filter(one -> one.node().equals(node)).toList();
+    return local.isEmpty() ? all : local;
+  }
+
+  /** Delays an action if only stale reports say that what it needs is there. */
+  private void awaitReport(ResourceAction action, List<Need> anyOf, OrderNumber freshFrom) {
+    List<Place> holders =
+        anyOf.stream().flatMap(need -> holders(need, action.node()).stream()).toList();
     if (holders.isEmpty() || holders.stream().anyMatch(one -> isFresh(one, freshFrom))) {
       return;
     }
-    delayed.add(start.id());
+    delayed.add(action.id());
     for (Place holder : holders) {
       OrdersDocument orders = holder.entry().orders();
       if (orders == null || orders.number().compareTo(freshFrom) < 0) {

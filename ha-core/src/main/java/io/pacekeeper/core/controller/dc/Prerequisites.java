@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller.dc;
 
 import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.Operation;
@@ -8,8 +9,11 @@ import io.pacekeeper.api.OrderConstraint;
 import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
+import io.pacekeeper.core.constraint.ActionOrder;
+import io.pacekeeper.core.constraint.ExtendedConstraints.Wait;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
@@ -17,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 
 /** What each resource waits for, by its order constraints and its group. */
 final class Prerequisites {
@@ -30,7 +35,14 @@ final class Prerequisites {
   private final ListMultimap<String, Need> needs = ArrayListMultimap.create();
   private final ListMultimap<String, String> serialized = ArrayListMultimap.create();
 
-  Prerequisites(Collection<ResourceDefinition> definitions) {
+  /** The extended orders without which a resource cannot start or be promoted. */
+  private final ListMultimap<String, Wait> waits = ArrayListMultimap.create();
+
+  /** What extended orders keep from ending before a resource. */
+  private final ListMultimap<String, Need> endingLater = ArrayListMultimap.create();
+
+  Prerequisites(Collection<ResourceDefinition> definitions, List<Wait> extended) {
+    extended.forEach(this::add);
     ListMultimap<String, String> groups = ArrayListMultimap.create();
     definitions.stream()
         .filter(definition -> definition.group() != null)
@@ -67,14 +79,44 @@ final class Prerequisites {
     }
   }
 
-  /** Returns whether no resource needs another one. */
-  boolean isEmpty() {
-    return needs.isEmpty();
+  private void add(Wait wait) {
+    if (wait.binds() && wait.alternatives().isEmpty()) {
+      needs.put(wait.then(), new Need(wait.firstAction(), wait.first(), true));
+    } else if (wait.needed()) {
+      waits.put(wait.then(), wait);
+    } else if (wait.serializes()) {
+      serialized.put(wait.first(), wait.then());
+      serialized.put(wait.then(), wait.first());
+    } else if (wait.source().kind() == OrderKind.MANDATORY
+        && !ActionOrder.activates(wait.firstAction())
+        && !ActionOrder.activates(wait.thenAction())) {
+      endingLater.put(
+          wait.first(), new Need(ActionOrder.opposite(wait.thenAction()), wait.then(), true));
+    }
   }
 
-  /** Returns what a resource or instance needs directly. */
-  List<Need> of(String name) {
-    return needs.get(InstanceName.resource(name));
+  /** Returns whether no resource needs another one. */
+  boolean isEmpty() {
+    return needs.isEmpty() && waits.isEmpty() && endingLater.isEmpty();
+  }
+
+  /** Returns what an operation of a resource or instance needs directly: one of each list. */
+  List<List<Need>> of(Operation operation, String name) {
+    String id = InstanceName.resource(name);
+    List<List<Need>> all = new ArrayList<>();
+    if (operation == Operation.START) {
+      needs.get(id).forEach(need -> all.add(List.of(need)));
+    }
+    for (Wait wait : waits.get(id)) {
+      if (wait.thenAction() == operation) {
+        // The last member of a group needs all the others.
+        all.add(
+            wait.choices().stream()
+                .map(members -> new Need(wait.firstAction(), Iterables.getLast(members), false))
+                .toList());
+      }
+    }
+    return all;
   }
 
   /** Returns the resources whose operations wait for those of a resource or instance. */
@@ -84,10 +126,20 @@ final class Prerequisites {
 
   /** Returns all that restarts one of these resources, directly or through others. */
   Set<Need> restarting(Collection<String> names) {
+    return reachable(names, needs::get);
+  }
+
+  /** Returns all that must not end before these resources, directly or through others. */
+  Set<Need> outlasting(Collection<String> names) {
+    return reachable(names, id -> Iterables.concat(needs.get(id), endingLater.get(id)));
+  }
+
+  private static Set<Need> reachable(
+      Collection<String> names, Function<String, Iterable<Need>> direct) {
     Set<Need> found = new HashSet<>();
     Deque<String> open = new ArrayDeque<>(names);
     while (!open.isEmpty()) {
-      for (Need need : of(open.remove())) {
+      for (Need need : direct.apply(InstanceName.resource(open.remove()))) {
         if (need.restarts() && found.add(need)) {
           open.add(need.resource());
         }

@@ -8,6 +8,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.controller.Effect.RunOperation;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -299,6 +301,69 @@ class DelayedActionsTest {
     pass(100);
 
     assertThat(calls).containsExactly("stop app on n3", "start app on n3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"order db,app", "order db then-action=promote"})
+  void afterAnOutageAnExtendedOrderWaitsForAReportToo(String order) {
+    join("n4", definition(resource("hub").promotable(clone -> {})));
+    override("hub", "constraint.o", order);
+    cluster.nodes.values().forEach(Node::disconnect);
+    pass(10_000);
+    calls.clear();
+
+    List.of("dc", "n2", "n4").forEach(name -> cluster.node(name).connect());
+    pass(2_000);
+    assertThat(calls).doesNotContain("promote hub on n4");
+
+    cluster.node("n1").connect();
+    pass(2_000);
+    assertThat(calls).containsSubsequence("start db on n1", "promote hub on n4");
+  }
+
+  @Test
+  void afterAnOutageOneAlternativeThatAnswersIsEnough() {
+    join("n4", definition(resource("queue")));
+    join("n5", definition(resource("shop")));
+    override("shop", "constraint.o", "order db,queue");
+    cluster.node("dc").paused = true;
+    pass(2_500);
+    cluster.node("dc").paused = false;
+    cluster.node("n4").kill();
+    calls.clear();
+
+    fail("n5", "shop");
+
+    assertThat(calls).containsExactly("stop shop on n5", "start shop on n5");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anOrderOfStopsWaitsForWhatMayBeStarting(boolean cloned) {
+    join("n4", definition(cloned ? resource("disk").cloned(clone -> {}) : resource("disk")));
+    standby("n5", true);
+    Node node = join("n5", definition(resource("shop")));
+    override(
+        "disk", "constraint.o", "order shop first-action=stop then-action=stop symmetrical=false");
+    node.holdsOperations = true;
+    standby("n5", false);
+    node.paused = true;
+    calls.clear();
+
+    standby("n5", true);
+    standby("n4", true);
+    pass(1_000);
+    release(node);
+
+    assertThat(calls).containsExactly("start shop on n5", "stop shop on n5", "stop disk on n4");
+  }
+
+  private void override(String id, String name, String value) {
+    ConfigDocument config = cluster.read(DocumentKey.CONFIG, ConfigDocument.class);
+    cluster.write(
+        DocumentKey.CONFIG,
+        GroupSettings.of(config).withOverrides(List.of(id), Map.of(name, value)));
+    pass(1_000);
   }
 
   private static Resource.Builder resource(String id) {
