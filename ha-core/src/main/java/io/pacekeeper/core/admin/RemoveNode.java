@@ -1,6 +1,10 @@
 package io.pacekeeper.core.admin;
 
+import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.constraint.ExtendedConstraint;
+import io.pacekeeper.core.constraint.RuleLocation;
+import io.pacekeeper.core.constraint.RuleText;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -10,9 +14,13 @@ import io.pacekeeper.core.document.Participation;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.policy.working.Discovery;
 import io.pacekeeper.core.status.ClusterView;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +80,7 @@ public record RemoveNode(String node, boolean force) implements Verb {
           own.withWish(new Participation.Wish(false, waiting.process(), note.by(), note.at())));
     }
     ConfigDocument next =
-        config
+        withoutExtendedLocations(config)
             .withParticipation(participation)
             .withConstraints(config.constraints().stream().filter(one -> !isOnNode(one)).toList())
             .with(note);
@@ -82,6 +90,35 @@ public record RemoveNode(String node, boolean force) implements Verb {
     TreeMap<String, Integer> others = new TreeMap<>(config.nodes());
     others.remove(node);
     return next.withNodes(others);
+  }
+
+  private ConfigDocument withoutExtendedLocations(ConfigDocument config) {
+    ConfigDocument next = config;
+    for (String holder : config.overrides().keySet()) {
+      Map<String, String> settings = Objects.requireNonNull(config.overrides().get(holder));
+      for (String name : extendedLocations(settings)) {
+        next = GroupSettings.of(next).withOverrides(List.of(holder), Map.of(name, ""));
+      }
+    }
+    return next;
+  }
+
+  /** The last exclusive location stays: without it every node could run the resource. */
+  private List<String> extendedLocations(Map<String, String> settings) {
+    Map<String, Discovery> own = new HashMap<>();
+    List<Discovery> others = new ArrayList<>();
+    settings.forEach(
+        (name, value) -> {
+          if (ExtendedConstraint.orNull(name, value) instanceof RuleLocation one) {
+            if (RuleText.format(one.rule()).equals(RuleText.NODE_NAME + " eq " + node)) {
+              own.put(name, one.discovery());
+            } else {
+              others.add(one.discovery());
+            }
+          }
+        });
+    own.values().removeIf(one -> one == Discovery.EXCLUSIVE && !others.contains(one));
+    return List.copyOf(own.keySet());
   }
 
   private boolean isOnNode(ResourceLocation location) {

@@ -11,13 +11,19 @@ import io.pacekeeper.core.admin.RaiseTokens;
 import io.pacekeeper.core.admin.RemoveNode;
 import io.pacekeeper.core.admin.Requester;
 import io.pacekeeper.core.admin.Verb;
+import io.pacekeeper.core.cib.GroupSettings;
+import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The verbs that write leases and terms, or rest on them. */
 class NodeVerbsTest {
@@ -68,5 +74,27 @@ class NodeVerbsTest {
     assertThat(
             raise.isWrittenIn(shop.view().with(DocumentKey.TERM, new TermDocument(51, "n2", "i"))))
         .isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"never,always,false", "exclusive,exclusive,false", "exclusive,always,true"})
+  void theLocationsOfANodeGoWithItUnlessThatAdmitsAllOthers(
+      String own, String other, boolean stays) {
+    Map<String, String> locations =
+        Map.of(
+            "constraint.own",
+                "location score=-INFINITY resource-discovery=" + own + " rule #uname eq n2",
+            "constraint.other",
+                "location resource-discovery=" + other + " rule #uname eq n2 or #uname eq n1");
+    shop.configure(config -> GroupSettings.of(config).withOverrides(List.of("ledger"), locations));
+    shop.crash("n2");
+    shop.pass(12);
+
+    Transaction.Step write = new RemoveNode("n2", false).plan(shop.view(), ann).writes().get(0);
+
+    ConfigDocument after = (ConfigDocument) ((Transaction.Set) write).document();
+    assertThat(after.overrides().get("ledger"))
+        .containsKey("constraint.other")
+        .hasSize(stays ? 2 : 1);
   }
 }
