@@ -23,10 +23,7 @@ public record MoveResource(
     implements Verb {
   public MoveResource {
     Objects.requireNonNull(resource, "resource");
-    Refusals.requirePositive("duration of a move", length);
-    if (length != null && !sticky) {
-      throw Refusals.invalid("only a sticky move has a duration");
-    }
+    Refusals.requireLength("move", sticky, length);
   }
 
   @Override

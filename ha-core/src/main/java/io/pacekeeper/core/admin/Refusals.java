@@ -57,6 +57,14 @@ public final class Refusals {
     return name;
   }
 
+  /** Checks how long the constraint of a move or switchover is to stay. */
+  static void requireLength(String verb, boolean sticky, @Nullable Duration length) {
+    requirePositive("duration of a " + verb, length);
+    if (length != null && !sticky) {
+      throw invalid("only a sticky " + verb + " has a duration");
+    }
+  }
+
   static void requireReason(String reason) {
     requireLine("reason", reason, MAX_REASON);
   }

@@ -43,10 +43,7 @@ public record Switchover(
 
   public Switchover {
     Objects.requireNonNull(resource, "resource");
-    Refusals.requirePositive("duration of a switchover", length);
-    if (length != null && !sticky) {
-      throw Refusals.invalid("only a sticky switchover has a duration");
-    }
+    Refusals.requireLength("switchover", sticky, length);
   }
 
   @Override
