@@ -313,4 +313,18 @@ class SwitchoverTest {
     assertThatThrownBy(admin.switchover("db")::apply).hasMessageContaining("maintenance");
     assertNoConstraintIsLeft();
   }
+
+  @Test
+  void aReleaseWaitsForTheEndOfAStickySwitchover() {
+    start(node -> List.of(database(node, "db")));
+    admin.switchover("db", "node2").sticky().apply();
+
+    cluster.node("node2").release("db");
+    pass();
+    assertThat(promoted()).containsExactly("node2");
+
+    admin.clear("db").apply();
+    pass();
+    assertThat(promoted()).hasSize(1).doesNotContain("node2");
+  }
 }
