@@ -3,9 +3,11 @@ package io.pacekeeper.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.admin.Change;
 import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
@@ -62,6 +64,11 @@ class AdminEndpointTest {
       return Resource.whileOpen("ledger", activation -> () -> {}).build();
     }
 
+    @Bean
+    Resource replica() {
+      return Resource.of("replica", Replica::new).promotable(clone -> {}).build();
+    }
+
     /** Stands for Spring Security, which sets the principal of a request in the same way. */
     @Bean
     Filter login() {
@@ -76,6 +83,20 @@ class AdminEndpointTest {
               },
               response);
     }
+  }
+
+  private static final class Replica implements ResourceAgent {
+    @Override
+    public void start(Activation activation) {}
+
+    @Override
+    public void promote(Activation activation) {}
+
+    @Override
+    public void demote() {}
+
+    @Override
+    public void stop() {}
   }
 
   @BeforeAll
@@ -128,6 +149,25 @@ class AdminEndpointTest {
     assertThat(send(post("{'verb':'enable','resource':'ledger','everybody':true,'wait':'30s'}")))
         .startsWith("200 ");
     assertThat(node.isActive("ledger")).isTrue();
+  }
+
+  @Test
+  void aSwitchoverTakesANodeAndTheOptionsOfAMove() throws Exception {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () -> send(post("{'verb':'switchover','resource':'replica','node':'node1'}")),
+            answer -> answer.contains("already promoted on node1"));
+
+    assertThat(send(post("{'verb':'switchover','resource':'replica'}")))
+        .startsWith("409 ")
+        .contains("cannot be promoted on any node but node1");
+    String sticky =
+        "{'verb':'switchover','resource':'replica','node':'node1','sticky':true,'lasting':'1h'}";
+    assertThat(send(post(sticky)))
+        .startsWith("200 ")
+        .contains("cli-prefer-replica keeps it there until")
+        .doesNotContain("pk resource clear");
   }
 
   @Test
