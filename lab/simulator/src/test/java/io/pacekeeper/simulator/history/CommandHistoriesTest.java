@@ -9,6 +9,7 @@ import io.pacekeeper.api.LossPolicy;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.testkit.chaos.Chaos;
 import io.pacekeeper.testkit.invariant.Happening;
@@ -39,6 +40,7 @@ class CommandHistoriesTest {
   private enum Seen {
     COMMAND,
     SUCCESS,
+    CONSTRAINT,
     PLAN_USED
   }
 
@@ -47,7 +49,12 @@ class CommandHistoriesTest {
 
   @Test
   void nothingBeginsThatASuccessfulCommandHasForbidden() {
-    assertThat(SEEDS.stream().parallel().mapToObj(this::failure).flatMap(Optional::stream).toList())
+    assertThat(
+            SEEDS.stream()
+                .parallel()
+                .mapToObj(seed -> failure(seed, false))
+                .flatMap(Optional::stream)
+                .toList())
         .isEmpty();
 
     System.out.println(
@@ -59,10 +66,29 @@ class CommandHistoriesTest {
     }
   }
 
-  private Optional<String> failure(long seed) {
+  @Test
+  void everythingRunsAgainWithExtendedConstraintsAndSwitchovers() {
+    Seeds seeds = SEEDS.oneIn(5);
+    assertThat(
+            seeds.stream()
+                .parallel()
+                .mapToObj(seed -> failure(seed, true))
+                .flatMap(Optional::stream)
+                .toList())
+        .isEmpty();
+    System.out.println(
+        seeds.count() + " histories: " + seen + " " + ImmutableSortedMultiset.copyOf(outcomes));
+    if (seeds.count() > 3) {
+      assertThat(outcomes).contains("Switchover done");
+      assertThat(seen).contains(Seen.CONSTRAINT, Seen.SUCCESS);
+    }
+  }
+
+  private Optional<String> failure(long seed, boolean extended) {
     SeededRandom random = new SeededRandom(seed);
     boolean racing = seed % 4 != 0;
-    SimulatedCluster cluster = new SimulatedCluster(options(random, racing), random);
+    SimulatedCluster cluster =
+        new SimulatedCluster(extended ? withPromotable(random) : options(random, racing), random);
     cluster.history().keep(new NothingForbiddenBegins());
     cluster.history().keep(new NobodyIsFencedWithoutCause());
     cluster.history().keep((happening, world) -> count(happening));
@@ -71,8 +97,12 @@ class CommandHistoriesTest {
       cluster.history().listen(lines::add);
     }
     try (RandomCallers callers = new RandomCallers(cluster, outcomes::add)) {
-      run(cluster, random, racing, callers);
-      if (seed % 3 == 0) {
+      if (extended) {
+        constrain(cluster, callers);
+      } else {
+        run(cluster, random, racing, callers);
+      }
+      if (extended || seed % 3 == 0) {
         abandonChanges(cluster, callers);
       }
       return Optional.empty();
@@ -81,7 +111,10 @@ class CommandHistoriesTest {
     } finally {
       if (SEEDS.isReplay()) {
         lines.add(0, cluster.options().toString());
-        write(Path.of("target", "commands-" + seed + ".log"), lines);
+        ClusterView view =
+            ClusterView.of(cluster.store().log().documents().values(), cluster.wall());
+        view.cib().resources().keySet().forEach(id -> lines.add(view.explain(id).toText()));
+        write(Path.of("target", (extended ? "constraints-" : "commands-") + seed + ".log"), lines);
       }
     }
   }
@@ -123,6 +156,50 @@ class CommandHistoriesTest {
     cluster.hosts().behave();
     commands.grantTicket();
     assertHeals(cluster);
+  }
+
+  private static SimulationOptions withPromotable(SeededRandom random) {
+    SimulationOptions drawn;
+    do {
+      drawn = options(random, false);
+    } while (!drawn.resources().isPromotable("p"));
+    return drawn;
+  }
+
+  /** First amid all faults, whose repair removes the constraints. Then they stay to the end. */
+  private void constrain(SimulatedCluster cluster, RandomCallers callers) {
+    SeededRandom random = cluster.random();
+    if (random.chance(0.3)) {
+      cluster.hosts().declare("address1", address -> {});
+    }
+    RandomCommands commands = new RandomCommands(cluster);
+    RandomConstraints constraints = new RandomConstraints(cluster);
+    cluster.configure();
+    commands.grantTicket();
+    cluster.startAll();
+    cluster.runFor(Duration.ofSeconds(2));
+    Chaos chaos = new Chaos(cluster);
+    chaos.begin();
+    commands.begin();
+    for (int i = 0; i < 4; i++) {
+      constraints.add();
+      commands.banByRule();
+      callers.switchover("p");
+      cluster.runFor(Duration.ofMillis(random.between(500, 2_500)));
+    }
+    callers.close();
+    commands.end();
+    chaos.end();
+    commands.grantTicket();
+    assertHeals(cluster);
+
+    for (int i = 0; i < 4; i++) {
+      if (constraints.add()) {
+        seen.add(Seen.CONSTRAINT);
+      }
+      callers.switchover("p");
+      cluster.runFor(Duration.ofMillis(random.logBetween(5, 3_000)));
+    }
   }
 
   /** Callers and nodes die, and no administrator repairs the documents afterwards. */

@@ -11,6 +11,7 @@ import io.pacekeeper.core.admin.RaiseTokens;
 import io.pacekeeper.core.admin.RemoveNode;
 import io.pacekeeper.core.admin.Requester;
 import io.pacekeeper.core.admin.RestartResource;
+import io.pacekeeper.core.admin.Switchover;
 import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
@@ -56,6 +57,11 @@ final class RandomCallers implements AutoCloseable {
 
   void restart() {
     call(new RestartResource(resource()));
+  }
+
+  void switchover(String resource) {
+    String node = random.chance(0.3) ? null : random.pick(cluster.nodes()).name();
+    call(new Switchover(resource, node, random.chance(0.3), null));
   }
 
   void issue() {

@@ -166,6 +166,22 @@ final class RandomCommands {
         ofDirectives(directives -> directives.locations().stream().anyMatch(isBan)));
   }
 
+  /** Bans a resource from a node by an extended location. */
+  void banByRule() {
+    String node = random.pick(cluster.nodes()).name();
+    String id = random.pick(definitions).id();
+    String name = "constraint.ban" + issued;
+    String rule =
+        "location score=-INFINITY resource-discovery=%s rule #uname eq %s and date lt 2999-01-01"
+            .formatted(random.pick(List.of("always", "never")), node);
+    issue(
+        command(id + " " + rule, Set.of(node), Set.of(id), RUNNING),
+        RandomConstraints.set(id, name, rule),
+        RandomConstraints.set(id, name, ""),
+        ofConfig(
+            config -> config.overrides().values().stream().anyMatch(all -> all.containsKey(name))));
+  }
+
   private static boolean isLaterInGroup(ResourceDefinition one, ResourceDefinition other) {
     return one.group() != null
         && other.group() != null
