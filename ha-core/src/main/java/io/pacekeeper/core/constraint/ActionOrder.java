@@ -112,8 +112,9 @@ public record ActionOrder(
   }
 
   private static ResourceSetDefinition set(String id, Operation action, List<String> members) {
+    // The kind serialize would order the members, unseen by the search for contradictions.
     return new ResourceSetDefinition(
-        id, false, members.size() == 1, null, lower(action), null, null, null, null, members);
+        id, false, members.size() == 1, null, lower(action), null, null, "optional", null, members);
   }
 
   @Override

@@ -166,8 +166,9 @@ public final class ConstraintAssembly {
   private List<Wait> waits(String holder, ActionOrder order) {
     List<List<String>> firsts = order.others().stream().map(this::members).toList();
     List<List<String>> alternatives = firsts.size() > 1 ? firsts : List.of();
+    // As in Pacemaker, an order of any kind needs one of its alternatives.
     boolean needed =
-        order.kind() == OrderKind.MANDATORY
+        (order.kind() == OrderKind.MANDATORY || !alternatives.isEmpty())
             && ActionOrder.activates(order.first())
             && ActionOrder.activates(order.then());
     List<Wait> all = new ArrayList<>();

@@ -71,11 +71,12 @@ public record ExtendedConstraints(
       return needed && choices().stream().allMatch(all -> all.stream().anyMatch(lacking));
     }
 
-    /**
-     * Returns whether the second resource stops if it loses what it needs. None is only demoted.
-     */
+    /** Returns whether the second resource stops if it loses what it needs. */
     public boolean binds() {
-      return needed && source.symmetrical() && thenAction == Operation.START;
+      return needed
+          && source.kind() == OrderKind.MANDATORY
+          && source.symmetrical()
+          && thenAction == Operation.START;
     }
 
     public boolean serializes() {

@@ -84,7 +84,8 @@ final class Prerequisites {
       needs.put(wait.then(), new Need(wait.firstAction(), wait.first(), true));
     } else if (wait.needed()) {
       waits.put(wait.then(), wait);
-    } else if (wait.serializes()) {
+    }
+    if (wait.serializes()) {
       serialized.put(wait.first(), wait.then());
       serialized.put(wait.then(), wait.first());
     } else if (wait.source().kind() == OrderKind.MANDATORY

@@ -185,13 +185,14 @@ class ExtendedConstraintsTest {
     assertThat(hosts.running).containsExactly("a@n2", "app@n1");
   }
 
-  @Test
-  void whatNeedsOneOfSeveralIsMissedUntilAllAreDisabled() {
+  @ParameterizedTest
+  @ValueSource(strings = {"mandatory", "optional"})
+  void whatNeedsOneOfSeveralIsMissedUntilAllAreDisabled(String kind) {
     hosts.declare(
         service("a").avoids("n1"), service("b").targetRole(TargetRole.STOPPED), service("app"));
     hosts.start("n1");
     stopAll(true);
-    set("app", "constraint.o", "order a,b");
+    set("app", "constraint.o", "order a,b kind=" + kind);
     stopAll(false);
     assertThat(missing()).containsExactly("a", "app");
 
@@ -357,6 +358,16 @@ class ExtendedConstraintsTest {
     assertThat(hosts.running).containsExactly("db@n1");
     heal();
     assertThat(hosts.running).contains("a@n1");
+  }
+
+  @Test
+  void theAlternativesOfASerializingOrderAreNotOrderedAmongThemselves() {
+    hosts.declare(service("a"), service("b").after("a"), service("app"));
+    hosts.start("n1");
+    stopAll(true);
+    set("app", "constraint.o", "order b,a kind=serialize");
+    stopAll(false);
+    assertThat(hosts.running).hasSize(3);
   }
 
   private List<String> missing() {
