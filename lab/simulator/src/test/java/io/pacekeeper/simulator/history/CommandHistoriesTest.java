@@ -68,7 +68,7 @@ class CommandHistoriesTest {
 
   @Test
   void everythingRunsAgainWithExtendedConstraintsAndSwitchovers() {
-    Seeds seeds = SEEDS.oneIn(5);
+    Seeds seeds = Seeds.of(3, 50);
     assertThat(
             seeds.stream()
                 .parallel()
@@ -78,7 +78,7 @@ class CommandHistoriesTest {
         .isEmpty();
     System.out.println(
         seeds.count() + " histories: " + seen + " " + ImmutableSortedMultiset.copyOf(outcomes));
-    if (seeds.count() > 3) {
+    if (!seeds.isReplay()) {
       assertThat(outcomes).contains("Switchover done");
       assertThat(seen).contains(Seen.CONSTRAINT, Seen.SUCCESS);
     }
