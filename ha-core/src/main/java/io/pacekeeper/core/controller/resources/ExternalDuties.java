@@ -15,6 +15,7 @@ import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.ReportDocument.Probe;
 import io.pacekeeper.core.protocol.FeatureSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,6 +155,14 @@ record ExternalDuties(
       all.putAll(settings.attributesWith(member));
     }
     return all;
+  }
+
+  /** Returns its resources and the excluded ones, which may still run from before. */
+  Collection<ResourceDefinition> runnable() {
+    return excluded.isEmpty()
+        ? resources.values()
+        : Stream.concat(resources.values().stream(), excluded.stream().map(this::definition))
+            .toList();
   }
 
   /** Returns the cluster's definition of an excluded resource. */

@@ -53,7 +53,7 @@ public final class KeptResources {
     EffectiveResources effective = documents.effective();
     immovable = alone.isEmpty() ? Set.of() : withNeeded(alone, effective.forStops());
     kept = new HashSet<>(alone);
-    for (ResourceDefinition one : external.duties().resources().values()) {
+    for (ResourceDefinition one : external.duties().runnable()) {
       // A revoked ticket ends the lease just so that its resource stops.
       if (immovable.contains(one.id()) && Tickets.fencing(one, true, effective.tickets()) == null) {
         kept.add(one.id());
@@ -62,7 +62,7 @@ public final class KeptResources {
   }
 
   private Set<String> leftAlone(ClusterDocuments documents) {
-    Collection<ResourceDefinition> own = external.duties().resources().values();
+    Collection<ResourceDefinition> own = external.duties().runnable();
     ConfigDocument config = own.isEmpty() ? null : documents.config();
     if (config == null || config.featureSet() < FeatureSet.KEPT_RESOURCES) {
       return Set.of();

@@ -107,6 +107,26 @@ class KeptResourcesTest {
     assertThat(hosts.running).hasSize(2);
   }
 
+  @ParameterizedTest
+  @CsvSource({"unmanaged,db", "cluster,db", "unmanaged,disk"})
+  void norWhatTheNodeIsNoLongerToProbe(String of, String excluded) {
+    start(agent("disk"), agent("db").after("disk"));
+    maintenance(of, true);
+    hosts.override(
+        excluded,
+        "constraint.l",
+        "location score=-INFINITY resource-discovery=never rule #uname eq n1");
+    hosts.pass(1);
+
+    hosts.leave("n1");
+    assertThat(hosts.calls).as("the calls at the leave").isEmpty();
+    hosts.start("n1");
+    assertUntouchedAndKnown();
+
+    maintenance(of, false);
+    assertThat(hosts.running).contains(excluded + "@n2").doesNotContain(excluded + "@n1");
+  }
+
   @Test
   void whatIsNotInMaintenanceMovesOrStops() {
     start(agent("db").group("all", 0), agent("address").group("all", 1), agent("other"));
