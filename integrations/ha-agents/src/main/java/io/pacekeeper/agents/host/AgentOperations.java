@@ -99,6 +99,11 @@ final class AgentOperations {
     return Found.UNKNOWN;
   }
 
+  /** The node ends, and leaves what is listed running. */
+  void release() throws InterruptedException {
+    systemd.release(active.inStopOrder());
+  }
+
   boolean mayBeActive(String instance) {
     return active.get(instance) != null;
   }

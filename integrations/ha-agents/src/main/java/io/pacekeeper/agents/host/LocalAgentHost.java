@@ -148,11 +148,18 @@ public final class LocalAgentHost implements AgentHost {
 
   @Override
   public synchronized void close() {
+    Opened host = opened;
+    if (host == null) {
+      return;
+    }
+    host.tools().close();
     try {
-      if (opened != null) {
-        opened.tools().close();
-        opened.folder().close();
-      }
+      host.operations().release();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    try {
+      host.folder().close();
     } catch (IOException e) {
       // Nothing was written to the file, and the lock ends with it in any case.
     }

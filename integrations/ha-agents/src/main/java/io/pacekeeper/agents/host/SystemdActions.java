@@ -19,6 +19,7 @@ final class SystemdActions {
   static final String PREFIX = "systemd:";
 
   private static final Logger LOG = LoggerFactory.getLogger(SystemdActions.class);
+  private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(10);
   private static final long POLL_NANOS = Duration.ofMillis(250).toNanos();
 
   private final AgentCatalog catalog;
@@ -77,6 +78,16 @@ final class SystemdActions {
         ? state
         : new OcfStatus(
             OcfStatus.ERROR, result.err().isBlank() ? state.reason() : result.err().strip());
+  }
+
+  /** Gives units that keep running their own settings back: the node may never return. */
+  void release(List<Instance> instances) throws InterruptedException {
+    long until = System.nanoTime() + RELEASE_TIMEOUT.toNanos();
+    for (Instance instance : instances) {
+      if (instance.agent().name().startsWith(PREFIX)) {
+        override(instance, false, until);
+      }
+    }
   }
 
   /** A user whom polkit lets start and stop a unit cannot do this, so a failure is only logged. */

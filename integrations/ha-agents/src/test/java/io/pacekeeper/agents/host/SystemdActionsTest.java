@@ -114,6 +114,16 @@ class SystemdActionsTest {
   }
 
   @Test
+  void aUnitThatOutlastsTheNodeLosesItsFile() throws Exception {
+    host.run(unit("loaded", "active", ""), Operation.START);
+
+    host.close();
+
+    assertThat(override("web.service")).doesNotExist();
+    assertThat(host.lines("calls")).endsWith("start", "show", "daemon-reload");
+  }
+
+  @Test
   void aFileThatCannotBeWrittenKeepsNoUnitFromStartingOrStopping() throws Exception {
     Files.createFile(folder.resolve("web.service.d"));
 
