@@ -59,7 +59,7 @@ final class AgentRequests implements AgentStore {
   public boolean commit(Transaction transaction) {
     Input.FromLayer answer = ask(new Effect.Commit(REQUEST, transaction));
     if (answer instanceof Input.Refused refused) {
-      throw new HaException(refused.reason());
+      throw new IllegalStateException(refused.reason());
     }
     if (answer instanceof Input.Uncertain) {
       throw new HaException("the cluster's store has not confirmed the write");

@@ -44,7 +44,9 @@ class AgentRequestsTest {
     assertThat(commit(id -> new Input.Committed(id, List.of()))).isTrue();
     assertThat(commit(id -> new Input.Conflicted(id, DocumentKey.CONFIG))).isFalse();
     assertThatThrownBy(() -> commit(Input.Uncertain::new)).hasMessageContaining("not confirmed");
-    assertThatThrownBy(() -> commit(id -> new Input.Refused(id, "no role"))).hasMessage("no role");
+    assertThatThrownBy(() -> commit(id -> new Input.Refused(id, "no role")))
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessage("no role");
   }
 
   private boolean commit(LongFunction<Input.FromLayer> answer) {

@@ -14,6 +14,10 @@ public interface AgentStore {
   /** Reads the cluster. */
   ClusterView read();
 
-  /** Writes all of a transaction, or returns false because somebody else was first. */
+  /**
+   * Writes all of a transaction, or returns false because somebody else was first.
+   *
+   * @throws IllegalStateException if the store refuses it, so that waiting does not help
+   */
   boolean commit(Transaction transaction);
 }

@@ -119,6 +119,8 @@ record StoredAttributes(String node, AgentStore store) {
       }
     } catch (HaException | IllegalArgumentException e) {
       throw notConnected(e);
+    } catch (IllegalStateException e) {
+      throw new ToolFailure(ToolFailure.ERROR, String.valueOf(e.getMessage()));
     }
     throw new ToolFailure(ToolFailure.ERROR, "others keep changing the cluster: try again");
   }
