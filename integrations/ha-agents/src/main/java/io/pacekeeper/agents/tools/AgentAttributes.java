@@ -87,10 +87,28 @@ final class AgentAttributes {
     return waiting == null ? read(attribute, ending) : waiting.value();
   }
 
+  private @Nullable String lastKnown(Attribute attribute) {
+    return local.over(attribute, known.value(attribute));
+  }
+
   /** Never waits for the store. Unlike the other methods, it is thread-safe. */
-  @Nullable String lastKnown(Attribute attribute) {
+  int score(Attribute attribute) {
     synchronized (local) {
-      return local.over(attribute, known.value(attribute));
+      KnownCluster last = known;
+      boolean current = stored != null && last.isReadBy(stored.store().incarnation());
+      return Unsent.score(local.merged(attribute, current ? last.value(attribute) : null));
+    }
+  }
+
+  /** Sets those of this node's transient attributes that have no value. */
+  void restore(Map<Attribute, String> values) throws ToolFailure, IOException {
+    for (Map.Entry<Attribute, String> one : values.entrySet()) {
+      if (!local.unsent().contains(one.getKey())) {
+        local.setInMemory(one.getKey(), new Unsent(one.getValue(), Unsent.Rule.IF_MISSING));
+      }
+    }
+    if (!values.isEmpty()) {
+      cluster(true);
     }
   }
 
@@ -102,7 +120,7 @@ final class AgentAttributes {
       if (known.isOlder()) {
         throw tooOld();
       }
-      send(attribute, value);
+      send(attribute, any -> value);
     } catch (ToolFailure e) {
       boolean mayWait =
           ending
@@ -112,7 +130,11 @@ final class AgentAttributes {
       if (!mayWait && !staysLocal(attribute)) {
         throw e;
       }
-      local.set(attribute, value);
+      if (attribute.isScore() && !staysLocal(attribute)) {
+        local.setInMemory(attribute, new Unsent(value, Unsent.Rule.IF_LOWER));
+      } else {
+        local.set(attribute, value);
+      }
     }
   }
 
@@ -162,10 +184,8 @@ final class AgentAttributes {
       return;
     }
     for (Attribute attribute : local.unsent()) {
-      // What an administrator has set has always replaced the value in the file.
-      String set = attribute.scope() == Scope.PERMANENT ? known.value(attribute) : null;
       try {
-        send(attribute, set == null ? lastKnown(attribute) : set);
+        send(attribute, found -> local.merged(attribute, found));
       } catch (ToolFailure e) {
         if (e.status == ToolFailure.NOT_CONNECTED) {
           throw e;
@@ -176,11 +196,12 @@ final class AgentAttributes {
     }
   }
 
-  private void send(Attribute attribute, @Nullable String value) throws ToolFailure, IOException {
+  private void send(Attribute attribute, StoredAttributes.Change change)
+      throws ToolFailure, IOException {
     known.requireReadable(attribute.node());
-    if (!Objects.equals(known.value(attribute), value)) {
-      store().write(attribute, value);
-      remember(known.with(attribute, value));
+    String before = known.value(attribute);
+    if (!Objects.equals(before, change.of(before))) {
+      remember(known.with(attribute, store().write(attribute, change)));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.pacekeeper.agents.tools;
 
+import io.pacekeeper.core.document.NodeDocument;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,10 @@ record Attribute(Scope scope, String node, String name) {
     Scope(String section) {
       this.section = section;
     }
+  }
+
+  boolean isScore() {
+    return name.startsWith(NodeDocument.Transients.SCORE);
   }
 
   String key() {

@@ -2,7 +2,6 @@ package io.pacekeeper.agents.tools;
 
 import io.pacekeeper.agents.tools.Attribute.Scope;
 import io.pacekeeper.agents.tools.ToolChannel.Answer;
-import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.status.UnsupportedCalls;
 import io.pacekeeper.runtime.external.AgentStore;
@@ -108,16 +107,13 @@ public final class ClusterTools implements AutoCloseable {
 
   /** Returns the promotion score of an instance, as it was last read or written. */
   public int promotionScore(String instance) {
-    String score = attributes.lastKnown(score(instance));
-    return AttributeValue.promotionScore(score == null ? "" : score);
+    return attributes.score(score(instance));
   }
 
   /** Sets the promotion score of an instance, unless it has one. */
   public synchronized void restoreScore(String instance, String value) throws IOException {
     try {
-      if (attributes.read(score(instance), true) == null) {
-        attributes.write(score(instance), value, true);
-      }
+      attributes.restore(Map.of(score(instance), value));
     } catch (ToolFailure e) {
       LOG.warn("{} has lost its promotion score: {}", instance, e.getMessage());
     }

@@ -64,6 +64,16 @@ record KnownCluster(Map<String, String> texts) {
     return new KnownCluster(next);
   }
 
+  KnownCluster readBy(String incarnation) {
+    Map<String, String> next = new HashMap<>(texts);
+    next.put("reader", incarnation);
+    return new KnownCluster(next);
+  }
+
+  boolean isReadBy(String incarnation) {
+    return incarnation.equals(texts.get("reader"));
+  }
+
   List<String> nodes() {
     return text("nodes").lines().toList();
   }

@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -24,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The attributes of this node that are not in the store, because that is away or its feature set is
- * too low. Each is a file, and the node reports it like those of its application. Thread-safe.
+ * too low. The node reports them like those of its application. Thread-safe.
  */
 final class LocalAttributes {
   private static final Logger LOG = LoggerFactory.getLogger(LocalAttributes.class);
@@ -37,8 +36,8 @@ final class LocalAttributes {
   private final ToolFiles files;
   private final BiConsumer<String, @Nullable String> report;
 
-  /** Empty for a deletion. That needs no file: what it deletes ends with this incarnation. */
-  private final Map<Attribute, Optional<String>> values = new HashMap<>();
+  /** A deletion needs no file: what it deletes ends with this incarnation. */
+  private final Map<Attribute, Unsent> values = new HashMap<>();
 
   private Map<String, String> reported = Map.of();
 
@@ -50,9 +49,11 @@ final class LocalAttributes {
       NodeFiles.createFolder(folder(scope));
       for (Path file : ToolFiles.list(folder(scope))) {
         try {
+          Attribute attribute = new Attribute(scope, node, file.getFileName().toString());
           values.put(
-              new Attribute(scope, node, file.getFileName().toString()),
-              Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
+              attribute,
+              Unsent.filed(
+                  attribute, new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
         } catch (IOException e) {
           // That must not keep a stop from running.
           LOG.warn("the attribute in {} cannot be read, and is left out: {}", file, e.toString());
@@ -64,7 +65,14 @@ final class LocalAttributes {
 
   /** Returns the value of an attribute, given what the store has. */
   synchronized @Nullable String over(Attribute attribute, @Nullable String stored) {
-    return values.getOrDefault(attribute, Optional.ofNullable(stored)).orElse(null);
+    Unsent own = values.get(attribute);
+    return own == null ? stored : own.value();
+  }
+
+  /** Returns the value that the store will have once it has got this node's. */
+  synchronized @Nullable String merged(Attribute attribute, @Nullable String stored) {
+    Unsent own = values.get(attribute);
+    return own == null ? stored : own.over(stored);
   }
 
   /** Returns the attributes that belong into the store. */
@@ -80,7 +88,15 @@ final class LocalAttributes {
     } else {
       ToolFiles.replace(file(attribute), value);
     }
-    values.put(attribute, Optional.ofNullable(value));
+    values.put(attribute, Unsent.filed(attribute, value));
+    report();
+  }
+
+  /** Sets a value that ends with this process. */
+  synchronized void setInMemory(Attribute attribute, Unsent value) throws IOException, ToolFailure {
+    attribute.set(of(attribute.scope()), value.value()); // Throws if there is no room.
+    Files.deleteIfExists(file(attribute));
+    values.put(attribute, value);
     report();
   }
 
@@ -96,8 +112,9 @@ final class LocalAttributes {
     Map<String, String> found = new TreeMap<>();
     values.forEach(
         (attribute, value) -> {
-          if (attribute.scope() == scope) {
-            value.ifPresent(text -> found.put(attribute.name(), text));
+          String text = value.value();
+          if (attribute.scope() == scope && text != null) {
+            found.put(attribute.name(), text);
           }
         });
     return found;

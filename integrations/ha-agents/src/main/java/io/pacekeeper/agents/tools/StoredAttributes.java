@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the store for the agents of a node, while that node has its lease. */
@@ -28,26 +29,37 @@ record StoredAttributes(String node, AgentStore store) {
   private static final int MAX_ATTEMPTS = 20;
   private static final String AUTHOR = "an agent";
 
+  /** Gives the next value of an attribute; null stands for none. */
+  interface Change {
+    @Nullable String of(@Nullable String stored);
+  }
+
   private interface Writes {
     List<Transaction.Step> of(ClusterView view) throws ToolFailure;
   }
 
   KnownCluster read() throws ToolFailure {
     try {
-      return ClusterTexts.of(view());
+      ClusterView view = view();
+      return ClusterTexts.of(view).readBy(incarnation(view, node));
     } catch (HaException | IllegalArgumentException e) {
       throw notConnected(e);
     }
   }
 
-  void write(Attribute attribute, @Nullable String value) throws ToolFailure {
+  /** Changes a value in one step with reading it, and returns the new one. */
+  @Nullable String write(Attribute attribute, Change change) throws ToolFailure {
+    AtomicReference<@Nullable String> written = new AtomicReference<>();
     commit(
         view -> {
+          String value = change.of(ClusterTexts.of(view).value(attribute));
+          written.set(value);
           boolean cluster = attribute.scope() == Scope.CLUSTER;
           DocumentKey key = cluster ? DocumentKey.CONFIG : DocumentKey.node(attribute.node());
           Document changed = changed(view, attribute, value);
           return List.of(Transaction.write(key, stored(view, key), changed));
         });
+    return written.get();
   }
 
   void ban(String resource, String from) throws ToolFailure {
@@ -91,10 +103,7 @@ record StoredAttributes(String node, AgentStore store) {
         // fails.
         String incarnation = incarnation(view, attribute.node());
         // The other node's report still has the score, so an empty one has to cover it.
-        boolean covers =
-            value == null
-                && !attribute.node().equals(node)
-                && attribute.name().startsWith(NodeDocument.Transients.SCORE);
+        boolean covers = value == null && !attribute.node().equals(node) && attribute.isScore();
         yield settings.withTransients(
             incarnation.isEmpty()
                 ? NodeDocument.Transients.NONE

@@ -115,6 +115,8 @@ record ToolCall(String node, AgentAttributes attributes, String resource, boolea
     Duration delay = Durations.atMostTenYears(Durations.parse(options.valueOr("-d", "0")));
     if (delay.isZero()) {
       attributes.write(attribute, value(attribute, options), ending);
+    } else if (attribute.isScore()) {
+      throw unsupported("with a delay for a promotion score");
     } else if (attribute.node().equals(node)) {
       attributes.dampen(attribute, value(attribute, options), delay);
     } else {
