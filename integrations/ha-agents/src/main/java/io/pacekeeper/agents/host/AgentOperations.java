@@ -1,6 +1,7 @@
 package io.pacekeeper.agents.host;
 
 import io.pacekeeper.agents.tools.ClusterTools;
+import io.pacekeeper.agents.tools.RunningAction;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.controller.AgentCall;
@@ -29,6 +30,8 @@ final class AgentOperations {
   /** The interval that tells an agent that a single monitor is no probe. */
   private static final Duration NO_PROBE = Duration.ofMinutes(1);
 
+  private static final String NEEDS_STORE = "its agent needs the cluster's store, which is away";
+
   private final AgentCatalog catalog;
   private final OcfActions ocf;
   private final SystemdActions systemd;
@@ -40,6 +43,9 @@ final class AgentOperations {
   private final Set<String> stopping = ConcurrentHashMap.newKeySet();
 
   private final Set<String> degraded = ConcurrentHashMap.newKeySet();
+
+  /** The instances whose last monitor had no result. */
+  private final Set<String> unwatched = ConcurrentHashMap.newKeySet();
 
   /** The instances whose agent has rejected their parameters at the start, with its exit code. */
   private final Map<String, Integer> rejected = new ConcurrentHashMap<>();
@@ -124,7 +130,7 @@ final class AgentOperations {
   private Found probeUnlisted(Instance instance, Duration timeout)
       throws AgentFailure, IOException, InterruptedException {
     active.create();
-    OcfStatus status = act(instance, "monitor", timeout);
+    OcfStatus status = probe(instance, timeout);
     if (status.code() == OcfStatus.NOT_INSTALLED) {
       LOG.info("{} cannot run on this host: {}", instance.name(), status.describe());
       return Found.MISSING;
@@ -135,10 +141,10 @@ final class AgentOperations {
   private Found probeListed(Instance known, Instance wanted, Duration timeout)
       throws AgentFailure, IOException, InterruptedException {
     if (known.agent().equals(wanted.agent())) {
-      return found(wanted, act(wanted, "monitor", timeout), Found.FAILED);
+      return found(wanted, probe(wanted, timeout), Found.FAILED);
     }
     // It was started with other parameters, and a probe with the new ones would not see it.
-    OcfStatus status = act(known, "monitor", timeout);
+    OcfStatus status = probe(known, timeout);
     if (status.isSuccess() || (status.isPromoted() && wanted.isPromotable())) {
       return found(wanted.with(known.agent()), status, Found.FAILED).isPromoted()
           ? Found.OUTDATED_PROMOTED
@@ -151,6 +157,21 @@ final class AgentOperations {
     }
     active.remove(known.name());
     return probeUnlisted(wanted, timeout);
+  }
+
+  private OcfStatus probe(Instance instance, Duration timeout)
+      throws AgentFailure, IOException, InterruptedException {
+    // A second attempt needs the rest of the time.
+    long repeatUntil = System.nanoTime() + timeout.toNanos() / 4;
+    OcfStatus status = act(instance, "monitor", timeout);
+    if (status.equals(OcfStatus.NO_RESULT) && tools.refresh(repeatUntil)) {
+      status = act(instance, "monitor", timeout.minus(timeout.dividedBy(4)));
+    }
+    if (status.equals(OcfStatus.NO_RESULT)) {
+      // The node probes again. After a soft failure it would stop the resource instead.
+      throw new AgentFailure(NEEDS_STORE, Recovery.ELSEWHERE);
+    }
+    return status;
   }
 
   private Found found(Instance instance, OcfStatus status, Found otherwise)
@@ -257,20 +278,19 @@ final class AgentOperations {
   private void monitor(Instance instance, boolean promoted, AgentCall call)
       throws AgentFailure, IOException, InterruptedException {
     active.put(instance); // Its timeouts or its place in the order may have changed.
-    long until = System.nanoTime() + call.timeout().toNanos();
     Duration interval = call.interval().isZero() ? NO_PROBE : call.interval();
     OcfStatus status = act(instance, "monitor", call.timeout(), interval);
-    // Some agents fail with their call, so a short break of the store would restart them
-    // everywhere.
-    if (!isWell(status, promoted)
-        && tools.hasMissedStore(instance.name())
-        && tools.refresh(until)) {
-      status =
-          act(
-              instance,
-              "monitor",
-              Duration.ofNanos(Math.max(1, until - System.nanoTime())),
-              interval);
+    if (status.equals(OcfStatus.NO_RESULT)) {
+      if (call.interval().isZero()) {
+        throw new AgentFailure(NEEDS_STORE, Recovery.HERE); // Only an administrator hears of it.
+      }
+      if (unwatched.add(instance.name())) {
+        LOG.warn("the monitors of {} have no result: {}", instance.name(), NEEDS_STORE);
+      }
+      return;
+    }
+    if (unwatched.remove(instance.name())) {
+      LOG.info("the monitors of {} have results again", instance.name());
     }
     if (!isWell(status, promoted)) {
       throw status.failure();
@@ -309,6 +329,7 @@ final class AgentOperations {
       requireEnded(status);
     }
     notePromoted(instance, false);
+    unwatched.remove(instance.name());
     active.remove(instance.name());
   }
 
@@ -332,16 +353,28 @@ final class AgentOperations {
     if (!catalog.has(agent) || agent.startsWith("fence_")) {
       return new OcfStatus(OcfStatus.NOT_INSTALLED, "this host has no resource agent " + agent);
     }
-    tools.begin(instance.name(), action.equals("demote") || stopping.contains(instance.name()));
+    RunningAction running = running(instance.name(), action);
+    tools.begin(instance.name(), running);
     try {
-      return agent.startsWith(SystemdActions.PREFIX)
-          ? systemd.run(instance, action, timeout)
-          : ocf.run(callable(instance, action), action, timeout, interval);
+      OcfStatus status =
+          agent.startsWith(SystemdActions.PREFIX)
+              ? systemd.run(instance, action, timeout)
+              : ocf.run(callable(instance, action), action, timeout, interval);
+      return running.isCancelled() ? OcfStatus.NO_RESULT : status;
     } catch (AgentFailure e) {
       return new OcfStatus(OcfStatus.INVALID_HERE, e.reason());
     } finally {
       tools.end(instance.name());
     }
+  }
+
+  private RunningAction running(String instance, String action) {
+    if (action.equals("demote") || stopping.contains(instance)) {
+      return RunningAction.ending();
+    }
+    return action.equals("monitor")
+        ? RunningAction.cancelledBy(() -> AgentProgram.kill(folder.pidFile(instance)))
+        : RunningAction.waiting();
   }
 
   /**

@@ -33,7 +33,7 @@ record AgentProgram(List<String> command, Map<String, String> environment) {
    *     first: a dead JVM has left it behind.
    */
   ProgramRun run(Path pidFile, Duration timeout) throws IOException, InterruptedException {
-    killFormer(pidFile);
+    kill(pidFile);
     // The program waits for a line, so that it cannot act before its process id is noted.
     return ProgramRun.of(
         builder("read -r _ && "), "\n", timeout, pid -> Files.writeString(pidFile, identity(pid)));
@@ -83,7 +83,8 @@ record AgentProgram(List<String> command, Map<String, String> environment) {
     return passed;
   }
 
-  private static void killFormer(Path pidFile) throws IOException, InterruptedException {
+  /** Kills the action that a file names, if that still runs. */
+  static void kill(Path pidFile) throws IOException, InterruptedException {
     String former = Files.exists(pidFile) ? Files.readString(pidFile) : "";
     if (!former.matches("\\d+ \\d+")) {
       return;

@@ -7,6 +7,7 @@ import io.pacekeeper.api.fencing.FencingDevice;
 import io.pacekeeper.core.controller.AgentCall;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.AgentResult.Recovery;
+import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.external.AgentFailure;
 import io.pacekeeper.runtime.external.AgentHost;
@@ -70,11 +71,17 @@ public final class LocalAgentHost implements AgentHost {
       throws AgentFailure, IOException, InterruptedException {
     AgentCall call = Objects.requireNonNull(operation.external(), "external");
     Opened host = open(call.timeout());
+    // A probe that cannot tell has not brought back the score that is kept for a takeover.
+    boolean keepsScore = operation.callback() instanceof Callback.Probe;
     try {
-      return host.operations().run(operation, call);
+      Found found = host.operations().run(operation, call);
+      keepsScore = false;
+      return found;
     } finally {
       if (operation.operation() != Operation.STOP && call.definition().isPromotable()) {
-        promotionScore.accept(host.operations().noteScore(operation.resource()));
+        String name = operation.resource();
+        promotionScore.accept(
+            keepsScore ? host.tools().promotionScore(name) : host.operations().noteScore(name));
       }
       if (!host.operations().mayBeActive(operation.resource())) {
         host.tools().forgetUnsupportedCall(operation.resource());
@@ -99,14 +106,22 @@ public final class LocalAgentHost implements AgentHost {
       folder.prepare();
       opened = use(folder);
       return opened;
-    } catch (IOException | RuntimeException | Error e) {
+    } catch (IOException | InterruptedException | RuntimeException | Error e) {
       folder.close();
       throw e;
     }
   }
 
-  private Opened use(AgentFolder folder) throws IOException {
+  private Opened use(AgentFolder folder) throws IOException, InterruptedException {
     ActiveList active = new ActiveList(AgentFolder.list(root));
+    // The action of a dead JVM must not go on with calls that fail.
+    for (Instance instance : active.inStopOrder()) {
+      try {
+        AgentProgram.kill(folder.pidFile(instance.name()));
+      } catch (IOException e) {
+        // The next action of that instance tries again, and reports it.
+      }
+    }
     ClusterTools tools = new ClusterTools(node, folder.toolFiles(), store, attributes, clock);
     return new Opened(folder, new AgentOperations(node, catalog, folder, active, tools), tools);
   }

@@ -24,6 +24,9 @@ record OcfStatus(int code, String reason) {
   static final int DEGRADED = 190;
   static final int DEGRADED_PROMOTED = 191;
 
+  /** Of a monitor that was ended because it needed the store. No program exits with this code. */
+  static final OcfStatus NO_RESULT = new OcfStatus(-2, "");
+
   boolean isSuccess() {
     return code == SUCCESS || code == DEGRADED;
   }

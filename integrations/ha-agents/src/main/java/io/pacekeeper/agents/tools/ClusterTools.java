@@ -9,7 +9,7 @@ import io.pacekeeper.runtime.log.SafeLog;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -27,16 +27,16 @@ public final class ClusterTools implements AutoCloseable {
 
   private static final long STORE_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /** Makes the tool's script repeat its call. */
+  private static final Answer AGAIN = new Answer(75, "");
+
   private final String node;
   private final ToolChannel channel;
   private final LocalAttributes local;
   private final AgentAttributes attributes;
 
-  /** The instances whose agents run, each with whether it is being stopped or demoted. */
-  private final Map<String, Boolean> running = new ConcurrentHashMap<>();
-
-  /** The instances in whose last action a call has failed for lack of the store. */
-  private final Set<String> missedStore = ConcurrentHashMap.newKeySet();
+  /** By instance. */
+  private final Map<String, RunningAction> running = new ConcurrentHashMap<>();
 
   private final Thread thread = new Thread(this::serve, "ha-agent-tools");
   private volatile boolean closed;
@@ -63,25 +63,15 @@ public final class ClusterTools implements AutoCloseable {
     thread.start();
   }
 
-  /**
-   * An action of an instance begins.
-   *
-   * @param ending whether it belongs to a stop or demotion, which must work without the store
-   */
-  public void begin(String instance, boolean ending) {
-    missedStore.remove(instance);
-    running.put(instance, ending);
+  /** An action of an instance begins. */
+  public void begin(String instance, RunningAction action) {
+    running.put(instance, action);
     LockSupport.unpark(thread);
   }
 
   /** That action has ended. */
   public void end(String instance) {
-    running.remove(instance);
-  }
-
-  /** Returns whether a call in the last action of an instance has failed for lack of the store. */
-  public boolean hasMissedStore(String instance) {
-    return missedStore.contains(instance);
+    Objects.requireNonNull(running.remove(instance)).ended();
   }
 
   /** Reads the cluster. Returns false if that was not possible by this {@link System#nanoTime}. */
@@ -183,13 +173,13 @@ public final class ClusterTools implements AutoCloseable {
       // No warning: the agents' library calls this only to feed crm_mon, which needs no input here.
       return new Answer(ToolFailure.UNSUPPORTED, "INFO: Pacekeeper does not support cibadmin -Q\n");
     }
+    RunningAction action = running.get(instance);
     try {
-      ToolCall call =
-          new ToolCall(node, attributes, words.get(1), running.getOrDefault(instance, false));
+      ToolCall call = new ToolCall(node, attributes, words.get(1), action != null && action.ending);
       return new Answer(0, call.run(tool, arguments));
     } catch (ToolFailure e) {
-      if (e.status == ToolFailure.NOT_CONNECTED && running.containsKey(instance)) {
-        missedStore.add(instance);
+      if (e.outage && action != null && !action.ending) {
+        return holdBack(instance, action);
       }
       if (e.status != ToolFailure.UNSUPPORTED) {
         return new Answer(e.status, tool + ": " + e.getMessage() + "\n");
@@ -202,6 +192,17 @@ public final class ClusterTools implements AutoCloseable {
     } catch (IOException | RuntimeException | Error e) {
       return new Answer(ToolFailure.ERROR, tool + ": " + e + "\n");
     }
+  }
+
+  /** Agents take a failed read for a missing value, and act on that. So they see no failure. */
+  private static Answer holdBack(String instance, RunningAction action) {
+    try {
+      action.missesStore();
+    } catch (IOException | InterruptedException e) {
+      LOG.warn(
+          "the monitor of {} needs the store, and cannot be ended: {}", instance, e.toString());
+    }
+    return AGAIN;
   }
 
   @Override

@@ -144,7 +144,7 @@ record StoredAttributes(String node, AgentStore store) {
   }
 
   private static ToolFailure notConnected(RuntimeException cause) {
-    return new ToolFailure(ToolFailure.NOT_CONNECTED, "not connected: " + cause.getMessage());
+    return ToolFailure.outage("not connected: " + cause.getMessage());
   }
 
   private static @Nullable Stored stored(ClusterView view, DocumentKey key) {

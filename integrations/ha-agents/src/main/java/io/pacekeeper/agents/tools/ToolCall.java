@@ -165,10 +165,13 @@ record ToolCall(String node, AgentAttributes attributes, String resource, boolea
         .collect(Collectors.joining());
   }
 
-  private boolean hasQuorum() throws IOException {
+  private boolean hasQuorum() throws ToolFailure, IOException {
     try {
       return attributes.cluster(false).members().contains(node);
     } catch (ToolFailure e) {
+      if (!ending) {
+        throw e;
+      }
       return false;
     }
   }

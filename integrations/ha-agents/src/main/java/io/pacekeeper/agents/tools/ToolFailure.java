@@ -12,9 +12,21 @@ final class ToolFailure extends Exception {
 
   final int status;
 
+  /** Whether the call has failed only because the store is away. */
+  final boolean outage;
+
   /** Creates a failure. The text for an unsupported call continues the name of the tool. */
   ToolFailure(int status, String text) {
+    this(status, text, false);
+  }
+
+  private ToolFailure(int status, String text, boolean outage) {
     super(text);
     this.status = status;
+    this.outage = outage;
+  }
+
+  static ToolFailure outage(String text) {
+    return new ToolFailure(NOT_CONNECTED, text, true);
   }
 }

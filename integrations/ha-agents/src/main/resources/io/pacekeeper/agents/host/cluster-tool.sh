@@ -21,6 +21,8 @@ done
 exec <"$call.answer"
 rm "$call.answer"
 read -r status
+# The store is away. The timeout of the action ends this wait.
+[ "$status" != 75 ] || { sleep 0.2; exec "$0" "$@"; }
 [ "$status" = 0 ] || exec >&2
 cat
 exit "$status"

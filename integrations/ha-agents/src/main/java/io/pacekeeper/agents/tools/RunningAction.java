@@ -1,0 +1,54 @@
+package io.pacekeeper.agents.tools;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** An action of an agent, and what becomes of it if it needs the store in vain. Thread-safe. */
+public final class RunningAction {
+  /** Ends the processes of an action. */
+  public interface Kill {
+    /** Returns when they have ended. */
+    void run() throws IOException, InterruptedException;
+  }
+
+  final boolean ending;
+  private @Nullable Kill kill;
+  private boolean cancelled;
+
+  private RunningAction(boolean ending, @Nullable Kill kill) {
+    this.ending = ending;
+    this.kill = kill;
+  }
+
+  /** Returns a part of a stop or demotion, which goes on with what is known. */
+  public static RunningAction ending() {
+    return new RunningAction(true, null);
+  }
+
+  /** Returns an action that waits for the store until its timeout. */
+  public static RunningAction waiting() {
+    return new RunningAction(false, null);
+  }
+
+  /** Returns an action that is killed, because its timeout would count as a failure. */
+  public static RunningAction cancelledBy(Kill kill) {
+    return new RunningAction(false, kill);
+  }
+
+  /** Returns whether it was killed, so that its exit status says nothing. */
+  public synchronized boolean isCancelled() {
+    return cancelled;
+  }
+
+  synchronized void missesStore() throws IOException, InterruptedException {
+    if (kill != null) {
+      cancelled = true;
+      kill.run();
+    }
+  }
+
+  /** From now on, a kill would hit the next action of the instance. */
+  synchronized void ended() {
+    kill = null;
+  }
+}
