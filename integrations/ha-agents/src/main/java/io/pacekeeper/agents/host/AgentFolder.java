@@ -139,6 +139,7 @@ final class AgentFolder implements Closeable {
     return new ToolFiles(
         boot.resolve("calls"),
         boot.resolve("cluster.properties"),
+        boot.resolve("written.properties"),
         boot.resolve("attributes"),
         root.resolve("attributes"));
   }

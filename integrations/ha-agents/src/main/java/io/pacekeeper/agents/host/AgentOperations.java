@@ -140,6 +140,10 @@ final class AgentOperations {
 
   private Found probeListed(Instance known, Instance wanted, Duration timeout)
       throws AgentFailure, IOException, InterruptedException {
+    // What a replica has said of itself may be outdated, and elections rest on it.
+    if (!wanted.isPromotable()) {
+      tools.restoreAttributes(wanted.name());
+    }
     if (known.agent().equals(wanted.agent())) {
       return found(wanted, probe(wanted, timeout), Found.FAILED);
     }

@@ -84,7 +84,7 @@ public final class LocalAgentHost implements AgentHost {
             keepsScore ? host.tools().promotionScore(name) : host.operations().noteScore(name));
       }
       if (!host.operations().mayBeActive(operation.resource())) {
-        host.tools().forgetUnsupportedCall(operation.resource());
+        host.tools().forget(operation.resource());
       }
     }
   }

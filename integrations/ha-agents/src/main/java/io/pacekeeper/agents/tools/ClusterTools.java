@@ -34,6 +34,7 @@ public final class ClusterTools implements AutoCloseable {
   private final ToolChannel channel;
   private final LocalAttributes local;
   private final AgentAttributes attributes;
+  private final WrittenAttributes written;
 
   /** By instance. */
   private final Map<String, RunningAction> running = new ConcurrentHashMap<>();
@@ -59,6 +60,7 @@ public final class ClusterTools implements AutoCloseable {
     this.channel = new ToolChannel(files.calls());
     this.local = new LocalAttributes(node, files, report);
     this.attributes = new AgentAttributes(node, files.known(), local, store, clock);
+    this.written = new WrittenAttributes(node, files.written());
     thread.setDaemon(true);
     thread.start();
   }
@@ -101,11 +103,21 @@ public final class ClusterTools implements AutoCloseable {
   }
 
   /** Sets the promotion score of an instance, unless it has one. */
-  public synchronized void restoreScore(String instance, String value) throws IOException {
+  public void restoreScore(String instance, String value) throws IOException {
+    restore(instance, Map.of(score(instance), value));
+  }
+
+  /** Sets the missing transient attributes that an instance had set on this node. */
+  public void restoreAttributes(String instance) throws IOException {
+    restore(instance, written.of(instance));
+  }
+
+  private synchronized void restore(String instance, Map<Attribute, String> values)
+      throws IOException {
     try {
-      attributes.restore(Map.of(score(instance), value));
+      attributes.restore(values);
     } catch (ToolFailure e) {
-      LOG.warn("{} has lost its promotion score: {}", instance, e.getMessage());
+      LOG.warn("{} has lost its attributes: {}", instance, e.getMessage());
     }
   }
 
@@ -124,8 +136,9 @@ public final class ClusterTools implements AutoCloseable {
     }
   }
 
-  /** Ends the warning for an instance that is not active. The log keeps the call. */
-  public void forgetUnsupportedCall(String instance) throws IOException {
+  /** Forgets an instance that is not active. Only the log keeps its unsupported call. */
+  public void forget(String instance) throws IOException {
+    written.forget(instance);
     String call = local.over(note(instance), null);
     if (call != null) {
       local.forget(note(instance));
@@ -175,7 +188,9 @@ public final class ClusterTools implements AutoCloseable {
     }
     RunningAction action = running.get(instance);
     try {
-      ToolCall call = new ToolCall(node, attributes, words.get(1), action != null && action.ending);
+      ToolCall call =
+          new ToolCall(
+              node, attributes, words.get(1), action != null && action.ending, notes(instance));
       return new Answer(0, call.run(tool, arguments));
     } catch (ToolFailure e) {
       if (e.outage && action != null && !action.ending) {
@@ -192,6 +207,20 @@ public final class ClusterTools implements AutoCloseable {
     } catch (IOException | RuntimeException | Error e) {
       return new Answer(ToolFailure.ERROR, tool + ": " + e + "\n");
     }
+  }
+
+  private ToolCall.Notes notes(String instance) {
+    return new ToolCall.Notes() {
+      @Override
+      public void written(Attribute attribute, @Nullable String value) throws IOException {
+        written.note(instance, attribute, value);
+      }
+
+      @Override
+      public void unsupported(String call) {
+        noteUnsupportedCall(instance, call);
+      }
+    };
   }
 
   /** Agents take a failed read for a missing value, and act on that. So they see no failure. */

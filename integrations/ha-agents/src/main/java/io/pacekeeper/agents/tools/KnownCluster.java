@@ -1,40 +1,22 @@
 package io.pacekeeper.agents.tools;
 
-import com.google.common.collect.Maps;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /**
  * All that the tools tell of a cluster, as texts, so that the companion can read it from a file.
  */
 record KnownCluster(Map<String, String> texts) {
-  /** What is known before the first reading. */
-  static final KnownCluster NOTHING = new KnownCluster(Map.of());
-
   static KnownCluster read(Path file) {
-    Properties stored = new Properties();
-    try (BufferedReader in = Files.newBufferedReader(file)) {
-      stored.load(in);
-      return new KnownCluster(Maps.fromProperties(stored));
-    } catch (IOException | IllegalArgumentException e) {
-      return NOTHING; // That must not keep a stop from running.
-    }
+    return new KnownCluster(ToolFiles.readTexts(file));
   }
 
   void write(Path file) throws IOException {
-    Properties stored = new Properties();
-    texts.forEach(stored::setProperty);
-    StringWriter text = new StringWriter();
-    stored.store(text, "What agents are told while they stop without the store");
-    ToolFiles.replace(file, text.toString());
+    ToolFiles.writeTexts(file, texts, "What agents are told while they stop without the store");
   }
 
   /** Returns whether the cluster's feature set is known to be too low for shared attributes. */

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param resource the instance whose score is meant unless another one is named
  * @param ending whether the caller is being stopped or demoted
  */
-record ToolCall(String node, AgentAttributes attributes, String resource, boolean ending) {
+record ToolCall(
+    String node, AgentAttributes attributes, String resource, boolean ending, Notes notes) {
   private static final int MAX_VALUE = 4096;
   private static final String SCORE = NodeDocument.Transients.SCORE;
 
@@ -36,6 +37,13 @@ record ToolCall(String node, AgentAttributes attributes, String resource, boolea
     -n|--name= -v|-U|--update|-B|--update-both= -Q|--query -D|--delete -N|--node= -A|--all
     -d|--delay= -p|--private -S|--section= -s|--set= -l|--lifetime= -q|--quiet -V|--verbose
     """;
+
+  /** What the node keeps in mind about the calling instance. */
+  interface Notes {
+    void written(Attribute attribute, @Nullable String value) throws IOException;
+
+    void unsupported(String call);
+  }
 
   /** Returns the output of a tool. */
   String run(String tool, List<String> arguments) throws ToolFailure, IOException {
@@ -75,7 +83,12 @@ record ToolCall(String node, AgentAttributes attributes, String resource, boolea
     Scope scope = scope(options, name);
     Attribute attribute = new Attribute(scope, scope == Scope.CLUSTER ? "" : target(options), name);
     if (options.has("-v") || options.has("-D")) {
-      attributes.write(attribute, value(attribute, options), ending);
+      write(attribute, value(attribute, options));
+      if (attribute.isScore()
+          && options.has("-v")
+          && options.valueOr("-l", "").matches("forever|nodes")) {
+        notes.unsupported("a tool to keep a promotion score forever");
+      }
       return "";
     }
     String found = attributes.read(attribute, ending);
@@ -86,6 +99,11 @@ record ToolCall(String node, AgentAttributes attributes, String resource, boolea
     return options.has("-q")
         ? value + "\n"
         : "scope=%s  name=%s value=%s\n".formatted(scope.section, name, value);
+  }
+
+  private void write(Attribute attribute, @Nullable String value) throws ToolFailure, IOException {
+    attributes.write(attribute, value, ending);
+    notes.written(attribute, value);
   }
 
   private static Scope scope(ToolOptions options, String name) throws ToolFailure {
@@ -114,11 +132,12 @@ record ToolCall(String node, AgentAttributes attributes, String resource, boolea
     }
     Duration delay = Durations.atMostTenYears(Durations.parse(options.valueOr("-d", "0")));
     if (delay.isZero()) {
-      attributes.write(attribute, value(attribute, options), ending);
+      write(attribute, value(attribute, options));
     } else if (attribute.isScore()) {
       throw unsupported("with a delay for a promotion score");
     } else if (attribute.node().equals(node)) {
       attributes.dampen(attribute, value(attribute, options), delay);
+      notes.written(attribute, null); // Such values are measured again and again.
     } else {
       throw unsupported("with a delay for another node");
     }

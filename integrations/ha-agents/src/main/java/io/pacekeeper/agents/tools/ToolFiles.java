@@ -1,13 +1,18 @@
 package io.pacekeeper.agents.tools;
 
+import com.google.common.collect.Maps;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.stream.Stream;
 
 /**
@@ -15,10 +20,11 @@ import java.util.stream.Stream;
  *
  * @param calls the folder for calls and answers
  * @param known the file with the cluster as it was last read
+ * @param written the file that says which instance has set which attribute
  * @param transients the folder for the node's transient attributes that are not in the store
  * @param permanents the same for its permanent ones
  */
-public record ToolFiles(Path calls, Path known, Path transients, Path permanents) {
+public record ToolFiles(Path calls, Path known, Path written, Path transients, Path permanents) {
   /** Writes a file so that a reader finds all of the old content, or all of the new. */
   public static void replace(Path file, byte[] content, String permissions) throws IOException {
     Path draft = Files.createTempFile(Objects.requireNonNull(file.getParent()), ".", null);
@@ -33,6 +39,24 @@ public record ToolFiles(Path calls, Path known, Path transients, Path permanents
 
   static void replace(Path file, String text) throws IOException {
     replace(file, text.getBytes(StandardCharsets.UTF_8), "rw-------");
+  }
+
+  static Map<String, String> readTexts(Path file) {
+    Properties stored = new Properties();
+    try (BufferedReader in = Files.newBufferedReader(file)) {
+      stored.load(in);
+      return Maps.fromProperties(stored);
+    } catch (IOException | IllegalArgumentException e) {
+      return Map.of(); // That must not keep a stop from running.
+    }
+  }
+
+  static void writeTexts(Path file, Map<String, String> texts, String title) throws IOException {
+    Properties stored = new Properties();
+    texts.forEach(stored::setProperty);
+    StringWriter text = new StringWriter();
+    stored.store(text, title);
+    replace(file, text.toString());
   }
 
   static List<Path> list(Path folder) throws IOException {

@@ -61,6 +61,7 @@ class ClusterToolsTest {
     crm_attribute -N node9 -n a -v 1; echo $? ~ 105
     crm_attribute -n maintenance-mode -v true; echo $? ~ 3
     attrd_updater -n ../a -v 1; echo $? ~ 3
+    attrd_updater -n master-web -v 1 -d 5s; echo $? ~ 3
     attrd_updater -n a -v; echo $? ~ 64
     attrd_updater -n a -v 1 -d soon; echo $? ~ 64
     attrd_updater -n a -v $(printf %05000d 1); echo $? ~ 64
@@ -143,18 +144,11 @@ class ClusterToolsTest {
   }
 
   @Test
-  void aMonitorThatFailsForLackOfTheStoreIsRepeatedOnce() throws Exception {
-    store.failingReads.set(3);
-    run("attrd_updater -n link -v 1 || exit"); // As ethmonitor does.
-    assertThat(host.lines("calls")).hasSize(2);
+  void aScoreThatShouldLastForeverCountsAndIsWarnedOf() throws Exception {
+    run("crm_master -l forever -v 5");
 
-    store.damage(DocumentKey.node("Node2"));
-    assertThatThrownBy(() -> run("attrd_updater -N node2 -n link -Q || exit 7"))
-        .hasMessageContaining("not running");
-    assertThat(host.lines("calls")).hasSize(4);
-
-    assertThatThrownBy(() -> run("exit 7")).hasMessageContaining("not running");
-    assertThat(host.lines("calls")).hasSize(5);
+    assertThat(host.score).hasValue(5);
+    assertThat(host.attributes.get("#unsupported-web")).contains("forever");
   }
 
   @ParameterizedTest
@@ -165,7 +159,6 @@ class ClusterToolsTest {
     store.join("node1", "second", Map.of());
 
     host.run(web(probe), new Callback.Probe());
-    run("crm_mon -1");
 
     assertThat(host.score).as("the score after the takeover").hasValue(score);
   }
@@ -215,15 +208,13 @@ class ClusterToolsTest {
   }
 
   @Test
-  void withoutTheStoreCallsFailAndEvenAStopWritesNothingForOthers() throws Exception {
+  void withoutTheStoreNoCallSucceedsAndEvenAStopWritesNothingForOthers() throws Exception {
     run("crm_master -v 1");
     store.away = true;
 
-    assertThat(
-            run(
-                "crm_master -v 2; echo $?; crm_master -G; echo $?; crm_mon -1; echo $?; crm_node -q"))
-        .as("calls without the store")
-        .isEqualTo("102\n102\n102\n0");
+    assertThat(run("crm_master -v 2; echo $?")).as("calls without the store").isEmpty();
+    assertThat(run("PK_INSTANCE=idle crm_master -G; echo $?")).as("of a daemon").isEqualTo("102");
+    assertThat(run("crm_node -q", Operation.DEMOTE)).isEqualTo("0");
     assertThat(
             run(
                 "for to in '-N node2 -l reboot' '-l forever' ''; do crm_attribute $to -n a -v 1; echo $?; done",
