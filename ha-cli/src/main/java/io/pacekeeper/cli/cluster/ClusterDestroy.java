@@ -65,6 +65,8 @@ final class ClusterDestroy implements Callable<Integer> {
       }
       Set<String> stopping = stopAll(client, CommandAuthor.note(spec, "destroy"), out);
       new LeaseExpiryWait(client, stopping, out).await(limit);
+      ClusterSnapshot stopped = ClusterSnapshot.of(client);
+      stopped.nodes(stopped.nodes()).forEach(node -> node.leftovers().ifPresent(out::println));
       delete(client, out);
       out.println("Cluster %s has been destroyed.".formatted(client.cluster()));
     }

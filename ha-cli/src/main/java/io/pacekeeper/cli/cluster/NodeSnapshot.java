@@ -8,6 +8,7 @@ import io.pacekeeper.core.document.Participation;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +80,19 @@ record NodeSnapshot(
             .filter(entry -> entry.getValue().phase().isPossiblyActive())
             .map(java.util.Map.Entry::getKey)
             .toList();
+  }
+
+  /** Returns a line on what a node that has left has not stopped, as in maintenance. */
+  Optional<String> leftovers() {
+    LeaseDocument ended = lease == null ? null : lease.as(LeaseDocument.class);
+    if (ended == null || ended.host() != LeaseDocument.Host.KEPT) {
+      return Optional.empty();
+    }
+    // The lease may have been read after the report.
+    String names = report == null ? "" : String.join(", ", report.probes().leftRunning());
+    return Optional.of(
+        "%s: its host may still run %s, which the cluster no longer watches"
+            .formatted(name, names.isEmpty() ? "resources of agents" : names));
   }
 
   /** Returns the JVM's host and pid in parentheses, or an empty string if none is visible. */

@@ -103,6 +103,7 @@ final class ParticipationProgress {
         } else if (obstacle == null && isDone(node, started)) {
           pending.remove(node.name());
           out.println(node.name() + ": " + done(node, started));
+          node.leftovers().ifPresent(out::println);
         } else {
           if (node.process() != null && node.isWanted() != started) {
             unwilling.add(node);

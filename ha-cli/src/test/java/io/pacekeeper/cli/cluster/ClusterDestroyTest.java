@@ -8,16 +8,65 @@ import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.NoQuorumPolicy;
+import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ReportDocument.Machine;
+import io.pacekeeper.core.document.ReportDocument.Probes;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code pk cluster destroy}. */
 class ClusterDestroyTest extends ClusterFixture {
+  @Test
+  void stopAndDestroyNameWhatAHostKeepsRunning() {
+    pk("cluster", "setup", "shop", "node1");
+    LeaseDocument kept =
+        new LeaseDocument(
+            LeaseDocument.State.RELEASED, "a-life", TIMEOUT, TIMEOUT, LeaseDocument.Host.KEPT);
+    TreeSet<String> none = new TreeSet<>();
+    Probes probes =
+        new Probes(
+            "host1",
+            true,
+            new TreeMap<>(Map.of("db", ReportDocument.Probe.PENDING)),
+            Machine.UNKNOWN,
+            new TreeSet<>(List.of("db")),
+            none);
+    ReportDocument report =
+        new ReportDocument(
+            "a-life",
+            OrderNumber.NONE,
+            true,
+            new TreeMap<>(),
+            new TreeMap<>(),
+            new TreeMap<>(),
+            none,
+            probes,
+            null,
+            none,
+            null,
+            NoQuorumPolicy.STOP,
+            null);
+    try (ZooKeeperClusterClient client = client()) {
+      client.commit(Transaction.of(new Transaction.Create(DocumentKey.lease("node1"), kept)));
+      client.commit(Transaction.of(new Transaction.Create(DocumentKey.report("node1"), report)));
+    }
+
+    assertThat(pk("cluster", "stop", "node1").out()).contains("node1: its host may still run db");
+    assertThat(pk("cluster", "destroy", "--force").out())
+        .contains("node1: its host may still run db")
+        .endsWith("Cluster shop has been destroyed.\n");
+  }
+
   @Test
   @Tag("thorough")
   void aClusterIsDestroyedAfterConfirmationAndItsTermsContinueInTheNextOne() {
