@@ -8,8 +8,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Types the lines of the manual's page on databases on the hosts of a lab. */
-record DatabaseRecipes(HostLab lab) {
+record DatabaseRecipes(HostLab lab, String nodeOptions) {
   private static final Pattern WORD = Pattern.compile("(?:[^ \"]|\"[^\"]*\")+");
+
+  DatabaseRecipes(HostLab lab) {
+    this(lab, "--lease 10s");
+  }
 
   /**
    * Switches a host on, with folders of its own that survive a loss of power, and runs its node.
@@ -31,7 +35,7 @@ record DatabaseRecipes(HostLab lab) {
           "mkdir -p %3$s && install -d -o %1$s %2$s && mount --bind %2$s %3$s"
               .formatted(user, lab.file(host + folder.replace('/', '-')), folder));
     }
-    lab.startNode(host, "--lease 10s");
+    lab.startNode(host, nodeOptions);
   }
 
   /** Types the lines under a heading on a host. */

@@ -8,6 +8,7 @@ import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.core.cib.DeclaredProperties;
+import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.engine.TinyHosts.Trouble;
@@ -23,6 +24,7 @@ import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.status.ServiceTimeline;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -49,13 +51,18 @@ class KeptResourcesTest {
     hosts.configure(config -> DeclaredProperties.set(config, property, value));
   }
 
+  private void override(String id, String name, String value) {
+    hosts.configure(
+        config -> GroupSettings.of(config).withOverrides(List.of(id), Map.of(name, value)));
+  }
+
   private void maintenance(String of, boolean on) {
     switch (of) {
       case "cluster" -> set("maintenance-mode", "" + on);
       case "node" ->
           hosts.cluster.write(
               DocumentKey.node("n1"), new NodeDocument(false, on, new TreeMap<>(), null));
-      case "unmanaged" -> hosts.override("db", "is-managed", "" + !on);
+      case "unmanaged" -> override("db", "is-managed", "" + !on);
       default -> hosts.override("db", "maintenance", "" + on);
     }
     hosts.pass(1);
@@ -108,11 +115,11 @@ class KeptResourcesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"unmanaged,db", "cluster,db", "unmanaged,disk"})
+  @CsvSource({"unmanaged,db", "cluster,db", "node,disk"})
   void norWhatTheNodeIsNoLongerToProbe(String of, String excluded) {
     start(agent("disk"), agent("db").after("disk"));
     maintenance(of, true);
-    hosts.override(
+    override(
         excluded,
         "constraint.l",
         "location score=-INFINITY resource-discovery=never rule #uname eq n1");

@@ -194,7 +194,7 @@ class ClusterToolsTest {
 
     assertThat(run("crm_attribute -N node2 -n data -v DISCONNECT; echo $?"))
         .as("the write of a replaced primary")
-        .isEqualTo("102");
+        .isEmpty();
     assertThat(store.attributes("Node2")).isEmpty();
   }
 

@@ -84,6 +84,17 @@ class InstalledAgentsTest {
     }
   }
 
+  @Test
+  void attributeIsTakenOverAfterARestart() throws Exception {
+    Resource.Builder flag = Resource.of("flag", OcfAgent.of("ocf:pacemaker:attribute"));
+    try (ScriptedHost host = new ScriptedHost(folder, CATALOG)) {
+      host.run(flag, Operation.START);
+    }
+    try (ScriptedHost host = new ScriptedHost(folder, CATALOG)) {
+      assertThat(host.run(flag, new Callback.Probe())).isEqualTo(Found.STARTED);
+    }
+  }
+
   @Tag("thorough")
   @Test
   void sysInfoReportsAFullDisk() throws Exception {
