@@ -39,23 +39,23 @@ final class TinyPeers {
 
   /** Starts the nodes n1, n2 and so on, each with one resource. The DC is n1. */
   TinyPeers(int size) {
+    this(size, IntStream.range(0, size).mapToObj(i -> monitored("r" + i)).toList());
+  }
+
+  TinyPeers(int size, List<Resource.Builder> declared) {
     resources =
-        IntStream.range(0, size)
-            .mapToObj(i -> monitored("r" + i))
-            .toArray(ResourceDefinition[]::new);
+        declared.stream().map(one -> one.build().definition()).toArray(ResourceDefinition[]::new);
     IntStream.rangeClosed(1, size).forEach(i -> join("n" + i));
     pass(4);
   }
 
-  private static ResourceDefinition monitored(String id) {
+  static Resource.Builder monitored(String id) {
     return Resource.of(
             id,
             () -> {
               throw new AssertionError("the tiny cluster runs no code");
             })
-        .monitor(Duration.ofSeconds(1), Duration.ofSeconds(1))
-        .build()
-        .definition();
+        .monitor(Duration.ofSeconds(1), Duration.ofSeconds(1));
   }
 
   TinyCluster.Node join(String name) {
@@ -106,6 +106,14 @@ final class TinyPeers {
     }
   }
 
+  /** These nodes lose the store and their sessions, but not their peers. */
+  void cutOff(String... names) {
+    for (String name : names) {
+      node(name).disconnect();
+      node(name).expireSession();
+    }
+  }
+
   void configure(UnaryOperator<ConfigDocument> change) {
     cluster.write(DocumentKey.CONFIG, change.apply(config()));
     pass(1);
@@ -131,6 +139,10 @@ final class TinyPeers {
   }
 
   ClusterStatus status() {
-    return ClusterView.of(cluster.store.values(), cluster.now().wall()).status();
+    return view().status();
+  }
+
+  ClusterView view() {
+    return ClusterView.of(cluster.store.values(), cluster.now().wall());
   }
 }

@@ -1,0 +1,35 @@
+package io.pacekeeper.core.controller.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** The outage limit and its margin, 132 s, are waited for only once. */
+class LostWitnessesTest {
+  private final TinyPeers peers = new TinyPeers(5);
+
+  @Test
+  void aShortOutageDoesNotBeginTheWaitAgain() {
+    peers.lose("n1", "n2", "n3");
+    peers.pass(120);
+    peers.storeGoesAway();
+    peers.pass(4);
+    peers.node("n4").connect();
+    peers.pass(7);
+
+    assertThat(peers.cluster.term().node()).isEqualTo("n1");
+
+    peers.pass(8);
+
+    assertThat(peers.running()).hasSize(5);
+  }
+
+  @Test
+  void aNewJvmWaitsForItsNameAndForTheDcAtTheSameTime() {
+    peers.lose("n1", "n2", "n3", "n4", "n5");
+    peers.join("n5");
+    peers.pass(140);
+
+    assertThat(peers.running()).hasSize(5);
+  }
+}
