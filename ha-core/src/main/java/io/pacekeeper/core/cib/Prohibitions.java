@@ -162,6 +162,12 @@ public final class Prohibitions {
         || byResource.getOrDefault(resource, Set.of()).contains(operation);
   }
 
+  /** Returns whether something is to be left alone, so that even its stop is forbidden. */
+  public boolean forbidsAStop() {
+    return ofAllResources.contains(Operation.STOP)
+        || byResource.values().stream().anyMatch(some -> some.contains(Operation.STOP));
+  }
+
   public boolean isEmpty() {
     return ofAllResources.isEmpty() && byResource.isEmpty();
   }

@@ -16,6 +16,7 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ReportDocument.Confirmed;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.lease.LeaseObservation;
+import io.pacekeeper.core.promise.GivenPromises;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -81,7 +82,7 @@ public final class NodeConfirmations {
               config.options().maxLease(),
               answeredNanos);
       leases.put(node, lease);
-      if (lease.ofRenewals().hasLapsed(sentNanos) || isDone(node, reading)) {
+      if (lease.hasLapsed(sentNanos) || isDone(node, reading)) {
         open.remove(node);
       }
     }
@@ -90,9 +91,26 @@ public final class NodeConfirmations {
       EffectiveResources effective =
           EffectiveResources.of(
               config, Objects.requireNonNullElse(directives, DirectivesDocument.EMPTY), now);
-      // A node on which nothing is forbidden confirms nothing.
-      open.keySet().removeIf(node -> reading.prohibitions(effective, node, now).isEmpty());
+      open.keySet()
+          .removeIf(
+              node -> cannotBreak(node, reading.prohibitions(effective, node, now), sentNanos));
     }
+  }
+
+  /**
+   * A node on which nothing is forbidden confirms nothing. One on promises starts nothing, but
+   * still monitors and stops.
+   */
+  private boolean cannotBreak(String node, Prohibitions forbidden, long nanos) {
+    LeaseObservation lease = Objects.requireNonNull(leases.get(node));
+    return forbidden.isEmpty()
+        || (!forbidden.forbidsAStop() && lease.ofRenewals().hasLapsed(nanos));
+  }
+
+  /** A witness that has the store refuses a node that has none, and then revokes its lease. */
+  private static long endsWithin(LeaseObservation lease) {
+    return Math.min(
+        lease.longestWaitNanos(), GivenPromises.PATIENCE.toNanos() + 2 * lease.waitNanos());
   }
 
   private boolean isDone(String node, Reading reading) {
@@ -133,7 +151,7 @@ public final class NodeConfirmations {
         open.keySet().stream()
             .map(leases::get)
             .filter(Objects::nonNull)
-            .mapToLong(LeaseObservation::waitNanos)
+            .mapToLong(NodeConfirmations::endsWithin)
             .max()
             .orElse(0));
   }
