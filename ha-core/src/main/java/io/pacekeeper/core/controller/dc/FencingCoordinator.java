@@ -246,6 +246,9 @@ final class FencingCoordinator {
     if (lease.state().isOver()) {
       return leftoverReason(node, lease, entry, nodes, now);
     }
+    if (lease.state() == State.ENDING && !lease.witnesses().isEmpty()) {
+      return ticketReason(node, nodes);
+    }
     if (!lease.witnesses().isEmpty()) {
       return null; // It may run on promises.
     }
@@ -261,6 +264,13 @@ final class FencingCoordinator {
     return setup.options().startup() || wasHeardOf(node)
         ? "it is not a member any more, and does not renew its lease"
         : null;
+  }
+
+  /** Returns why a revoked ticket fences a node, even one that lives, or null. */
+  private @Nullable String ticketReason(String node, SortedMap<String, NodeTracker.Entry> nodes) {
+    Cib cib = NodeTracker.cib(documents, nodes);
+    NodeState state = cib.nodes().get(node);
+    return state == null ? null : Tickets.reasonToFence(cib, state);
   }
 
   /** While the whole cluster is in maintenance, fencing would only end what has to keep running. */
@@ -285,9 +295,7 @@ final class FencingCoordinator {
     }
     Set<String> left = entry.reading().leftovers();
     if (ExternalStates.isSpared(documents, node, left)) {
-      Cib cib = NodeTracker.cib(documents, nodes);
-      NodeState state = cib.nodes().get(node);
-      return state == null ? null : Tickets.reasonToFence(cib, state);
+      return ticketReason(node, nodes);
     }
     if (lease.host() == LeaseDocument.Host.STOPPING) {
       long until =
