@@ -166,7 +166,8 @@ public record LeaseObservation(
 
   /** Returns the same observation, started again, for an observer that was away. */
   public LeaseObservation afresh(long nowNanos) {
-    return new LeaseObservation(
-        created, version, nowNanos, waitNanos, longestWaitNanos, promisedByNanos);
+    // The holder gets one lease to renew. The limit of its promises has not moved.
+    long longest = Math.max(waitNanos, longestWaitNanos - (nowNanos - sinceNanos));
+    return new LeaseObservation(created, version, nowNanos, waitNanos, longest, promisedByNanos);
   }
 }
