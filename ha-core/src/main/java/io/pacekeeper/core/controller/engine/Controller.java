@@ -320,7 +320,7 @@ public final class Controller {
   private void news(DocumentKey key, News news, Moment now) {
     if (key.equals(self.leaseKey)) {
       keeper.read();
-    } else if (key.kind() == Kind.LEASE && reads.observes()) {
+    } else if (key.kind() == Kind.LEASE && (reads.observes() || isReadToJoin(key))) {
       observations.observe(key.node(), now);
     }
     if (news != News.CONTENT) {
@@ -340,6 +340,11 @@ public final class Controller {
     if (duties != null) {
       duties.changed();
     }
+  }
+
+  /** A JVM that waits for its name reads the DC's lease, and need not wait for that again. */
+  private boolean isReadToJoin(DocumentKey lease) {
+    return lifecycle.phase() == NodeLifecycle.Phase.JOINING && documents.has(lease);
   }
 
   /** Returns whether a missing document should exist. Documents of former nodes may be missing. */
