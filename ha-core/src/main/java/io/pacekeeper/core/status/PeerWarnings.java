@@ -57,6 +57,12 @@ final class PeerWarnings {
           "%s is lost with its witnesses (%s), and may run on their promises, so the cluster waits up to %s: if you are sure that it is dead, run pk fence confirm %s"
               .formatted(
                   node, String.join(", ", witnesses), Durations.format(lease.longestWait()), node));
+    } else if (!witnesses.isEmpty()) {
+      warnings.add(
+          Warning.Kind.LEASE,
+          node,
+          "%s has no session, but may still run its services on the promises of %s"
+              .formatted(node, String.join(", ", witnesses)));
     }
   }
 }
