@@ -2,6 +2,7 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.FencingDocument.Confirmation;
@@ -44,7 +45,11 @@ public record ConfirmDead(String node, BinaryOperator<String> message) implement
 
   /** Returns how long the lease is observed. Refuses a node that has nothing to confirm. */
   public Duration watchFor(ClusterView view) {
-    return held(view).lease().length().dividedBy(4).plus(GRACE);
+    LeaseDocument lease = held(view).lease();
+    Duration usual = ClusterOptions.DEFAULTS.maxLease();
+    // Nobody renews a substitute, and with peers it is as long as the outage limit.
+    boolean tooLong = lease.isOfNobody() && lease.length().compareTo(usual) > 0;
+    return (tooLong ? usual : lease.length()).dividedBy(4).plus(GRACE);
   }
 
   @Override
