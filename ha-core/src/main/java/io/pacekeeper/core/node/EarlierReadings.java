@@ -1,5 +1,6 @@
 package io.pacekeeper.core.node;
 
+import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.OrdersDocument;
 import org.jspecify.annotations.Nullable;
@@ -10,8 +11,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param orders the newest orders that were read or written, or null
  * @param settings the last readable settings of the node, or null
+ * @param member what stands in for a missing member document, or null
  */
-public record EarlierReadings(@Nullable OrdersDocument orders, @Nullable NodeDocument settings) {
+public record EarlierReadings(
+    @Nullable OrdersDocument orders,
+    @Nullable NodeDocument settings,
+    @Nullable MemberDocument member) {
   /** For a reader that sees the documents for the first time. */
-  public static final EarlierReadings NONE = new EarlierReadings(null, null);
+  public static final EarlierReadings NONE = new EarlierReadings(null, null, null);
 }

@@ -175,7 +175,9 @@ public record NodeReading(
     }
 
     private NodeReading held(LeaseDocument lease, String incarnation) {
-      MemberDocument member = documents.get(DocumentKey.member(node), MemberDocument.class);
+      DocumentKey key = DocumentKey.member(node);
+      MemberDocument member =
+          documents.has(key) ? documents.get(key, MemberDocument.class) : earlier.member();
       if (member != null && !member.incarnation().equals(incarnation)) {
         member = null;
       }
@@ -231,7 +233,8 @@ public record NodeReading(
     }
 
     private Membership membership(LeaseDocument lease, @Nullable MemberDocument member) {
-      if (lease.state() == LeaseDocument.State.ENDING || !documents.has(DocumentKey.member(node))) {
+      if (lease.state() == LeaseDocument.State.ENDING
+          || (member == null && !documents.has(DocumentKey.member(node)))) {
         return Membership.UNCLEAN;
       }
       return member != null ? Membership.ONLINE : Membership.PENDING;

@@ -9,6 +9,8 @@ import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrdersDocument;
@@ -73,6 +75,9 @@ final class NodeTracker {
   /** The last readable settings of each node. */
   private final Map<String, NodeDocument> settings = new HashMap<>();
 
+  /** The last readable member document of each node. */
+  private final Map<String, MemberDocument> members = new HashMap<>();
+
   NodeTracker(NodeIdentity self, ClusterDocuments documents, LeaseObservations observations) {
     this.self = self;
     this.documents = documents;
@@ -97,12 +102,17 @@ final class NodeTracker {
     }
     orders.keySet().retainAll(result.keySet());
     settings.keySet().retainAll(result.keySet());
+    members.keySet().retainAll(result.keySet());
     return result;
   }
 
   private Entry entry(String node, Set<String> resources, Moment now) {
     remember(node);
-    EarlierReadings earlier = new EarlierReadings(orders.get(node), settings.get(node));
+    EarlierReadings earlier =
+        new EarlierReadings(
+            orders.get(node),
+            settings.get(node),
+            outlivesItsSession(node) ? members.get(node) : null);
     NodeReading reading = NodeReading.of(documents, node, documents.config(), resources, earlier);
     OrdersDocument newest = reading.orders();
     if (newest != null) {
@@ -115,7 +125,22 @@ final class NodeTracker {
     return new Entry(reading, lapsed, own ? report : null);
   }
 
+  /**
+   * Sessions expire during an outage. If a node on promises were unclean for that, what depends on
+   * it would stop. A witness can wait, because it ends the lease soon after its last promise.
+   */
+  private boolean outlivesItsSession(String node) {
+    LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
+    return lease != null
+        && !lease.witnesses().isEmpty()
+        && (node.equals(self.node()) || observations.isWitnessOf(node));
+  }
+
   private void remember(String node) {
+    MemberDocument member = documents.get(DocumentKey.member(node), MemberDocument.class);
+    if (member != null) {
+      members.put(node, member);
+    }
     NodeDocument read = documents.get(DocumentKey.node(node), NodeDocument.class);
     if (read != null) {
       settings.put(node, read);

@@ -82,7 +82,10 @@ record RestingCluster(
                     isOnline(entry) ? DocumentKey.member(node) : DocumentKey.lease(node))));
     List<Stored> basis =
         keys.stream().flatMap(key -> Stream.ofNullable(documents.get(key))).toList();
-    return basis.stream().anyMatch(stored -> stored.document() == null)
+    // A plan could not compare the member document of a node that is online without its session.
+    boolean lacksMember =
+        keys.stream().anyMatch(key -> key.kind() == DocumentKey.Kind.MEMBER && !documents.has(key));
+    return lacksMember || basis.stream().anyMatch(stored -> stored.document() == null)
         ? null
         : new RestingCluster(
             self, documents, config, documents.directives(), documents.effective(), nodes, basis);
