@@ -12,6 +12,7 @@ import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ReportDocument.Spared;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
@@ -58,8 +59,31 @@ public record ConfirmDead(String node, BinaryOperator<String> message) implement
     return Plan.saying()
         .awaiting(
             new Goal(watchFor(view), later -> Map.of(), seen::hasMoved, null),
-            (later, by) ->
-                seen.hasMoved(later) ? confirmEarlierJvms(later, by) : confirm(later, by, seen));
+            (later, by) -> {
+              if (seen.hasMoved(later)) {
+                return confirmEarlierJvms(later, by);
+              }
+              requireNoWitnessAtWork(seen.lease(), view, later);
+              return confirm(later, by, seen);
+            });
+  }
+
+  /** A node on promises does not renew. Only its witnesses know whether it lives. */
+  private void requireNoWitnessAtWork(LeaseDocument lease, ClusterView before, ClusterView after) {
+    Stored term = ClusterLookup.stored(after, DocumentKey.TERM);
+    String dc = term != null && term.document() instanceof TermDocument read ? read.node() : node;
+    for (String witness : lease.witnesses().listed().keySet()) {
+      Stored stored = ClusterLookup.stored(before, DocumentKey.lease(witness));
+      boolean revokes = dc.equals(node) || dc.equals(witness);
+      if (revokes
+          && stored != null
+          && stored.document() instanceof LeaseDocument own
+          && new Held(stored, own).hasMoved(after)) {
+        throw Refusals.notPossible(
+            "nothing was confirmed: %s may run on the promises of %s, which ends its lease soon; try again after that if it is still unclean"
+                .formatted(node, witness));
+      }
+    }
   }
 
   private Plan confirm(ClusterView view, Requester caller, Held seen) {
