@@ -9,6 +9,7 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.runtime.Clock;
@@ -199,10 +200,19 @@ public final class ClusterFollower implements AutoCloseable {
     }
     lock.lock();
     try {
-      return renewals.written(key.node(), System.nanoTime());
+      long now = System.nanoTime();
+      return renewals.written(key.node(), now)
+          || (hasPeerPort(key.node()) && renewals.isOld(key.node(), now));
     } finally {
       lock.unlock();
     }
+  }
+
+  private boolean hasPeerPort(String node) {
+    Stored stored = documents.get(DocumentKey.member(node));
+    return stored != null
+        && stored.document() instanceof MemberDocument member
+        && member.peer() != null;
   }
 
   /** Runs on the layer's thread. */

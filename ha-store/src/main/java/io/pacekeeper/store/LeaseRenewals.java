@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks when leases were written. A renewal does not change a lease's content, so a write that
- * comes on time need not be read. An early, late or missing write is a reason to read the lease.
- * Not thread-safe.
+ * Tracks when leases were written. A renewal changes nothing in a lease but its witnesses, so a
+ * write that comes on time need not be read. An early, late or missing write is a reason to read
+ * the lease. Not thread-safe.
  */
 final class LeaseRenewals {
   private static final int BEATS = 8;
@@ -24,6 +24,7 @@ final class LeaseRenewals {
   private static final class Beat {
     final LeaseDocument lease;
     long writtenNanos;
+    long readNanos;
 
     /** Whether the lease has been read since it fell silent. */
     boolean looked;
@@ -57,10 +58,18 @@ final class LeaseRenewals {
       renewals.remove(node);
       return;
     }
-    Beat before = renewals.get(node);
-    if (before == null || !before.lease.equals(lease)) {
-      renewals.put(node, new Beat(lease, before == null ? nowNanos : before.writtenNanos));
+    Beat beat = renewals.get(node);
+    if (beat == null || !beat.lease.equals(lease)) {
+      beat = new Beat(lease, beat == null ? nowNanos : beat.writtenNanos);
+      renewals.put(node, beat);
     }
+    beat.readNanos = nowNanos;
+  }
+
+  /** Returns whether a lease was not read for a quarter of its length. */
+  boolean isOld(String node, long nowNanos) {
+    Beat beat = renewals.get(node);
+    return beat == null || nowNanos - beat.readNanos >= 2 * beat.beatNanos();
   }
 
   /** Starts afresh after a reconnection, because writes may have been missed. */

@@ -38,6 +38,17 @@ class LeaseRenewalsTest {
   }
 
   @Test
+  void aReadingIsOldAfterAQuarterOfTheLease() {
+    read(HELD);
+    writtenAfter(1000);
+    assertThat(renewals.isOld("node1", nanos)).isFalse();
+    writtenAfter(1000);
+    assertThat(renewals.isOld("node1", nanos)).isTrue();
+    read(HELD);
+    assertThat(renewals.isOld("node1", nanos)).isFalse();
+  }
+
+  @Test
   void whatIsWrittenOffTheBeatIsRead() {
     read(HELD);
     assertThat(writtenAfter(1000)).isFalse();

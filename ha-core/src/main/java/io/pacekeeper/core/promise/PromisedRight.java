@@ -35,14 +35,10 @@ public final class PromisedRight {
     return sent;
   }
 
-  /**
-   * The newest renewal, which was sent at this time, is committed. Returns whether its list is new.
-   */
-  public boolean renewed(long sentNanos) {
-    boolean changed = !committed.equals(sent);
+  /** The newest renewal, which was sent at this time, is committed. */
+  public void renewed(long sentNanos) {
     committed = sent;
     renewedNanos = sentNanos;
-    return changed;
   }
 
   /** Returns whether the lease may have this list without another writer. */

@@ -17,11 +17,12 @@ import java.util.TreeSet;
  * @param listed their incarnations, by node
  * @param unreached the nodes that were passed over because they do not answer
  * @param contacts the incarnations to keep asking
+ * @param dcIsSilent whether the DC is among the unreached
  */
 public record WitnessChoice(
-    Map<String, String> listed, Set<String> unreached, Set<String> contacts) {
+    Map<String, String> listed, Set<String> unreached, Set<String> contacts, boolean dcIsSilent) {
   /** Before any peer is known. */
-  public static final WitnessChoice NOBODY = new WitnessChoice(Map.of(), Set.of(), Set.of());
+  public static final WitnessChoice NOBODY = new WitnessChoice(Map.of(), Set.of(), Set.of(), false);
 
   private static final int WITNESSES = 3;
 
@@ -58,7 +59,9 @@ public record WitnessChoice(
       }
     }
     boolean withDc = self.equals(dc) || listed.containsValue(dc);
-    return new WitnessChoice(withDc ? listed : Map.of(), unreached, contacts);
+    boolean dcIsSilent =
+        peers.stream().anyMatch(peer -> peer.incarnation.equals(dc) && peer.isSilent());
+    return new WitnessChoice(withDc ? listed : Map.of(), unreached, contacts, dcIsSilent);
   }
 
   /** Returns how likely a peer is to be lost together with one of the others. */

@@ -277,10 +277,7 @@ public final class LeaseKeeper {
       Stored written = original(answer.written(self.leaseKey));
       lifecycle.setLease(
           written == null ? lease.unanswered().observed(null) : lease.renewed(written.version()));
-      if (promises.renewed(sent.nanos())) {
-        // Whoever watches the status reads a lease only when it is written off the beat.
-        renewAtNanos = sent.nanos();
-      }
+      promises.renewed(sent.nanos());
     } else {
       lifecycle.setLease(lease.unanswered());
       out.refresh(self.leaseKey);

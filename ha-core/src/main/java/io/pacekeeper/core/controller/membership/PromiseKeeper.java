@@ -76,16 +76,19 @@ public final class PromiseKeeper {
       return;
     }
     switch (message.kind()) {
-      case ASK, ASK_WITHOUT_STORE -> {
-        if (given.grant(message, now.nanos())) {
-          out.add(new Effect.ToPeer(message.answer()));
-        }
-      }
-      case PROBE -> out.add(new Effect.ToPeer(message.answer()));
+      case ASK, ASK_WITHOUT_STORE, PROBE -> answer(message, now);
       case PROMISE -> lifecycle.promised().count(message);
       case ECHO -> {
         // It only shows that the peer is reached.
       }
+    }
+  }
+
+  /** A node that misses the DC would stop in an outage, so nobody should rely on it. */
+  private void answer(PeerMessage request, Moment now) {
+    if (!choice.dcIsSilent()
+        && (request.kind() == PeerMessage.Kind.PROBE || given.grant(request, now.nanos()))) {
+      out.add(new Effect.ToPeer(request.answer()));
     }
   }
 
@@ -106,10 +109,10 @@ public final class PromiseKeeper {
         .renewing(new Witnesses(own.limit(), choice.listed(), choice.unreached()));
   }
 
-  /** The renewal that was sent at this time is committed. Returns whether the list is new. */
-  boolean renewed(long sentNanos) {
+  /** The renewal that was sent at this time is committed. */
+  void renewed(long sentNanos) {
     given.renewed(sentNanos);
-    return lifecycle.promised().renewed(sentNanos);
+    lifecycle.promised().renewed(sentNanos);
   }
 
   /** Asks if that is due. Like a renewal, it needs operation threads that answer. */
