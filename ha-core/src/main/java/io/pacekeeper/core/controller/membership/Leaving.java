@@ -213,10 +213,11 @@ public final class Leaving {
 
   /** Waits for what the cluster moves away, and stops the rest. */
   private void drain(Moment now, LocalResources.Conditions given) {
+    boolean hearsNoOrders = lifecycle.hasPromises(now) && !lifecycle.hasLease(now);
     Drain drain =
         services.drain(
             documents.effective().forStops(),
-            given.withLeftAlone(one -> isDcUnableToDecide() || isFrozen(one)));
+            given.withLeftAlone(one -> hearsNoOrders || isDcUnableToDecide() || isFrozen(one)));
     if (drain.moves().size() > MANY) {
       lookAtNanos = now.nanos() + LOOK_EVERY;
     }
