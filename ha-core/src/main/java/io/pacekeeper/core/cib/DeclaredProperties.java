@@ -88,6 +88,11 @@ public final class DeclaredProperties {
     SortedMap<String, String> declared = of(next);
     SortedMap<String, String> set = ofAdministrators(config);
     SortedMap<String, String> recorded = recorded(config);
+    if (config.featureSet() >= FeatureSet.PEERS
+        && declared.containsKey(MAX_LEASE)
+        && !recorded.containsKey(MAX_LEASE)) {
+      set.remove(MAX_LEASE); // The DC may have raised it, and code may raise it further.
+    }
     ClusterOptions options = config.options();
     for (ClusterProperty property : ClusterProperty.byName().values()) {
       String wanted = orDefault(declared, property);
