@@ -77,9 +77,7 @@ public record LeaseObservation(
 
   /** Returns the same observation, given that a witness has promised nothing after this time. */
   public LeaseObservation promisedBy(long nanos) {
-    return promisedByNanos != null && promisedByNanos - nanos <= 0
-        ? this
-        : new LeaseObservation(created, version, sinceNanos, waitNanos, longestWaitNanos, nanos);
+    return new LeaseObservation(created, version, sinceNanos, waitNanos, longestWaitNanos, nanos);
   }
 
   /**
@@ -91,7 +89,9 @@ public record LeaseObservation(
    */
   public LeaseObservation withEndedWitnesses(
       @Nullable Stored stored, Function<DocumentKey, @Nullable Stored> documents, long nowNanos) {
-    if (stored != null && stored.document() instanceof LeaseDocument lease) {
+    if (promisedByNanos == null
+        && stored != null
+        && stored.document() instanceof LeaseDocument lease) {
       for (Map.Entry<String, String> witness : lease.witnesses().listed().entrySet()) {
         if (hasEnded(
             witness.getValue(), documents.apply(DocumentKey.lease(witness.getKey())), stored)) {
