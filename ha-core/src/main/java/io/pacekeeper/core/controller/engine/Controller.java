@@ -129,8 +129,8 @@ public final class Controller {
     observations = new LeaseObservations(documents, lifecycle, promises.given());
     staleReports = new StaleReports(self, documents, lifecycle);
     election = new Election(self, documents, out, reads, lifecycle, observations);
-    decisions = new DecisionRequests(out, options.lease(), false);
-    plans = new DecisionRequests(out, options.lease(), true);
+    decisions = new DecisionRequests(out, options.lease(), () -> profile.peer() != null, false);
+    plans = new DecisionRequests(out, options.lease(), () -> profile.peer() != null, true);
     healthMonitor = new HealthMonitor(documents, out, profile);
     agentDevices = new AgentDevices(self, documents, out, profile);
   }

@@ -10,6 +10,7 @@ import io.pacekeeper.core.scheduler.Transition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,17 +21,30 @@ import org.jspecify.annotations.Nullable;
 public final class DecisionRequests {
   private final Outbox out;
   private final boolean forPlans;
-  private final Duration timeout;
+  private final LeaseOptions lease;
+  private final BooleanSupplier hasPeers;
   private Effect.@Nullable Decide underWay;
   private long lateAtNanos;
   private Input.@Nullable Decided last;
 
   /** Creates the requests for succession plans, or those for everything else. */
-  public DecisionRequests(Outbox out, LeaseOptions lease, boolean forPlans) {
+  public DecisionRequests(
+      Outbox out, LeaseOptions lease, BooleanSupplier hasPeers, boolean forPlans) {
     this.out = out;
     this.forPlans = forPlans;
-    // The DC confirms no death while it waits, so it gives up before a silent node's lease ends.
-    this.timeout = lease.riddenOut().multipliedBy(3).dividedBy(4);
+    this.lease = lease;
+    this.hasPeers = hasPeers;
+  }
+
+  /**
+   * The DC confirms no death while it waits, so it gives up before a silent node's lease ends. The
+   * short leases of peers would be too short for a cold JVM.
+   */
+  private Duration timeout() {
+    boolean tooShort =
+        hasPeers.getAsBoolean() && lease.length().compareTo(LeaseOptions.DEFAULT_LENGTH) < 0;
+    LeaseOptions basis = tooShort ? LeaseOptions.ofLength(LeaseOptions.DEFAULT_LENGTH) : lease;
+    return basis.riddenOut().multipliedBy(3).dividedBy(4);
   }
 
   /** Carries out a request on the calling thread. */
@@ -55,7 +69,7 @@ public final class DecisionRequests {
     }
     if (underWay == null) {
       underWay = new Effect.Decide(cib, at, forPlans);
-      lateAtNanos = now.nanos() + timeout.toNanos();
+      lateAtNanos = now.nanos() + timeout().toNanos();
       out.add(underWay);
     }
     return null;
@@ -92,6 +106,6 @@ public final class DecisionRequests {
 
   public String whyLate() {
     return "the decision takes longer than %s, as long as the lease allows: use a longer lease, or fewer constraints"
-        .formatted(Durations.format(timeout));
+        .formatted(Durations.format(timeout()));
   }
 }

@@ -25,7 +25,7 @@ class DecisionRequestsTest {
 
   private final Outbox out = new Outbox("n1", new DocumentCache());
   private final DecisionRequests requests =
-      new DecisionRequests(out, LeaseOptions.ofLength(Duration.ofSeconds(8)), false);
+      new DecisionRequests(out, LeaseOptions.ofLength(Duration.ofSeconds(8)), () -> false, false);
 
   private Input.Decided get(Cib cib, long second) {
     return requests.get(cib, Instant.ofEpochSecond(second), NOW);
