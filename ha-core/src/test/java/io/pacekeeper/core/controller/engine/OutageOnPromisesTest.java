@@ -12,6 +12,7 @@ import io.pacekeeper.core.promise.PeerMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -181,5 +182,27 @@ class OutageOnPromisesTest {
     assertThat(once).isEmpty();
     assertThat(peers.witnesses("n5")).containsExactly("n1", "n2", "n4");
     assertThat(peers.running()).isEqualTo(before);
+  }
+
+  @Test
+  void aNodeWithWitnessesOutlastsAnOutageThoughTwoOthersDoNotReachEachOther() {
+    peers.passes = (from, to) -> !Set.of(from, to).equals(Set.of("n1", "n2"));
+    peers.pass(10);
+    assertThat(peers.witnesses("n5")).hasSize(3);
+
+    peers.storeGoesAway();
+    peers.pass(20);
+
+    assertThat(peers.node("n5").active).isNotEmpty();
+  }
+
+  @Test
+  void aNodeThatLeavesDuringAnOutageDoesNotWaitForOrders() {
+    peers.storeGoesAway();
+    peers.pass(30);
+    peers.node("n5").tell(new Input.LeaveRequested("it is closed"));
+    peers.pass(20);
+
+    assertThat(peers.node("n5").active).isEmpty();
   }
 }

@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.core.cib.DeclaredProperties;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.DocumentCache;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.node.OpenRuns;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -163,5 +167,37 @@ class RevocationWithWitnessesTest {
   private void confirm(String node) {
     peers.cluster.write(
         DocumentKey.lease(node), peers.cluster.lease(node).dead(LeaseDocument.Host.OFF));
+  }
+
+  @Test
+  void changesOfWitnessesDoNotProlongARunInTheHistory() {
+    for (int i = 0; i < 5; i++) {
+      peers.passes = (from, to) -> !(from.equals("n5") && to.equals("n3"));
+      peers.pass(4);
+      peers.passes = (from, to) -> true;
+      peers.pass(4);
+    }
+    Instant lost = peers.cluster.now().wall();
+    peers.lose("n5");
+    peers.pass(5);
+    DocumentCache cache = new DocumentCache();
+    peers.cluster.store.values().forEach(cache::put);
+
+    assertThat(OpenRuns.close(new ClusterDocuments(cache), "n5", true, lost.plusSeconds(5)).runs())
+        .singleElement()
+        .matches(run -> !run.until().isAfter(lost));
+  }
+
+  @Test
+  void aShortLeaseDoesNotMakeADecisionLate() {
+    peers.node("n1").holdsDecisions = request -> true;
+    peers.configure(config -> DeclaredProperties.set(config, "stop-all-resources", "true"));
+    peers.pass(7);
+
+    assertThat(peers.log("n1")).noneMatch(line -> line.contains("cannot decide"));
+
+    peers.pass(1);
+
+    assertThat(peers.log("n1")).anyMatch(line -> line.contains("cannot decide"));
   }
 }
