@@ -34,6 +34,7 @@ public final class NodeLoop {
    *
    * @param decider has the scheduler run, and passes its answer to the mailbox
    * @param runs receives each decision of this node as the DC, and how long it took
+   * @param peers the peer port
    */
   public record Handlers(
       ClusterLayer layer,
@@ -46,7 +47,37 @@ public final class NodeLoop {
       BiConsumer<? super SchedulerRun, Duration> runs,
       Consumer<? super Effect.Located> located,
       Consumer<? super NodeKnowledge> known,
-      Consumer<? super String> finished) {}
+      Consumer<? super String> finished,
+      Consumer<? super Effect.OfPeers> peers) {
+
+    /** Creates those of a node without a peer port. */
+    public Handlers(
+        ClusterLayer layer,
+        OperationRunner operations,
+        Fencer fencer,
+        HaltGuard guard,
+        HealthGauges gauges,
+        BiConsumer<Effect.Decide, Consumer<? super Input>> decider,
+        Consumer<? super ClusterEvent> events,
+        BiConsumer<? super SchedulerRun, Duration> runs,
+        Consumer<? super Effect.Located> located,
+        Consumer<? super NodeKnowledge> known,
+        Consumer<? super String> finished) {
+      this(
+          layer,
+          operations,
+          fencer,
+          guard,
+          gauges,
+          decider,
+          events,
+          runs,
+          located,
+          known,
+          finished,
+          effect -> {});
+    }
+  }
 
   /** The most inputs that are passed to the controller together. */
   private static final int MAX_AT_ONCE = 1000;
@@ -99,6 +130,7 @@ public final class NodeLoop {
       return true;
     }
     List<Input> inputs = next();
+    // Only now: a promise is dated, and counted, by a time after its message has arrived.
     Moment now = clock.now();
     if (inputs.isEmpty()) {
       long wakeAt = controller.wakeAtNanos();
@@ -137,6 +169,7 @@ public final class NodeLoop {
         || input instanceof Input.Committed
         || input instanceof Input.Changed
         || input instanceof Input.Removed
+        || input instanceof Input.FromPeer
         || input instanceof Input.Save
         || input instanceof Input.CheckpointsWanted
         || input instanceof Input.ResourceAdded;
@@ -194,6 +227,8 @@ public final class NodeLoop {
       prove(prove);
     } else if (effect instanceof Effect.Guard deadlines) {
       handlers.guard().set(deadlines);
+    } else if (effect instanceof Effect.OfPeers ofPeers) {
+      handlers.peers().accept(ofPeers);
     } else if (effect instanceof Effect.Publish publish) {
       handlers.events().accept(publish.event());
     } else if (effect instanceof Effect.Located located) {

@@ -57,6 +57,8 @@ class EveryEffectTest {
           new Effect.InterruptFencing(CALL),
           new Effect.Prove("request", "challenge", "process"),
           new Effect.Guard(1, 2, true, "life1"),
+          new Effect.UsePeers("life1", Map.of()),
+          new Effect.ToPeer(null),
           new Effect.Publish(new ClusterEvent.ConnectionRestored("node1")),
           new Effect.Located(List.of()),
           new Effect.Known(null),
@@ -89,7 +91,8 @@ class EveryEffectTest {
             (run, took) -> calls.add("runs"),
             located -> calls.add("located"),
             known -> calls.add("known"),
-            reason -> calls.add("finished"));
+            reason -> calls.add("finished"),
+            effect -> calls.add("peers"));
     NodeLoop loop = new NodeLoop(controller, handlers, Clock.system(), () -> {});
 
     for (Effect effect : SAMPLES) {

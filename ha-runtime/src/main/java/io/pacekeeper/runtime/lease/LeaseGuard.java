@@ -147,6 +147,14 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
   }
 
   @Override
+  public long stopNanos() {
+    Effect.Guard current = deadlines;
+    return current == null || haltReason.get() != null
+        ? 0
+        : current.stopAtNanos() - nanoTime.getAsLong();
+  }
+
+  @Override
   public boolean isOver() {
     return haltReason.get() != null || lateNanos(deadlines, nanoTime.getAsLong()) >= 0;
   }

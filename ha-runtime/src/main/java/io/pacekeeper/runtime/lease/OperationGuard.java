@@ -1,5 +1,7 @@
 package io.pacekeeper.runtime.lease;
 
+import io.pacekeeper.api.Operation;
+
 /** The limits of the lease, as the threads that call the application's code see them. */
 public interface OperationGuard extends HaltGuard {
   /**
@@ -8,7 +10,7 @@ public interface OperationGuard extends HaltGuard {
    */
   boolean awaitOuterGuard() throws InterruptedException;
 
-  /** Returns whether a start or a monitor may begin. */
+  /** Returns whether a start, a promotion or a fencing call may begin. */
   default boolean mayBegin() {
     return beginNanos() > 0;
   }
@@ -18,6 +20,23 @@ public interface OperationGuard extends HaltGuard {
    * not.
    */
   long beginNanos();
+
+  /**
+   * Returns how long it is until the node stops its resources, unless the store or its peers extend
+   * its right. Monitors may begin until then. The default fits a node without peers.
+   */
+  default long stopNanos() {
+    return beginNanos();
+  }
+
+  /** Returns whether an operation may begin. Promises only keep active what is active. */
+  default boolean allows(Operation operation) {
+    return switch (operation) {
+      case STOP, DEMOTE -> true;
+      case MONITOR -> stopNanos() > 0;
+      default -> mayBegin();
+    };
+  }
 
   /** Returns whether the JVM should already have been halted, so that nothing may begin. */
   boolean isOver();

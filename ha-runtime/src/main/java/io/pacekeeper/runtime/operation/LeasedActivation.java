@@ -125,7 +125,7 @@ final class LeasedActivation implements Activation {
 
   @Override
   public Duration untilForcedStop() {
-    return Duration.ofNanos(Math.max(0, guard.beginNanos()));
+    return Duration.ofNanos(Math.max(0, guard.stopNanos()));
   }
 
   @Override

@@ -480,7 +480,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
               + operation.resource());
       return Permission.HALTED;
     }
-    return isEnd(operation) || guard.mayBegin() ? Permission.GIVEN : Permission.REFUSED;
+    return guard.allows(operation.operation()) ? Permission.GIVEN : Permission.REFUSED;
   }
 
   private static boolean isEnd(Effect.RunOperation operation) {
