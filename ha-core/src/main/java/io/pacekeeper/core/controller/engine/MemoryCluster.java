@@ -60,6 +60,8 @@ public final class MemoryCluster {
           Effect.InterruptFencing.class,
           Effect.Prove.class,
           Effect.Guard.class,
+          Effect.UsePeers.class,
+          Effect.ToPeer.class,
           Effect.Publish.class,
           Effect.Located.class,
           Effect.Known.class,
