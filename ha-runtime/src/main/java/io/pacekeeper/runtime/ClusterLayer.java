@@ -7,6 +7,8 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -137,6 +139,11 @@ public interface ClusterLayer extends AutoCloseable {
   default void prove(Effect.Prove question, Consumer<? super Input.Proved> mailbox) {
     mailbox.accept(
         new Input.Proved(question.request(), false, "its cluster is not protected by anything"));
+  }
+
+  /** Returns the servers of the store, unresolved. A node tells its own address by them. */
+  default List<InetSocketAddress> servers() {
+    return List.of();
   }
 
   /** Returns the kind of the store, such as {@code ZooKeeper}. The status shows it. */

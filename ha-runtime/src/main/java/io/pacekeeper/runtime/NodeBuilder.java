@@ -6,7 +6,6 @@ import static io.pacekeeper.runtime.RuntimeSettings.requireNamed;
 import io.pacekeeper.api.AlertScript;
 import io.pacekeeper.api.ClusterListener;
 import io.pacekeeper.api.Companion;
-import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.JoinException;
@@ -19,14 +18,13 @@ import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.runtime.companion.CompanionLaunch;
-import io.pacekeeper.runtime.event.AlertRunner;
 import io.pacekeeper.runtime.external.AgentHost;
 import io.pacekeeper.runtime.external.AgentSettings;
 import io.pacekeeper.runtime.fencing.FencingSettings;
 import io.pacekeeper.runtime.lease.Halter;
+import io.pacekeeper.runtime.peer.PeerSettings;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -64,15 +62,11 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   private Clock clock = Clock.system();
   private Companion companion = Companion.PREFERRED;
   private Halter halter = Halter.jvm();
-  private final List<ClusterListener> listeners = new ArrayList<>();
-
+  private PeerSettings peers = PeerSettings.NONE;
+  private final NodeOutputs outputs = new NodeOutputs();
   private final Declarations declared = new Declarations();
   private AgentSettings agents = new AgentSettings(false, null);
   private int fencingThreads = FencingSettings.DEFAULT_THREADS;
-  private final List<AlertScript> alerts = new ArrayList<>();
-  private int alertThreads = AlertRunner.DEFAULT_THREADS;
-  private @Nullable Path schedulerInputs;
-  private int schedulerInputSeriesMax = SchedulerInputFiles.DEFAULT_MAX;
 
   /** Creates a builder with the default of every setting. */
   protected NodeBuilder() {}
@@ -165,6 +159,39 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   }
 
   /**
+   * Opens a UDP port on which nodes keep each other's leases, so that an outage of the store stops
+   * nothing. 0 takes a free one. By default there is none.
+   */
+  public B peerPort(int port) {
+    peers = peers.withPort(port);
+    return self();
+  }
+
+  /** Sets the local address of the {@link #peerPort}. By default it listens on all. */
+  public B peerBindAddress(String host) {
+    peers = peers.withBindAddress(host);
+    return self();
+  }
+
+  /**
+   * Sets the {@code host} or {@code host:port} at which other nodes reach the {@link #peerPort}. By
+   * default the bind address, or else the address from which this host reaches the store.
+   */
+  public B peerAddress(String address) {
+    peers = peers.withAddress(address);
+    return self();
+  }
+
+  /**
+   * Sets how long a node with a {@link #peerPort} may run without the store. Its resources wait as
+   * long if it is lost with all its witnesses. From the lease to 24 hours. Default 15 minutes.
+   */
+  public B outageLimit(Duration limit) {
+    peers = peers.withLimit(limit);
+    return self();
+  }
+
+  /**
    * Sets whether the node has a companion, a small process that reports the JVM's death to the
    * cluster. Default {@link Companion#PREFERRED}.
    */
@@ -184,11 +211,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
   /** Sets how long {@link #join} waits. Default 30 seconds. */
   public B joinTimeout(Duration timeout) {
-    if (timeout.isNegative()) {
-      throw new IllegalArgumentException(
-          "joinTimeout must be zero or longer, but it is " + Durations.format(timeout));
-    }
-    joinTimeout = Durations.atMostTenYears(timeout);
+    joinTimeout = RuntimeSettings.notNegative("joinTimeout", timeout);
     return self();
   }
 
@@ -197,11 +220,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * Default 5 seconds.
    */
   public B readTimeout(Duration timeout) {
-    if (timeout.isNegative() || timeout.isZero()) {
-      throw new IllegalArgumentException(
-          "readTimeout must be longer than zero, but it is " + Durations.format(timeout));
-    }
-    readTimeout = Durations.atMostTenYears(timeout);
+    readTimeout = positive("readTimeout", timeout);
     return self();
   }
 
@@ -325,7 +344,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
   /** Adds a listener that receives all events. */
   public B listener(ClusterListener listener) {
-    listeners.add(Objects.requireNonNull(listener, "listener"));
+    outputs.listeners.add(Objects.requireNonNull(listener, "listener"));
     return self();
   }
 
@@ -365,13 +384,13 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
   /** Adds a program that this node runs when something happens in the cluster. */
   public B alert(AlertScript script) {
-    alerts.add(Objects.requireNonNull(script, "script"));
+    outputs.alerts.add(Objects.requireNonNull(script, "script"));
     return self();
   }
 
   /** Sets how many alert programs run at the same time. Default 4. */
   public B alertThreads(int count) {
-    alertThreads = positive("alertThreads", count);
+    outputs.alertThreads = positive("alertThreads", count);
     return self();
   }
 
@@ -381,7 +400,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * several nodes may share it. By default nothing is saved.
    */
   public B schedulerInputs(Path folder) {
-    schedulerInputs = folder.toAbsolutePath();
+    outputs.schedulerInputs = folder.toAbsolutePath();
     return self();
   }
 
@@ -390,7 +409,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * pe-input-series-max}. Default 100.
    */
   public B schedulerInputSeriesMax(int count) {
-    schedulerInputSeriesMax = positive("schedulerInputSeriesMax", count);
+    outputs.schedulerInputSeriesMax = positive("schedulerInputSeriesMax", count);
     return self();
   }
 
@@ -413,8 +432,9 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
         requireNamed("node", node),
         options,
         declared.resources(),
-        List.copyOf(listeners),
+        List.copyOf(outputs.listeners),
         declared.fencing(fencingThreads),
+        peers.checked(options.lease().length()),
         () ->
             newLayer(
                 requireNamed("cluster", cluster), requireNamed("node", node), options.lease()));
@@ -440,37 +460,13 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
             warmup == null ? WarmupThread.isOnByDefault() : warmup,
             declared.fencing(fencingThreads),
             agents,
+            peers.checked(lease.length()),
             clock,
             halter,
             companion,
             () -> newCompanion(clusterName, nodeName),
             () -> newLayer(clusterName, nodeName, lease));
-    return new RuntimeNode(
-        settings,
-        declared.resources(),
-        listeners,
-        alerts.isEmpty()
-            ? null
-            : new AlertRunner(
-                clusterName,
-                nodeName,
-                RuntimeSettings.version(),
-                () -> clock.now().wall(),
-                alerts,
-                alertThreads),
-        inputSeries(clusterName, nodeName));
-  }
-
-  private @Nullable SchedulerInputFiles inputSeries(String clusterName, String nodeName) {
-    Path folder = schedulerInputs;
-    if (folder == null) {
-      return null;
-    }
-    Function<? super SavedInput, byte[]> format = schedulerInputFormat();
-    if (format == null) {
-      throw new IllegalArgumentException("schedulerInputs is not supported by this kind of store");
-    }
-    return new SchedulerInputFiles(clusterName, nodeName, folder, schedulerInputSeriesMax, format);
+    return outputs.newNode(settings, declared.resources(), schedulerInputFormat());
   }
 
   /** Builds the node and starts it. Returns immediately; the node joins in the background. */

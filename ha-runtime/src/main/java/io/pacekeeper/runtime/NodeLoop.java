@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -87,6 +88,7 @@ public final class NodeLoop {
   private final Clock clock;
   private final ConcurrentLinkedQueue<Input> mailbox = new ConcurrentLinkedQueue<>();
   private final ConcurrentLinkedQueue<Effect.ToLayer> requests = new ConcurrentLinkedQueue<>();
+  private final AtomicInteger fromPeers = new AtomicInteger();
   private final Runnable wakeup;
 
   /**
@@ -101,9 +103,16 @@ public final class NodeLoop {
     this.wakeup = wakeup;
   }
 
-  /** Puts an input in the mailbox. */
+  /** Puts an input in the mailbox. Drops a peer's message if too many wait before a renewal. */
   public void post(Input input) {
+    boolean ofPeer = input instanceof Input.FromPeer;
+    if (ofPeer && fromPeers.get() >= MAX_AT_ONCE) {
+      return;
+    }
     mailbox.add(input);
+    if (ofPeer) {
+      fromPeers.incrementAndGet();
+    }
     wakeup.run();
   }
 
@@ -158,6 +167,9 @@ public final class NodeLoop {
         break;
       }
       inputs.add(mailbox.remove());
+      if (input instanceof Input.FromPeer) {
+        fromPeers.decrementAndGet();
+      }
     }
     return inputs;
   }

@@ -6,6 +6,7 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.JoinException;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.controller.ControllerOptions;
+import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.NodeKnowledge;
@@ -26,8 +27,10 @@ import io.pacekeeper.runtime.operation.NodeCheckpoints;
 import io.pacekeeper.runtime.operation.Observers;
 import io.pacekeeper.runtime.operation.OperationThreads;
 import io.pacekeeper.runtime.operation.ThreadedOperationRunner;
+import io.pacekeeper.runtime.peer.PeerPort;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -79,6 +82,7 @@ final class NodeRun {
   private volatile String lastWord = NO_CONNECTION;
   private volatile @Nullable String joinProblem;
   private volatile boolean leaving;
+  private volatile @Nullable PeerPort peers;
 
   /** Why the controller has finished, or null if it has not. */
   private volatile @Nullable String finishedBy;
@@ -165,7 +169,8 @@ final class NodeRun {
                 this::decided,
                 locator::update,
                 this::knows,
-                this::finished),
+                this::finished,
+                this::toPeers),
             settings.clock(),
             thread::wake);
     this.reader = new ClusterReader(settings.node(), loop::read);
@@ -189,6 +194,9 @@ final class NodeRun {
     deviceCalls.whenBroken(this::fencingBroke);
     deviceMonitors.begin();
     try {
+      if (settings.peers().isOn()) {
+        peers = PeerPort.open(settings.cluster(), settings.peers(), layer.servers(), this::post);
+      }
       layer.whenBroken(this::layerBroke);
       layer.start(this::take);
     } catch (RuntimeException e) {
@@ -208,6 +216,10 @@ final class NodeRun {
 
   private void post(Input input) {
     loop.post(input);
+  }
+
+  private void toPeers(Effect.OfPeers effect) {
+    Objects.requireNonNull(peers).execute(effect);
   }
 
   void add(Resource resource) {
@@ -424,6 +436,9 @@ final class NodeRun {
     LOG.attempt("end the warm-up", warmup::end);
     thread.stop();
     thread.awaitEnd();
+    if (peers != null) {
+      LOG.attempt("close the peer port", peers::close);
+    }
     LOG.attempt("close the connection to the store", layer::close);
     LOG.attempt("end the thread of the decisions", decisions::close);
     LOG.attempt("end the calls of fencing devices", deviceCalls::close);

@@ -5,6 +5,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.runtime.fencing.FencingSettings;
+import io.pacekeeper.runtime.peer.PeerSettings;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -18,6 +19,7 @@ import java.util.function.Supplier;
  * @param resources the resources that it has code for
  * @param listeners the listeners that receive all events
  * @param fencing its fencing devices
+ * @param peers its peer port
  * @param layers creates a connection to the cluster's store
  */
 @ToolApi
@@ -28,6 +30,7 @@ public record NodeSetup(
     List<Resource> resources,
     List<ClusterListener> listeners,
     FencingSettings fencing,
+    PeerSettings peers,
     Supplier<ClusterLayer> layers) {
 
   /**

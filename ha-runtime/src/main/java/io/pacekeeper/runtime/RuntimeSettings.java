@@ -1,6 +1,7 @@
 package io.pacekeeper.runtime;
 
 import io.pacekeeper.api.Companion;
+import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.core.controller.ControllerOptions;
@@ -15,6 +16,7 @@ import io.pacekeeper.runtime.file.LocalHost;
 import io.pacekeeper.runtime.lease.Halter;
 import io.pacekeeper.runtime.log.LogContext;
 import io.pacekeeper.runtime.operation.RunningOperations;
+import io.pacekeeper.runtime.peer.PeerSettings;
 import java.lang.module.ModuleDescriptor;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param warmup whether the node rehearses failovers after it has joined
  * @param fencing the fencing devices that the node has code for
  * @param agents how the node runs external agents
+ * @param peers its peer port
  * @param clock the clock
  * @param halter halts the JVM
  * @param companion whether the node has a companion
@@ -53,6 +56,7 @@ record RuntimeSettings(
     boolean warmup,
     FencingSettings fencing,
     AgentSettings agents,
+    PeerSettings peers,
     Clock clock,
     Halter halter,
     Companion companion,
@@ -108,6 +112,22 @@ record RuntimeSettings(
       throw new IllegalArgumentException(setting + " must be 1 or more, but it is " + count);
     }
     return count;
+  }
+
+  static Duration positive(String setting, Duration time) {
+    if (time.isNegative() || time.isZero()) {
+      throw new IllegalArgumentException(
+          setting + " must be longer than zero, but it is " + Durations.format(time));
+    }
+    return Durations.atMostTenYears(time);
+  }
+
+  static Duration notNegative(String setting, Duration time) {
+    if (time.isNegative()) {
+      throw new IllegalArgumentException(
+          setting + " must be zero or longer, but it is " + Durations.format(time));
+    }
+    return Durations.atMostTenYears(time);
   }
 
   static String version() {

@@ -186,6 +186,14 @@ public final class ZooKeeperNode {
     }
 
     @Override
+    public Builder peerPort(int port) {
+      if (standalone != null) {
+        throw new IllegalArgumentException("a standalone node has no peers: remove the peer port");
+      }
+      return super.peerPort(port);
+    }
+
+    @Override
     protected @Nullable CompanionLaunch newCompanion(String cluster, String node) {
       if (standalone != null) {
         return null; // The server ends with the JVM, so there is nobody to report to.

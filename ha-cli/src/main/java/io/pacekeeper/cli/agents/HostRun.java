@@ -48,6 +48,32 @@ public final class HostRun implements Callable<Integer> {
   private String lease;
 
   @Option(
+      names = "--peer-port",
+      paramLabel = "PORT",
+      description =
+          "A UDP port on which nodes keep each other's leases while ZooKeeper is away; 0 takes a free one.")
+  private @Nullable Integer peerPort;
+
+  @Option(
+      names = "--peer-bind-address",
+      paramLabel = "ADDRESS",
+      description = "The local address of that port. Default: all.")
+  private @Nullable String peerBindAddress;
+
+  @Option(
+      names = "--peer-address",
+      paramLabel = "HOST[:PORT]",
+      description =
+          "Where other nodes reach that port. Default: the bind address, or the one from which this host reaches ZooKeeper.")
+  private @Nullable String peerAddress;
+
+  @Option(
+      names = "--outage-limit",
+      paramLabel = "DURATION",
+      description = "How long a node with a peer port may run without ZooKeeper. Default: 15m.")
+  private @Nullable String outageLimit;
+
+  @Option(
       names = "--session-timeout",
       paramLabel = "DURATION",
       defaultValue = "30s",
@@ -98,7 +124,7 @@ public final class HostRun implements Callable<Integer> {
     }
     Logging.toConsole();
     InetSocketAddress address = metricsAddress();
-    try (HaNode running = CommandInput.checked(() -> builder(connection).build());
+    try (HaNode running = CommandInput.checked(() -> withPeers(builder(connection)).build());
         MetricsServer meters = address == null ? null : MetricsServer.start(running, address)) {
       if (meters != null) {
         spec.commandLine().getOut().println("The meters are at " + meters.url());
@@ -134,6 +160,22 @@ public final class HostRun implements Callable<Integer> {
               + " for --metrics-listen: use an address of this machine");
     }
     return address;
+  }
+
+  private NodeBuilder<?> withPeers(NodeBuilder<?> builder) {
+    if (peerPort != null) {
+      builder.peerPort(peerPort);
+    }
+    if (peerBindAddress != null) {
+      builder.peerBindAddress(peerBindAddress);
+    }
+    if (peerAddress != null) {
+      builder.peerAddress(peerAddress);
+    }
+    if (outageLimit != null) {
+      builder.outageLimit(CommandInput.duration("--outage-limit", outageLimit));
+    }
+    return builder;
   }
 
   private NodeBuilder<?> builder(StoreSettings connection) {

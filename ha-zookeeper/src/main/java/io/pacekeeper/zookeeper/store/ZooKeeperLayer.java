@@ -18,6 +18,7 @@ import io.pacekeeper.zookeeper.connection.ConnectionTrial.Finding;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
 import io.pacekeeper.zookeeper.connection.ZooKeeperConnection;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +30,7 @@ import java.util.function.Predicate;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ConnectStringParser;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -174,6 +176,11 @@ public final class ZooKeeperLayer implements ClusterLayer {
             "ha-zookeeper-proof");
     thread.setDaemon(true);
     thread.start();
+  }
+
+  @Override
+  public List<InetSocketAddress> servers() {
+    return new ConnectStringParser(options.connectString()).getServerAddresses();
   }
 
   @Override

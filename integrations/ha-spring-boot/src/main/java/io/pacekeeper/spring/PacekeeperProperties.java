@@ -28,6 +28,10 @@ import org.springframework.util.StringUtils;
  * @param applicationVersion the version of its declarations. Not {@code version}, because builds
  *     and images use {@code pacekeeper.version} for the version of the library
  * @param lease the length of the node's lease
+ * @param peerPort the UDP port on which nodes keep each other's leases
+ * @param peerBindAddress the local address of that port
+ * @param peerAddress where other nodes reach that port
+ * @param outageLimit how long a node with that port may run without ZooKeeper
  * @param companion whether the node has a companion
  * @param companionLog the folder in which the companion logs
  * @param drainTimeout how long a leaving node waits until the cluster has moved its services
@@ -55,6 +59,10 @@ record PacekeeperProperties(
     @DefaultValue("default") String application,
     @DefaultValue("1") long applicationVersion,
     @Nullable Duration lease,
+    @Nullable Integer peerPort,
+    @Nullable String peerBindAddress,
+    @Nullable String peerAddress,
+    @Nullable Duration outageLimit,
     @Nullable Companion companion,
     @Nullable String companionLog,
     @Nullable Duration drainTimeout,
@@ -124,6 +132,7 @@ record PacekeeperProperties(
     if (!isOfATest(environment)) {
       client.forEach(builder::property);
       authenticate(builder);
+      setPeers(builder);
     }
     return builder;
   }
@@ -141,6 +150,14 @@ record PacekeeperProperties(
           "the cluster has no name: set pacekeeper.cluster or spring.application.name");
     }
     return ZooKeeperNode.builder(address()).cluster(name).node(node == null ? host() : node);
+  }
+
+  /** Empty values let a standalone profile unset them. */
+  private void setPeers(ZooKeeperNode.Builder builder) {
+    set(peerPort, builder::peerPort);
+    set(StringUtils.hasText(peerBindAddress) ? peerBindAddress : null, builder::peerBindAddress);
+    set(StringUtils.hasText(peerAddress) ? peerAddress : null, builder::peerAddress);
+    set(outageLimit, builder::outageLimit);
   }
 
   private void authenticate(ZooKeeperNode.Builder builder) {
