@@ -66,7 +66,7 @@ final class NodeCompanion {
                 AgentHost.provider() == null
                     ? launch
                     : launch.withAgents(settings.node(), settings.agentFolder()),
-                CompanionProcess.Terms.ofLease(settings.options().lease().length()),
+                terms(settings),
                 listener(required, mailbox));
       }
     } catch (HaException e) {
@@ -79,6 +79,12 @@ final class NodeCompanion {
           required ? "; nothing can run on it" : "; the lease alone guards it");
     }
     return new NodeCompanion(required, process, unguarded);
+  }
+
+  private static CompanionProcess.Terms terms(RuntimeSettings settings) {
+    CompanionProcess.Terms terms =
+        CompanionProcess.Terms.ofLease(settings.options().lease().length());
+    return settings.peers().isOn() ? terms.outlasting(settings.peers().limit()) : terms;
   }
 
   private static OuterGuard.Listener listener(boolean required, Consumer<? super Input> mailbox) {

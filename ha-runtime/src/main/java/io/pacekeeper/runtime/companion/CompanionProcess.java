@@ -73,6 +73,11 @@ public final class CompanionProcess implements OuterGuard {
           length,
           length.multipliedBy(2));
     }
+
+    /** Returns the same for a lease that an outage of the store may prolong by this time. */
+    public Terms outlasting(Duration outage) {
+      return new Terms(answer, missing, confirming.plus(outage));
+    }
   }
 
   /** A message for the companion. Its reason is not empty if the companion must kill the JVM. */
