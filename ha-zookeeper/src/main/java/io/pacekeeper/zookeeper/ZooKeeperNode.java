@@ -80,6 +80,7 @@ public final class ZooKeeperNode {
     private ZooKeeperOptions options;
     private @Nullable Path companionLog;
     private @Nullable StandaloneStore standalone;
+    private boolean hasPeers;
 
     private Builder(String connectString) {
       // The cluster's name is a placeholder until the node is built.
@@ -190,7 +191,9 @@ public final class ZooKeeperNode {
       if (standalone != null) {
         throw new IllegalArgumentException("a standalone node has no peers: remove the peer port");
       }
-      return super.peerPort(port);
+      super.peerPort(port);
+      hasPeers = true;
+      return this;
     }
 
     @Override
@@ -226,7 +229,7 @@ public final class ZooKeeperNode {
       Duration waitTimeout = lease.length().dividedBy(4);
       ZooKeeperOptions here = options.withCluster(cluster).withServerTimeout(waitTimeout);
       return standalone == null
-          ? new ZooKeeperLayer(here, node)
+          ? new ZooKeeperLayer(hasPeers ? here.withPeers(lease.length()) : here, node)
           : standalone.newLayer(here, node, lease.length());
     }
   }

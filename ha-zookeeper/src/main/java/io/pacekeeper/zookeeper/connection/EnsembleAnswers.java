@@ -21,9 +21,7 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.ZKClientConfig;
-import org.apache.zookeeper.common.ClientX509Util;
 import org.apache.zookeeper.common.X509Exception;
-import org.apache.zookeeper.common.X509Util;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 @ToolApi
 public record EnsembleAnswers(boolean tls, Answer membership, List<Server> servers) {
+  static final String NO_QUORUM = "the server has no quorum";
+
   /** Room for the list of some 5,000 connections. */
   private static final int MAX_ANSWER = 1024 * 1024;
 
@@ -124,14 +124,23 @@ public record EnsembleAnswers(boolean tls, Answer membership, List<Server> serve
   /** ZooKeeper's own {@code FourLetterWordMain} limits neither the size nor the whole time. */
   static Answer send(
       String word, InetSocketAddress server, ZKClientConfig config, Duration timeout) {
+    return send(word, server, new QuestionSockets(config), timeout);
+  }
+
+  static Answer send(
+      String word, InetSocketAddress server, QuestionSockets sockets, Duration timeout) {
     Socket socket = new Socket();
     CompletableFuture<Boolean> late = new CompletableFuture<>();
     // Closing the socket ends a connect, a handshake or a read, however slowly the bytes come.
     CompletableFuture<Void> unused =
         late.completeOnTimeout(true, timeout.toMillis(), MILLISECONDS).thenRun(() -> close(socket));
     try {
-      socket.connect(new InetSocketAddress(server.getHostString(), server.getPort()));
-      Socket channel = secured(socket, server, config);
+      socket.setTcpNoDelay(true);
+      socket.connect(
+          server.isUnresolved()
+              ? new InetSocketAddress(server.getHostString(), server.getPort())
+              : server);
+      Socket channel = sockets.secured(socket, server);
       channel.getOutputStream().write(word.getBytes(UTF_8));
       byte[] bytes = channel.getInputStream().readNBytes(MAX_ANSWER + 1);
       String text = new String(bytes, UTF_8);
@@ -141,7 +150,7 @@ public record EnsembleAnswers(boolean tls, Answer membership, List<Server> serve
         return Answer.failed("the server closes the connection without an answer");
       }
       return text.contains("not currently serving requests")
-          ? Answer.failed("the server has no quorum")
+          ? Answer.failed(NO_QUORUM)
           : new Answer(text, null);
     } catch (UnknownHostException e) {
       return Answer.failed("unknown host");
@@ -149,19 +158,6 @@ public record EnsembleAnswers(boolean tls, Answer membership, List<Server> serve
       return late.isDone() ? late(timeout) : Answer.failed(ConnectionTrial.sentence(e));
     } finally {
       late.complete(false);
-    }
-  }
-
-  private static Socket secured(Socket socket, InetSocketAddress server, ZKClientConfig config)
-      throws IOException, X509Exception {
-    if (!config.getBoolean(ZKClientConfig.SECURE_CLIENT)) {
-      return socket;
-    }
-    try (X509Util certificates = new ClientX509Util()) {
-      return certificates
-          .createSSLContext(config)
-          .getSocketFactory()
-          .createSocket(socket, server.getHostString(), server.getPort(), true);
     }
   }
 

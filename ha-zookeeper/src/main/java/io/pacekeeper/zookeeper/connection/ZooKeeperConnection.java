@@ -81,6 +81,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
   private final ZooKeeperOptions options;
   private final Listener listener;
   private final Clients clients;
+  private final @Nullable ServerSearch search;
   private final long lookNanos;
   private final CuratorZookeeperClient curator;
   private final Thread supervisor = thread(new Persistent(this::supervise), "supervisor");
@@ -107,6 +108,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
     this.options = options;
     this.listener = listener;
     this.clients = clients;
+    this.search = options.newSearch();
     this.lookNanos = lookEvery.toNanos();
     this.refusals = new Backoff(lookEvery, lookEvery.multipliedBy(MAX_REFUSED_LOOKS));
     int timeout = options.sessionTimeoutMillis();
@@ -318,7 +320,8 @@ public final class ZooKeeperConnection implements AutoCloseable {
 
   /** A ZooKeeper client and its state. */
   private final class Handle implements Watcher {
-    private final ClientThreads threads = new ClientThreads(options.servers());
+    private final ClientThreads threads =
+        new ClientThreads(search == null ? options.servers() : search.servers(this::isOver));
     private final CompletableFuture<ZooKeeper> zooKeeper = new CompletableFuture<>();
     private volatile boolean connected;
     private volatile boolean wasConnected;
@@ -352,6 +355,10 @@ public final class ZooKeeperConnection implements AutoCloseable {
         failed = true;
         throw e;
       }
+    }
+
+    private boolean isOver() {
+      return closed || abandoned;
     }
 
     /** May hold up the event thread, because nobody has this handle yet. */

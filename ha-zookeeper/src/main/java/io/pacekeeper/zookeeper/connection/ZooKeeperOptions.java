@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param properties settings of ZooKeeper's client, which override the system properties of these
  *     names
  * @param creating whether missing znodes are created on connecting
+ * @param leaseWithPeers the lease of a node with a peer port, which changes servers sooner; or null
  */
 public record ZooKeeperOptions(
     String connectString,
@@ -44,7 +46,8 @@ public record ZooKeeperOptions(
     @Nullable Credentials credentials,
     SortedSet<String> identities,
     Map<String, String> properties,
-    boolean creating) {
+    boolean creating,
+    @Nullable Duration leaseWithPeers) {
   /** The default parent path of all clusters. */
   public static final String DEFAULT_CHROOT = "/pacekeeper";
 
@@ -56,6 +59,9 @@ public record ZooKeeperOptions(
 
   /** A healthy server on a busy machine can take nearly this long, and leaving it would do harm. */
   private static final Duration MIN_SERVER_TIMEOUT = Duration.ofSeconds(2);
+
+  /** With peers, leaving a healthy server stops nothing, and the next one is found at once. */
+  private static final Duration MIN_SILENCE_WITH_PEERS = Duration.ofMillis(750);
 
   /** The maximum size of a reply. It exceeds that of a request, so all written data can be read. */
   private static final int MAX_REPLY = 4 * 1024 * 1024;
@@ -86,7 +92,8 @@ public record ZooKeeperOptions(
         null,
         new TreeSet<>(),
         Map.of(),
-        true);
+        true,
+        null);
   }
 
   public ZooKeeperOptions withServers(String servers) {
@@ -107,6 +114,10 @@ public record ZooKeeperOptions(
 
   public ZooKeeperOptions withServerTimeout(Duration time) {
     return changed(copy -> copy.serverTimeout = time);
+  }
+
+  public ZooKeeperOptions withPeers(Duration lease) {
+    return changed(copy -> copy.leaseWithPeers = lease);
   }
 
   public ZooKeeperOptions withCredentials(Credentials who) {
@@ -140,6 +151,22 @@ public record ZooKeeperOptions(
   /** Returns the ensemble's servers, with a short connect timeout if there are several. */
   EnsembleServers servers() {
     return new EnsembleServers(connectString, sessionTimeout, atLeast(serverTimeout.dividedBy(2)));
+  }
+
+  /** Returns how long a connected server may be silent before it is left. */
+  public Duration silenceTimeout() {
+    return leaseWithPeers == null
+        ? serverTimeout
+        : Collections.max(List.of(leaseWithPeers.dividedBy(4), MIN_SILENCE_WITH_PEERS));
+  }
+
+  /** Returns a search for servers, or null if the client tries them in turn. */
+  @Nullable ServerSearch newSearch() {
+    if (leaseWithPeers == null) {
+      return null;
+    }
+    long millis = Math.max(100, Math.min(1_000, leaseWithPeers.toMillis() / 30));
+    return new ServerSearch(this, Duration.ofMillis(millis));
   }
 
   private static Duration atLeast(Duration time) {
@@ -260,7 +287,8 @@ public record ZooKeeperOptions(
         copy.credentials,
         copy.identities,
         copy.properties,
-        copy.creating);
+        copy.creating,
+        copy.leaseWithPeers);
   }
 
   private final class Copy {
@@ -273,5 +301,6 @@ public record ZooKeeperOptions(
     SortedSet<String> identities = identities();
     Map<String, String> properties = properties();
     boolean creating = creating();
+    @Nullable Duration leaseWithPeers = leaseWithPeers();
   }
 }

@@ -104,7 +104,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
     this.largestRequest = options.largestRequest();
     this.connection = new ZooKeeperConnection(options, new Connected());
     this.silence =
-        new SilenceWatch(options.serverTimeout(), connection::after, connection::leaveServer);
+        new SilenceWatch(options.silenceTimeout(), connection::after, connection::leaveServer);
   }
 
   @Override
