@@ -29,6 +29,41 @@ tests:
       - {eval_time: 10m, alertname: PacekeeperNoDc, exp_alerts: []}
       - {eval_time: 10m, alertname: PacekeeperRestarts, exp_alerts: []}
 
+  - name: promises are reported after an election would be over
+    interval: 15s
+    input_series:
+      - {series: 'pacekeeper_promises_remaining_seconds{cluster="shop", node="node1"}', values: '900-15x8'}
+      - {series: 'pacekeeper_promises_remaining_seconds{cluster="shop", node="node2"}', values: '0 0 0 890 875 0'}
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: PacekeeperRunsOnPromises
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: shop, node: node1}
+            exp_annotations:
+              summary: node1 of shop stops its resources in 14m 0s at the latest
+              description: It cannot renew its lease, so nothing starts or is recovered there. Bring ZooKeeper back, and restart no node until then.
+
+  - name: a node needs a witness unless it is alone
+    interval: 15s
+    input_series:
+      - {series: 'pacekeeper_peers_witnesses{cluster="shop", node="node1"}', values: '0x30'}
+      - {series: 'pacekeeper_node_members{cluster="shop", node="node1"}', values: '3x30'}
+      - {series: 'pacekeeper_node_state{cluster="shop", node="node1", state="online"}', values: '1x30'}
+      - {series: 'pacekeeper_peers_witnesses{cluster="shop", node="node2"}', values: '1x30'}
+      - {series: 'pacekeeper_node_members{cluster="shop", node="node2"}', values: '3x30'}
+      - {series: 'pacekeeper_node_state{cluster="shop", node="node2", state="online"}', values: '1x30'}
+      - {series: 'pacekeeper_peers_witnesses{cluster="solo", node="node1"}', values: '0x30'}
+      - {series: 'pacekeeper_node_members{cluster="solo", node="node1"}', values: '1x30'}
+      - {series: 'pacekeeper_node_state{cluster="solo", node="node1", state="online"}', values: '1x30'}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: PacekeeperNoWitness
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: shop, node: node1}
+            exp_annotations:
+              summary: An outage of ZooKeeper would stop node1 of shop
+              description: It has no witness. pk status says which peers it does not reach.
+
   - name: how many instances a clone has is left open
     interval: 15s
     input_series:

@@ -61,6 +61,28 @@ groups:
           summary: '{{ or $labels.exported_node $labels.node }} of {{ or $labels.exported_cluster $labels.cluster }} has {{ $value | humanizeDuration }} left of its lease'
           description: It cannot reach ZooKeeper, or its JVM pauses. It stops its resources before the lease ends.
 
+      # An election in ZooKeeper is over sooner.
+      - alert: PacekeeperRunsOnPromises
+        expr: pacekeeper_promises_remaining_seconds > 0
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ or $labels.exported_node $labels.node }} of {{ or $labels.exported_cluster $labels.cluster }} stops its resources in {{ $value | humanizeDuration }} at the latest'
+          description: It cannot renew its lease, so nothing starts or is recovered there. Bring ZooKeeper back, and restart no node until then.
+
+      - alert: PacekeeperNoWitness
+        expr: |
+          pacekeeper_peers_witnesses == 0
+            and pacekeeper_node_members > 1
+            and ignoring (state) pacekeeper_node_state{state="online"} == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'An outage of ZooKeeper would stop {{ or $labels.exported_node $labels.node }} of {{ or $labels.exported_cluster $labels.cluster }}'
+          description: It has no witness. pk status says which peers it does not reach.
+
       - alert: PacekeeperResourceBlocked
         expr: pacekeeper_resource_blocked == 1
         labels:

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param members the names of the members, as far as this node knows
  * @param resources the resources that this node has code for, by id. On a node that runs the agents
  *     of its host, these include what administrators have made
+ * @param peers what it knows of its peers, or null if it has no peer port or is not started
  */
 public record LocalStatus(
     String cluster,
@@ -34,7 +36,24 @@ public record LocalStatus(
     Duration leaseLength,
     @Nullable String dc,
     SortedSet<String> members,
-    SortedMap<String, ResourceState> resources) {
+    SortedMap<String, ResourceState> resources,
+    @Nullable Peers peers) {
+
+  /**
+   * What a node with a peer port knows of its peers.
+   *
+   * @param witnesses the nodes whose promises keep its lease; empty if an outage of the store would
+   *     stop its resources
+   * @param unreached the nodes that it asks in vain
+   * @param remaining while it runs on promises, the time until it stops its resources at the
+   *     latest; otherwise zero
+   */
+  public record Peers(Set<String> witnesses, Set<String> unreached, Duration remaining) {
+    public Peers {
+      witnesses = Collections.unmodifiableSet(new TreeSet<>(witnesses));
+      unreached = Collections.unmodifiableSet(new TreeSet<>(unreached));
+    }
+  }
 
   /** Whether a node takes part in its cluster. */
   public enum State {
@@ -102,8 +121,34 @@ public record LocalStatus(
     resources = Collections.unmodifiableSortedMap(new TreeMap<>(resources));
   }
 
-  /** Returns whether this node is the DC and still has its lease. */
+  /** Creates the status of a node without a peer port. */
+  public LocalStatus(
+      String cluster,
+      String node,
+      State state,
+      boolean connected,
+      Duration lease,
+      Duration leaseLength,
+      @Nullable String dc,
+      SortedSet<String> members,
+      SortedMap<String, ResourceState> resources) {
+    this(cluster, node, state, connected, lease, leaseLength, dc, members, resources, null);
+  }
+
+  /** Returns whether the node cannot renew its lease, and its peers keep its resources active. */
+  public boolean runsOnPromises() {
+    return peers != null && !peers.remaining().isZero();
+  }
+
+  /** Returns whether its resources would stay active if the store failed now. */
+  public boolean survivesOutage() {
+    return peers != null && !peers.witnesses().isEmpty();
+  }
+
+  /** Returns whether this node is the DC and still has its lease from the store. */
   public boolean isDc() {
-    return node.equals(dc) && (state == State.ONLINE || state == State.LEAVING);
+    return node.equals(dc)
+        && (state == State.ONLINE || state == State.LEAVING)
+        && !runsOnPromises();
   }
 }

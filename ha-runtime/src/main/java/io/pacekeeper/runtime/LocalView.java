@@ -8,6 +8,7 @@ import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.core.controller.NodeKnowledge;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.promise.PeerKnowledge;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.WantedInstances;
 import io.pacekeeper.runtime.operation.ActiveResources;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,9 +30,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param knowledge what the controller said last
  * @param remaining the nanoseconds until the lease expires
+ * @param nanoTime the monotonic clock of the node
  */
 @ToolApi
-public record LocalView(NodeKnowledge knowledge, LongSupplier remaining) {
+public record LocalView(NodeKnowledge knowledge, LongSupplier remaining, LongSupplier nanoTime) {
+  /** Creates the view of a node that has the system's clock, or no peer port. */
+  public LocalView(NodeKnowledge knowledge, LongSupplier remaining) {
+    this(knowledge, remaining, System::nanoTime);
+  }
+
   /** What all instances of a resource on this node have reported. */
   private record Reported(@Nullable Instant since, int failcount, boolean blocked) {
     static final Reported NOTHING = new Reported(null, 0, false);
@@ -85,7 +93,20 @@ public record LocalView(NodeKnowledge knowledge, LongSupplier remaining) {
         length,
         known.dc(),
         known.members(),
-        view.resources(resources, active));
+        view.resources(resources, active),
+        view.peers(lease));
+  }
+
+  private LocalStatus.@Nullable Peers peers(Duration lease) {
+    PeerKnowledge peers = knowledge.peers();
+    if (peers == null) {
+      return null;
+    } else if (lease.isZero()) {
+      return new LocalStatus.Peers(Set.of(), peers.unreached(), Duration.ZERO);
+    }
+    Long stopsAt = peers.stopsAtNanos();
+    long left = stopsAt == null ? 0 : Math.max(0, stopsAt - nanoTime.getAsLong());
+    return new LocalStatus.Peers(peers.witnesses(), peers.unreached(), Duration.ofNanos(left));
   }
 
   private static LocalStatus.ResourceState inactive(Resource resource) {
@@ -98,7 +119,9 @@ public record LocalView(NodeKnowledge knowledge, LongSupplier remaining) {
    */
   public boolean isInTouch() {
     LocalStatus.State said = knowledge.state();
+    PeerKnowledge peers = knowledge.peers();
     return knowledge.connected()
+        && (peers == null || peers.stopsAtNanos() == null)
         && remaining.getAsLong() > 0
         && (said == LocalStatus.State.ONLINE || said == LocalStatus.State.LEAVING);
   }

@@ -369,7 +369,7 @@ final class NodeRun {
 
   private void knows(NodeKnowledge knowledge) {
     warmup.giveWay(knowledge.members());
-    LocalView known = new LocalView(knowledge, guard::remainingNanos);
+    LocalView known = new LocalView(knowledge, guard::remainingNanos, settings.clock()::nanoTime);
     callbacks.view().accept(known);
     callbacks.observers().hosts(settings.cluster(), known.hosted());
   }

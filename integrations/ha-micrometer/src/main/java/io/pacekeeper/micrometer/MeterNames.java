@@ -12,6 +12,9 @@ final class MeterNames {
   static final String MEMBERS = "pacekeeper.node.members";
   static final String LEASE_REMAINING = "pacekeeper.lease.remaining";
   static final String LEASE_LENGTH = "pacekeeper.lease.length";
+  static final String PROMISES_REMAINING = "pacekeeper.promises.remaining";
+  static final String WITNESSES = "pacekeeper.peers.witnesses";
+  static final String UNREACHED = "pacekeeper.peers.unreached";
   static final String RECONNECTS = "pacekeeper.reconnects";
 
   static final String ACTIVE = "pacekeeper.resource.active";

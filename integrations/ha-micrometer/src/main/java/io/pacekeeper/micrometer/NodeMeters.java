@@ -20,6 +20,7 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -75,7 +76,7 @@ final class NodeMeters implements AutoCloseable {
         MeterNames.QUORUM,
         "Whether the node is connected to a store that has a quorum",
         tags,
-        known -> known.connected() && !known.lease().isZero() ? 1 : 0);
+        known -> hasStore(known) && !known.lease().isZero() ? 1 : 0);
     gauge(
         MeterNames.MEMBERS,
         "The members of the cluster that the node knows",
@@ -86,6 +87,23 @@ final class NodeMeters implements AutoCloseable {
         "The time until the node's lease expires if it is not renewed",
         LocalStatus::lease);
     time(MeterNames.LEASE_LENGTH, "The length of the node's lease", LocalStatus::leaseLength);
+    time(
+        MeterNames.PROMISES_REMAINING,
+        "While the node runs on promises, the time until it stops its resources at the latest; otherwise 0",
+        known ->
+            Optional.ofNullable(known.peers())
+                .map(LocalStatus.Peers::remaining)
+                .orElse(Duration.ZERO));
+    gauge(
+        MeterNames.WITNESSES,
+        "The peers that keep the node's lease; 0 if an outage would stop it, NaN without a peer port",
+        tags,
+        known -> countPeers(known, LocalStatus.Peers::witnesses));
+    gauge(
+        MeterNames.UNREACHED,
+        "The peers that the node asks in vain; NaN without a peer port",
+        tags,
+        known -> countPeers(known, LocalStatus.Peers::unreached));
     decisions =
         keep(
             Timer.builder(MeterNames.DECISION)
@@ -103,12 +121,23 @@ final class NodeMeters implements AutoCloseable {
     }
   }
 
+  private static double countPeers(
+      LocalStatus known, Function<LocalStatus.Peers, Set<String>> which) {
+    LocalStatus.Peers peers = known.peers();
+    return peers == null ? Double.NaN : which.apply(peers).size();
+  }
+
+  /** A frozen server keeps its connections. */
+  private static boolean hasStore(LocalStatus known) {
+    return known.connected() && !known.runsOnPromises();
+  }
+
   /** What a node that is cut off knew last does not count. */
   private static boolean knowsDc(LocalStatus known) {
     if (known.node().equals(known.dc())) {
       return known.isDc();
     }
-    return known.dc() != null && known.connected() && known.state() != LocalStatus.State.LOST;
+    return known.dc() != null && hasStore(known) && known.state() != LocalStatus.State.LOST;
   }
 
   private double isHealth(Health health) {

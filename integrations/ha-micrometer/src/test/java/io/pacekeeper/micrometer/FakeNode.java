@@ -28,6 +28,7 @@ class FakeNode implements HaNode {
   final TreeMap<String, ResourceState> resources = new TreeMap<>();
   State state = State.ONLINE;
   Duration lease = Duration.ofSeconds(18);
+  LocalStatus.@Nullable Peers peers;
   int asked;
   private final List<ClusterListener> listeners = new ArrayList<>();
   private final List<NodeObserver> observers = new ArrayList<>();
@@ -76,7 +77,8 @@ class FakeNode implements HaNode {
         Duration.ofSeconds(20),
         "node1",
         new TreeSet<>(List.of("node1", "node2")),
-        resources);
+        resources,
+        peers);
   }
 
   @Override

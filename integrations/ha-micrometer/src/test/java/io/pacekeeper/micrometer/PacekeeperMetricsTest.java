@@ -12,6 +12,7 @@ import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ClusterEvent.MoveCause;
+import io.pacekeeper.api.LocalStatus;
 import io.pacekeeper.api.LocalStatus.State;
 import io.pacekeeper.api.NodeObserver.Outcome;
 import io.pacekeeper.api.Operation;
@@ -19,6 +20,7 @@ import io.pacekeeper.api.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +69,22 @@ class PacekeeperMetricsTest {
     assertThat(gauge("pacekeeper.node.members")).isEqualTo(2);
     assertThat(gauge("pacekeeper.lease.remaining")).isEqualTo(18);
     assertThat(gauge("pacekeeper.lease.length")).isEqualTo(20);
+    assertThat(gauge("pacekeeper.promises.remaining")).isZero();
+    assertThat(gauge("pacekeeper.peers.witnesses")).isNaN();
+  }
+
+  @Test
+  void aNodeOnPromisesIsOnlineWithoutAQuorum() {
+    node.peers =
+        new LocalStatus.Peers(Set.of("node2", "node3"), Set.of("node4"), Duration.ofMinutes(14));
+    new PacekeeperMetrics(node).bindTo(registry);
+
+    assertThat(gauge("pacekeeper.promises.remaining")).isEqualTo(840);
+    assertThat(gauge("pacekeeper.peers.witnesses")).isEqualTo(2);
+    assertThat(gauge("pacekeeper.peers.unreached")).isOne();
+    assertThat(gauge("pacekeeper.node.state", "state", "online")).isOne();
+    assertThat(gauge("pacekeeper.node.quorum")).isZero();
+    assertThat(gauge("pacekeeper.node.dc.known")).isZero();
   }
 
   @Test

@@ -52,6 +52,28 @@ class PacekeeperPropertiesTest {
   }
 
   @Test
+  void thePropertiesOfPeersReachTheBuilderUnlessTheyAreEmpty() {
+    Map.of("peer-port", "-1", "peer-bind-address", "a", "peer-address", "a", "outage-limit", "5m")
+        .forEach(
+            (name, value) -> {
+              String key = "pacekeeper." + name;
+              assertThatIllegalArgumentException()
+                  .isThrownBy(
+                      () ->
+                          bind(Map.of("pacekeeper.node", "node1", key, value))
+                              .newBuilder(bank())
+                              .build())
+                  .withMessageStartingWith("the " + name.replace('-', ' '));
+              assertThat(
+                      bind(Map.of("pacekeeper.node", "node1", key, ""))
+                          .newBuilder(bank())
+                          .build()
+                          .name())
+                  .isEqualTo("node1");
+            });
+  }
+
+  @Test
   void aPasswordNeedsAUserAndIsNotPrinted() {
     PacekeeperProperties properties =
         bind(Map.of("pacekeeper.cluster", "shop", "pacekeeper.password", "secret"));

@@ -3,6 +3,8 @@ package io.pacekeeper.spring;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.LocalStatus;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +34,23 @@ final class NodeHealth {
     return left ? "OUT_OF_SERVICE" : "UP";
   }
 
+  /** Returns what a node with a peer port knows of its peers. */
+  static Optional<Map<String, Object>> peers(LocalStatus local) {
+    LocalStatus.Peers peers = local.peers();
+    if (peers == null) {
+      return Optional.empty();
+    }
+    Map<String, Object> details = new TreeMap<>();
+    details.put("witnesses", peers.witnesses());
+    details.put("unreached", peers.unreached());
+    details.put("survivesOutage", local.survivesOutage());
+    if (local.runsOnPromises()) {
+      Instant until = Instant.now().plus(peers.remaining()).truncatedTo(ChronoUnit.SECONDS);
+      details.put("onPromisesUntil", until.toString());
+    }
+    return Optional.of(details);
+  }
+
   /** Returns what the node knows of itself and its cluster. */
   Map<String, Object> details() {
     LocalStatus local = node.localStatus();
@@ -49,6 +68,7 @@ final class NodeHealth {
     details.put("node", local.node());
     details.put("state", local.state().name());
     details.put("active", active);
+    peers(local).ifPresent(peers -> details.put("peers", peers));
     node.connectionProblem().ifPresent(problem -> details.put("connection", problem));
     node.joinProblem().ifPresent(problem -> details.put("joining", problem));
     Optional<ClusterStatus> cluster = node.recentStatus();

@@ -58,6 +58,7 @@ final class PacekeeperEndpoint {
     result.put("node", local.node());
     result.put("state", local.state());
     node.joinProblem().ifPresent(problem -> result.put("joining", problem));
+    NodeHealth.peers(local).ifPresent(peers -> result.put("peers", peers));
     result.put("resources", local.resources());
     try {
       ClusterStatus status = node.status();
