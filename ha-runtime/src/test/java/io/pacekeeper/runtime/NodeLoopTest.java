@@ -10,17 +10,21 @@ import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.LeaseOptions;
+import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.core.controller.TimingOptions;
 import io.pacekeeper.core.controller.engine.Controller;
 import io.pacekeeper.core.controller.state.DecisionRequests;
 import io.pacekeeper.core.fencing.FencingCall;
+import io.pacekeeper.core.promise.PeerMessage;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.runtime.fencing.Fencer;
 import io.pacekeeper.runtime.lease.HaltGuard;
 import io.pacekeeper.runtime.operation.OperationRunner;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
@@ -34,24 +38,7 @@ class NodeLoopTest {
     CountDownLatch woken = new CountDownLatch(1);
     try (FakeStore store = new FakeStore();
         ClusterLayer layer = store.layer()) {
-      NodeLoop loop =
-          new NodeLoop(
-              new Controller(options()),
-              new NodeLoop.Handlers(
-                  layer,
-                  new RecordingRunner(),
-                  new NoFencer(),
-                  new RecordingGuard(),
-                  () -> new Input.Measured(1, 2),
-                  (request, mailbox) ->
-                      mailbox.accept(DecisionRequests.answer(request, Scheduler::schedule)),
-                  event -> {},
-                  (run, took) -> {},
-                  found -> {},
-                  known -> {},
-                  reason -> {}),
-              Clock.system(),
-              woken::countDown);
+      NodeLoop loop = loop(layer, Clock.system(), woken::countDown);
       layer.start(loop::post);
 
       await()
@@ -69,24 +56,7 @@ class NodeLoopTest {
   void operationsThatHaveReturnedAreLookedAtTogetherAndEverythingInItsOrder() throws Exception {
     try (FakeStore store = new FakeStore();
         ClusterLayer layer = store.layer()) {
-      NodeLoop loop =
-          new NodeLoop(
-              new Controller(options()),
-              new NodeLoop.Handlers(
-                  layer,
-                  new RecordingRunner(),
-                  new NoFencer(),
-                  new RecordingGuard(),
-                  () -> new Input.Measured(1, 2),
-                  (request, mailbox) ->
-                      mailbox.accept(DecisionRequests.answer(request, Scheduler::schedule)),
-                  event -> {},
-                  (run, took) -> {},
-                  found -> {},
-                  known -> {},
-                  reason -> {}),
-              Clock.system(),
-              () -> {});
+      NodeLoop loop = loop(layer, Clock.system(), () -> {});
       loop.post(new Input.OperationReturned(1, null));
       loop.post(new Input.OperationReturned(2, null));
       loop.post(new Input.ResourceRemoved("ledger"));
@@ -99,6 +69,71 @@ class NodeLoopTest {
       }
       assertThat(steps).isEqualTo(4);
     }
+  }
+
+  @Test
+  void aMessageThatArrivesAfterTheClockWasReadWaitsForTheNextStep() throws Exception {
+    Queue<Runnable> meanwhile = new ArrayDeque<>();
+    FakeClock time = new FakeClock();
+    Clock clock =
+        () -> {
+          Moment read = time.now();
+          while (!meanwhile.isEmpty()) {
+            meanwhile.remove().run();
+          }
+          return read;
+        };
+    try (FakeStore store = new FakeStore();
+        ClusterLayer layer = store.layer()) {
+      NodeLoop loop = loop(layer, clock, () -> {});
+      loop.post(promise(1));
+      meanwhile.add(() -> loop.post(promise(2)));
+
+      assertThat(List.of(loop.runOne(), loop.runOne(), loop.runOne()))
+          .containsExactly(true, true, false);
+    }
+  }
+
+  @Test
+  void anyNumberOfMessagesDelaysOtherInputsByOneStep() throws Exception {
+    try (FakeStore store = new FakeStore();
+        ClusterLayer layer = store.layer()) {
+      NodeLoop loop = loop(layer, new FakeClock(), () -> {});
+      for (int flood = 0; flood < 2; flood++) {
+        for (int round = 0; round < 10_000; round++) {
+          loop.post(promise(round));
+        }
+        loop.post(new Input.Tick());
+
+        assertThat(List.of(loop.runOne(), loop.runOne(), loop.runOne()))
+            .containsExactly(true, true, false);
+      }
+    }
+  }
+
+  private static Input promise(long round) {
+    return new Input.FromPeer(
+        new PeerMessage(PeerMessage.Kind.PROMISE, "witness", "incarnation", round));
+  }
+
+  private NodeLoop loop(ClusterLayer layer, Clock clock, Runnable wakeup) {
+    return new NodeLoop(
+        new Controller(options()),
+        new NodeLoop.Handlers(
+            layer,
+            new RecordingRunner(),
+            new NoFencer(),
+            new RecordingGuard(),
+            () -> new Input.Measured(1, 2),
+            (request, mailbox) ->
+                mailbox.accept(DecisionRequests.answer(request, Scheduler::schedule)),
+            event -> {},
+            (run, took) -> {},
+            found -> {},
+            known -> {},
+            reason -> {}),
+        clock,
+        wakeup);
   }
 
   static ControllerOptions options() {

@@ -291,6 +291,20 @@ class ThreadedOperationRunnerTest extends OperationRunnerFixture {
   }
 
   @Test
+  void promisesAllowAMonitorButNoStart() throws Exception {
+    runner.add(resource("mailer"));
+    assertThat(result(start("ledger", 7))).isNull();
+    guard.set(new Effect.Guard(clock.in(-1), clock.in(2_000), true, "i1", clock.in(1_000)));
+
+    assertThat(result(monitor("ledger", 7))).isNull();
+    assertThat(answer(start("mailer", 8))).isInstanceOf(Input.OperationRefused.class);
+    assertThat(guard.allows(Operation.PROMOTE)).isFalse();
+    assertThat(active.find("ledger").orElseThrow().untilForcedStop()).hasSeconds(1);
+    clock.advanceMillis(1_000);
+    assertThat(answer(monitor("ledger", 7))).isInstanceOf(Input.OperationRefused.class);
+  }
+
+  @Test
   void aStartThatWaitedPastTheBeginningsEndIsRefused() throws Exception {
     occupyAllThreads();
     long refused = run(Operation.START, "ledger", 7);
