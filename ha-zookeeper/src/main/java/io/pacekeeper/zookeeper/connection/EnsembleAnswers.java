@@ -10,6 +10,7 @@ import io.pacekeeper.store.StoreSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,11 +136,15 @@ public record EnsembleAnswers(boolean tls, Answer membership, List<Server> serve
     CompletableFuture<Void> unused =
         late.completeOnTimeout(true, timeout.toMillis(), MILLISECONDS).thenRun(() -> close(socket));
     try {
+      // The application can block the JDK's timer.
+      int millis = (int) Math.min(timeout.toMillis(), Integer.MAX_VALUE);
+      socket.setSoTimeout(millis);
       socket.setTcpNoDelay(true);
       socket.connect(
           server.isUnresolved()
               ? new InetSocketAddress(server.getHostString(), server.getPort())
-              : server);
+              : server,
+          millis);
       Socket channel = sockets.secured(socket, server);
       channel.getOutputStream().write(word.getBytes(UTF_8));
       byte[] bytes = channel.getInputStream().readNBytes(MAX_ANSWER + 1);
@@ -147,6 +152,7 @@ public record EnsembleAnswers(boolean tls, Answer membership, List<Server> serve
       if (bytes.length > MAX_ANSWER) {
         return Answer.failed("the answer is larger than 1 MB");
       } else if (text.isEmpty()) {
+        sockets.rejected();
         return Answer.failed("the server closes the connection without an answer");
       }
       return text.contains("not currently serving requests")
@@ -154,7 +160,12 @@ public record EnsembleAnswers(boolean tls, Answer membership, List<Server> serve
           : new Answer(text, null);
     } catch (UnknownHostException e) {
       return Answer.failed("unknown host");
+    } catch (SocketTimeoutException e) {
+      return late(timeout);
     } catch (IOException | X509Exception e) {
+      if (socket.isConnected() && !late.isDone()) {
+        sockets.rejected();
+      }
       return late.isDone() ? late(timeout) : Answer.failed(ConnectionTrial.sentence(e));
     } finally {
       late.complete(false);

@@ -3,6 +3,7 @@ package io.pacekeeper.zookeeper.connection;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
 import javax.net.ssl.SSLSocketFactory;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ClientX509Util;
@@ -10,10 +11,13 @@ import org.apache.zookeeper.common.X509Exception;
 import org.apache.zookeeper.common.X509Util;
 import org.jspecify.annotations.Nullable;
 
-/** Adds a client's TLS to sockets for four-letter words. It reads the key stores only once. */
+/** Adds a client's TLS to sockets for four-letter words. It keeps the keys that work. */
 final class QuestionSockets {
+  private static final long KEEP_NANOS = Duration.ofSeconds(5).toNanos();
+
   private final ZKClientConfig config;
   private @Nullable SSLSocketFactory factory;
+  private long readNanos;
 
   QuestionSockets(ZKClientConfig config) {
     this.config = config;
@@ -25,10 +29,18 @@ final class QuestionSockets {
         : socket;
   }
 
+  /** A server has broken off, perhaps because the certificates were replaced meanwhile. */
+  synchronized void rejected() {
+    if (System.nanoTime() - readNanos > KEEP_NANOS) {
+      factory = null;
+    }
+  }
+
   private synchronized SSLSocketFactory factory() throws X509Exception {
     if (factory == null) {
       try (X509Util certificates = new ClientX509Util()) {
         factory = certificates.createSSLContext(config).getSocketFactory();
+        readNanos = System.nanoTime();
       }
     }
     return factory;

@@ -40,6 +40,7 @@ final class ServerSearch {
   private static final long SLOW_PAUSE_NANOS = Duration.ofMillis(400).toNanos();
 
   private final ZooKeeperOptions options;
+  private final QuestionSockets sockets;
   private final long pauseNanos;
   private final AtomicInteger hurried = new AtomicInteger();
   private final AtomicInteger inVain = new AtomicInteger();
@@ -51,6 +52,7 @@ final class ServerSearch {
 
   ServerSearch(ZooKeeperOptions options, Duration pause) {
     this.options = options;
+    this.sockets = new QuestionSockets(options.clientConfig());
     this.pauseNanos = pause.toNanos();
   }
 
@@ -108,7 +110,6 @@ final class ServerSearch {
   /** One search, with a thread for each server. */
   private final class Search {
     private final Thread sender = Thread.currentThread();
-    private final QuestionSockets sockets = new QuestionSockets(options.clientConfig());
     private final AtomicReference<@Nullable InetSocketAddress> serving = new AtomicReference<>();
     private final long pause =
         inVain.get() < QUICK_SEARCHES ? pauseNanos : Math.max(pauseNanos, SLOW_PAUSE_NANOS);

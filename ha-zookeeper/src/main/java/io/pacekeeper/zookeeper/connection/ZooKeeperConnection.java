@@ -188,7 +188,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
    */
   public void leaveServer() {
     Handle current = latest;
-    if (current != null && current.connected && !closed && options.hasSeveralServers()) {
+    if (current != null && current.mayLeave() && !closed && options.hasSeveralServers()) {
       log.warn("a ZooKeeper server does not answer: trying the next one");
       thread(() -> leaveServer(current.zooKeeper.join()), "leave").start();
     }
@@ -325,6 +325,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
     private final CompletableFuture<ZooKeeper> zooKeeper = new CompletableFuture<>();
     private volatile boolean connected;
     private volatile boolean wasConnected;
+    private volatile long connectedNanos;
     private volatile long lostNanos;
 
     /** Whether an event was lost, or the handle could not be prepared. */
@@ -357,6 +358,13 @@ public final class ZooKeeperConnection implements AutoCloseable {
       }
     }
 
+    /** A new server gets the whole timeout, because the node first reads everything from it. */
+    boolean mayLeave() {
+      return connected
+          && (search == null
+              || System.nanoTime() - connectedNanos >= options.serverTimeout().toNanos());
+    }
+
     private boolean isOver() {
       return closed || abandoned;
     }
@@ -376,6 +384,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
       }
       switch (state) {
         case SyncConnected -> {
+          connectedNanos = System.nanoTime();
           connected = true;
           wasConnected = true;
           listener.connected(mine);

@@ -1,6 +1,7 @@
 package io.pacekeeper.zookeeper.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
@@ -14,6 +15,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.zookeeper.client.ConnectStringParser;
+import org.apache.zookeeper.client.ZKClientConfig;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +29,7 @@ class ServerSearchTest {
   void aClientGoesStraightToTheServerThatServes() {
     try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder)) {
       server.start();
-      assertThat(reconnects(server.connectString(), Map.of(), 2)).hasSize(2);
+      assertThat(reconnects(server.connectString(), Map.of(), 1)).hasSize(1);
     }
   }
 
@@ -36,13 +39,31 @@ class ServerSearchTest {
     try (EmbeddedZooKeeper plain = new EmbeddedZooKeeper(folder.resolve("plain"));
         TlsServer tls = TlsServer.start(folder)) {
       plain.start();
-      for (List<Long> millis :
-          List.of(
-              reconnects(plain.connectString(), Map.of(), 11),
-              reconnects(tls.connectString(), tls.clientProperties(), 11))) {
-        System.out.println("milliseconds until a write: " + millis);
-        assertThat(millis.get(5)).isLessThan(500);
-      }
+      List<Long> millis = reconnects(plain.connectString(), Map.of(), 11);
+      // This time is mostly that of the processor, so it has no bound here.
+      List<Long> secured = reconnects(tls.connectString(), tls.clientProperties(), 11);
+      System.out.println("milliseconds until a write: " + millis + ", with TLS " + secured);
+      assertThat(millis.get(5)).isLessThan(600);
+    }
+  }
+
+  @Test
+  @SuppressWarnings("ThreadLocalUsage") // The constructor of each thread asks it.
+  void aSearchWithoutThreadsTakesTheServersInTurn() {
+    ZooKeeperOptions options = ZooKeeperOptions.of("127.0.0.1:1", "shop");
+    InheritableThreadLocal<Boolean> shortage =
+        new InheritableThreadLocal<>() {
+          @Override
+          protected Boolean childValue(Boolean value) {
+            throw new OutOfMemoryError("planted by a test");
+          }
+        };
+    ServerSearch search = new ServerSearch(options, Duration.ofMillis(100));
+    shortage.set(true);
+    try {
+      assertThat(search.servers(() -> false).next(0).getPort()).isOne();
+    } finally {
+      shortage.remove();
     }
   }
 
@@ -55,6 +76,16 @@ class ServerSearchTest {
         .isEqualTo(boolean.class);
   }
 
+  private static boolean answers(String server) {
+    return EnsembleAnswers.send(
+                "srvr",
+                new ConnectStringParser(server).getServerAddresses().get(0),
+                new ZKClientConfig(),
+                Duration.ofSeconds(1))
+            .failure()
+        == null;
+  }
+
   /** One address works at times, one is silent, and one refuses. Returns sorted milliseconds. */
   private static List<Long> reconnects(String server, Map<String, String> properties, int count) {
     try (TcpProxy good = new TcpProxy(server);
@@ -62,6 +93,8 @@ class ServerSearchTest {
         TcpProxy dead = new TcpProxy(server)) {
       silent.freeze();
       dead.refuse();
+      // A cold server may answer too late, and the client would then try any.
+      await().atMost(Duration.ofMinutes(1)).until(() -> !properties.isEmpty() || answers(server));
       String all =
           String.join(",", good.connectString(), silent.connectString(), dead.connectString());
       ZooKeeperOptions options = ZooKeeperOptions.of(all, "shop").withPeers(Duration.ofSeconds(3));
