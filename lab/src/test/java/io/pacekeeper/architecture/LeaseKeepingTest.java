@@ -28,6 +28,7 @@ class LeaseKeepingTest {
           "runtime.lease.",
           "runtime.operation.Observers",
           "runtime.operation.OperationThreads",
+          "runtime.peer.",
           "runtime.thread.Persistent",
           "store.json.",
           "zookeeper.access.",

@@ -65,6 +65,9 @@ class ThreadsTest {
       CompanionProcess     -companion-answers      CompanionProcessTest     aCompanionWhoseAnswersHaveNoThread
       ZooKeeperConnection  ha-zookeeper-supervisor ZooKeeperConnectionTest  theSupervisorSurvivesAnError
       -                    ha-zookeeper-leave      SilentServerTest         anAttemptToLeaveThatHasNoThread
+      PeerPort             -peers                  PeerPortTest             itsThreadsSurviveAnError
+      -                    -peer-lookup            PeerPortTest             itsThreadsSurviveAnError
+      ServerSearch         ha-zookeeper-search     ServerSearchTest         aSearchWithoutThreads
       ConnectionTrial      ha-zookeeper-trial      OutageReportTest         aTrialWhoseThreadHasDied
       ZooKeeperLayer       ha-zookeeper-proof      ThreadFailureTest        aProofWithoutAThread
       StandaloneStore      ha-standalone           StandaloneTest           aServerThatCannotStart

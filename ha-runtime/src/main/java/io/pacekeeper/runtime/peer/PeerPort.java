@@ -1,6 +1,5 @@
 package io.pacekeeper.runtime.peer;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.controller.Effect;
@@ -81,14 +80,16 @@ public final class PeerPort implements AutoCloseable {
             30,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(MAX_LOOKUPS),
-            new ThreadFactoryBuilder()
-                .setDaemon(true)
-                .setNameFormat("ha-" + cluster + "-peer-lookup")
-                .build());
+            work -> newThread(work, "-peer-lookup"));
     lookups.allowCoreThreadTimeOut(true);
-    this.thread = new Thread(new Persistent(this::run), "ha-" + cluster + "-peers");
-    thread.setDaemon(true);
+    this.thread = newThread(new Persistent(this::run), "-peers");
     this.selector = Selector.open();
+  }
+
+  private Thread newThread(Runnable work, String suffix) {
+    Thread made = new Thread(work, "ha-" + cluster + suffix);
+    made.setDaemon(true);
+    return made;
   }
 
   /**
@@ -127,6 +128,10 @@ public final class PeerPort implements AutoCloseable {
       throw new HaException(
           "a peer port needs X25519, which this JVM lacks: add the module jdk.crypto.ec, or a security provider that has it",
           e);
+    } catch (OutOfMemoryError e) {
+      release(port == null ? null : port.selector);
+      release(channel);
+      throw new HaException("the peer port cannot be opened: " + e.getMessage(), e);
     } catch (IOException | UnsupportedAddressTypeException e) {
       release(port == null ? null : port.selector);
       release(channel);

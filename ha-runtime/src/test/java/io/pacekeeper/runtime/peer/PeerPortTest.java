@@ -11,6 +11,7 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.PeerEndpoint;
 import io.pacekeeper.core.promise.PeerMessage;
 import io.pacekeeper.core.promise.PeerMessage.Kind;
+import io.pacekeeper.runtime.ThreadShortage;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -34,6 +35,7 @@ class PeerPortTest {
   private final BlockingQueue<Input> mailbox = new LinkedBlockingQueue<>();
   private final CountDownLatch over = new CountDownLatch(1);
   private final AtomicInteger lookups = new AtomicInteger();
+  private final AtomicInteger errors = new AtomicInteger();
   private PeerPort port;
   private int number;
   private DatagramSocket bob;
@@ -65,13 +67,22 @@ class PeerPortTest {
         "shop",
         PeerSettings.NONE.withPort(wanted).withBindAddress("here"),
         List.of(),
-        mailbox::add,
+        this::post,
         this::resolve);
+  }
+
+  private void post(Input input) {
+    if (errors.getAndSet(0) > 0) {
+      throw new OutOfMemoryError("planted by a test");
+    }
+    mailbox.add(input);
   }
 
   private InetAddress resolve(String host) throws UnknownHostException {
     if (host.equals("hangs")) {
       Uninterruptibles.awaitUninterruptibly(over);
+    } else if (host.equals("dies") && lookups.incrementAndGet() == 1) {
+      throw new OutOfMemoryError("planted by a test");
     } else if (host.equals("once") && lookups.incrementAndGet() > 1) {
       throw new UnknownHostException(host);
     }
@@ -164,12 +175,25 @@ class PeerPortTest {
   }
 
   @Test
+  void itsThreadsSurviveAnError() {
+    errors.set(1);
+    port.execute(new Effect.UsePeers("ann", Map.of("bob", at("dies"))));
+
+    promiseUntilHeard(1);
+    askUntilHeard(1);
+  }
+
+  @Test
   void aPortIsInUseUntilItIsClosed() {
     assertThatThrownBy(() -> open(number))
         .isInstanceOf(HaException.class)
         .hasMessageStartingWith("the peer port " + number + " cannot be opened on here (")
         .hasMessageContaining("choose a free UDP port");
     port.close();
+    try (ThreadShortage shortage = new ThreadShortage(PeerPort.class)) {
+      assertThatThrownBy(() -> open(number)).isInstanceOf(HaException.class);
+      assertThat(shortage.refusals()).isOne();
+    }
     port = open(number);
   }
 }
