@@ -70,10 +70,11 @@ class PacketSealTest {
 
   @Test
   void damagedPacketsAreDroppedWithoutAnException() {
+    List<Kind> kinds = List.of(Kind.values());
     for (int seed = 0; seed < 20_000; seed++) {
       Random random = new Random(seed);
       byte[] whole = new byte[PacketSeal.SIZE];
-      writer.write(Kind.values()[seed % Kind.values().length], random.nextLong()).get(whole);
+      writer.write(kinds.get(seed % kinds.size()), random.nextLong()).get(whole);
       byte[] damaged =
           Arrays.copyOf(whole, random.nextBoolean() ? whole.length : random.nextInt(100));
       for (int left = Math.min(damaged.length, random.nextInt(1 << random.nextInt(7)));
