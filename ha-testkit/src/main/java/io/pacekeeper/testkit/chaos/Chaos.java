@@ -130,11 +130,16 @@ public final class Chaos {
     later();
   }
 
-  /** Has a node die or leave, and up to three other faults strike at nearly the same time. */
-  public void race() {
+  /** Strikes nothing, but notes what {@link #end} needs to repair the faults of others. */
+  public void watch() {
     administrator.begin();
     store.log().documents().values().forEach(this::remember);
     store.observe(entry -> entry.changes().forEach(change -> remember(change.after())));
+  }
+
+  /** Has a node die or leave, and up to three other faults strike at nearly the same time. */
+  public void race() {
+    watch();
     long window = random.logBetween(MILLI, 100 * MILLI);
     faults.clear();
     faults.add(random.pick(List.of(Fault.KILL, Fault.KILL, Fault.LEAVE)));

@@ -8,6 +8,7 @@ import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.fencing.FencingCall;
 import io.pacekeeper.core.scheduler.SchedulerRun;
 import java.util.List;
 import java.util.Locale;
@@ -165,6 +166,14 @@ public sealed interface Happening {
     @Override
     public String describe() {
       return process + " has saved " + mark + " of " + resource + ": " + answer;
+    }
+  }
+
+  /** A fencing device is called, and will behave as the outcome says. */
+  record DeviceCalled(String process, FencingCall call, String outcome) implements Happening {
+    @Override
+    public String describe() {
+      return "-- " + process + " has " + call + " called: " + outcome;
     }
   }
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A lease has one life cycle: an incarnation takes it, renews it only over its own last write, and
  * ends it for good. It is deleted only when it is over, and its length never changes. Another node
- * may revoke it only after it has run out.
+ * may revoke it, or drop its witnesses, only after it has run out with all promises.
  */
 public final class LeaseIsOnlyComparedAndSet implements Invariant {
   private final Set<String> begun = new HashSet<>();
@@ -52,9 +52,13 @@ public final class LeaseIsOnlyComparedAndSet implements Invariant {
       begin(change, after, process, who, world);
     } else if (after.state() == State.HELD) {
       require(world.processOf(incarnation).equals(process), who + ": not its own");
-      require(after.equals(before), who + ": renewed over what it did not write itself");
+      require(
+          before != null && after.equals(before.with(after.witnesses())),
+          who + ": renewed over what it did not write itself");
     } else if (after.state() == State.ENDING && after.isOfNobody()) {
       require(change.before() == null, who + ": it was not absent");
+    } else if (before != null && !before.witnesses().isEmpty() && after.equals(before.lapsed())) {
+      require(!world.mayBeActive(incarnation), who + ": it may run on promises");
     } else if (after.state() == State.ENDING) {
       require(before != null && before.state() == State.HELD, who + ": it was not held");
       require(before != null && before.incarnation().equals(incarnation), who + ": not its holder");

@@ -2,6 +2,7 @@ package io.pacekeeper.testkit.simulation;
 
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.ControllerOptions;
+import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -65,6 +66,7 @@ public final class SimulatedCluster implements World {
   private final VirtualTimeline queue = new VirtualTimeline();
   private final RandomConditions conditions;
   private final SimulatedStore store;
+  private final SimulatedPeers peers;
   private final ServiceBehaviour behaviour;
   private final DeviceBehaviour deviceBehaviour;
   private final FailingScheduler scheduler;
@@ -88,6 +90,7 @@ public final class SimulatedCluster implements World {
     long tick = options.sessionTimeout().toNanos() / 4;
     this.conditions = new RandomConditions(random, options.servers(), tick);
     this.store = new SimulatedStore(queue, conditions, options.sessionTimeout());
+    this.peers = new SimulatedPeers(queue, random);
     this.behaviour = new ServiceBehaviour(random);
     this.deviceBehaviour = new DeviceBehaviour(random);
     this.scheduler = new FailingScheduler(random.fork());
@@ -142,6 +145,10 @@ public final class SimulatedCluster implements World {
 
   public RandomConditions conditions() {
     return conditions;
+  }
+
+  public SimulatedPeers peers() {
+    return peers;
   }
 
   public ServiceBehaviour behaviour() {
@@ -204,6 +211,12 @@ public final class SimulatedCluster implements World {
       String node, List<ResourceDefinition> resources, NodeOptions settings) {
     deployed.put(node, new Deployed(resources, usual -> settings));
     return nodes.computeIfAbsent(node, name -> new SimulatedNode(this, name, clock()));
+  }
+
+  /** Has a node run the usual resources with a lease of its own, from its next start on. */
+  public void setLease(String node, LeaseOptions lease) {
+    deployed.put(
+        node, new Deployed(options.resources().definitions(), usual -> usual.withLease(lease)));
   }
 
   ControllerOptions controller(String node, int process, Supplier<String> incarnations) {

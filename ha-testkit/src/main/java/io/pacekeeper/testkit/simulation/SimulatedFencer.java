@@ -75,7 +75,7 @@ final class SimulatedFencer implements Fencer {
     }
     DeviceBehaviour.Outcome outcome = behaviour.draw();
     long nanos = behaviour.nanos();
-    history.accept(new Happening.Fault(process + " has " + call + " called: " + outcome));
+    history.accept(new Happening.DeviceCalled(process, call, outcome.name()));
     if (outcome == DeviceBehaviour.Outcome.SUCCEED && call.action().isolates()) {
       world.after(nanos / 2, () -> powerOff.accept(call));
     } else if (outcome == DeviceBehaviour.Outcome.LIE && call.action().isolates()) {

@@ -82,6 +82,7 @@ final class SimulatedGuard implements HaltGuard {
     return current != null
         && (operation == Operation.STOP
             || operation == Operation.DEMOTE
+            || (operation == Operation.MONITOR && now() - current.stopAtNanos() < 0)
             || now() - current.beginUntilNanos() < 0);
   }
 
@@ -103,9 +104,9 @@ final class SimulatedGuard implements HaltGuard {
     return current == null || halted ? 0 : current.killAtNanos() - now();
   }
 
-  long beginNanos() {
+  long stopNanos() {
     Effect.Guard current = deadlines;
-    return current == null || halted ? 0 : current.beginUntilNanos() - now();
+    return current == null || halted ? 0 : current.stopAtNanos() - now();
   }
 
   private long now() {

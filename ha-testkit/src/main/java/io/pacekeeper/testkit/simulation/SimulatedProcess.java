@@ -9,6 +9,7 @@ import io.pacekeeper.core.scheduler.SchedulerRun;
 import io.pacekeeper.runtime.LocalView;
 import io.pacekeeper.runtime.NodeLoop;
 import io.pacekeeper.testkit.invariant.Happening;
+import io.pacekeeper.testkit.store.PeerNetwork;
 import io.pacekeeper.testkit.store.StoreClient;
 import io.pacekeeper.testkit.time.ProcessTimeline;
 import io.pacekeeper.testkit.time.SkewedClock;
@@ -70,6 +71,7 @@ public final class SimulatedProcess {
             cluster.hosts(),
             checkpoints,
             cluster::happen);
+    PeerNetwork.Port port = cluster.peers().network().port(this.node, timeline);
     this.loop =
         new NodeLoop(
             new Controller(options),
@@ -85,10 +87,15 @@ public final class SimulatedProcess {
                 (run, took) -> scheduled(run),
                 found -> located = found,
                 known -> view = new LocalView(known, guard::remainingNanos),
-                this::finished),
+                this::finished,
+                port),
             clock,
             this::wake);
     options.resources().forEach(checkpoints::declare);
+    Duration limit = cluster.peers().limit(this.node);
+    if (limit != null) {
+      port.open(name, limit, loop::post);
+    }
   }
 
   private void scheduled(SchedulerRun run) {
@@ -124,7 +131,12 @@ public final class SimulatedProcess {
 
   /** Returns the time until the node stops everything for want of a lease. */
   public Duration untilForcedStop() {
-    return Duration.ofNanos(Math.max(0, guard.beginNanos()));
+    return Duration.ofNanos(Math.max(0, guard.stopNanos()));
+  }
+
+  /** Returns whether only the promises of its peers keep it from stopping everything. */
+  public boolean runsOnPromises() {
+    return guard.stopNanos() > 0 && !guard.permits(Operation.START);
   }
 
   public SkewedClock clock() {
