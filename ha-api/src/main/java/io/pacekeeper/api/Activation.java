@@ -103,6 +103,14 @@ public interface Activation {
     return remaining();
   }
 
+  /**
+   * Returns whether the node has no store, and stays active on the promises of its peers. No
+   * checkpoint can be saved then.
+   */
+  default boolean runsOnPromises() {
+    return false;
+  }
+
   /** Returns the clock and the timer of the node. */
   default ServiceTimer timer() {
     throw new UnsupportedOperationException("this activation has no timer");

@@ -124,6 +124,11 @@ final class LeasedActivation implements Activation {
   }
 
   @Override
+  public boolean runsOnPromises() {
+    return guard.stopNanos() > 0 && !guard.mayBegin();
+  }
+
+  @Override
   public Duration untilForcedStop() {
     return Duration.ofNanos(Math.max(0, guard.stopNanos()));
   }
