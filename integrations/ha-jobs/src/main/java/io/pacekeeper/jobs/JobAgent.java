@@ -185,6 +185,9 @@ final class JobAgent implements ResourceAgent {
         problem =
             String.valueOf(Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
       }
+      if (failure != null && activation.runsOnPromises()) {
+        machine.storeIsAway();
+      }
       machine.saved(failure == null ? null : problem, timer.nanoTime());
     }
 

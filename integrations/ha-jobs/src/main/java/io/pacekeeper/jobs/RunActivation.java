@@ -126,6 +126,11 @@ final class RunActivation implements JobRun, Activation {
   }
 
   @Override
+  public boolean runsOnPromises() {
+    return job.runsOnPromises();
+  }
+
+  @Override
   public Duration untilForcedStop() {
     return job.untilForcedStop();
   }

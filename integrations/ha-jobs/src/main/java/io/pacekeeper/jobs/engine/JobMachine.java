@@ -109,6 +109,17 @@ public final class JobMachine {
     }
   }
 
+  /**
+   * The save under way fails because the node rides out an outage. That is no failure of the job,
+   * and what is due is decided when the store is back.
+   */
+  public void storeIsAway() {
+    unsaved = null;
+    if (phase == Phase.CLAIMING) {
+      notBegun();
+    }
+  }
+
   /** A save has ended. It is confirmed if there is no problem. */
   public void saved(@Nullable String problem, long nanos) {
     confirmed = problem == null ? saving : null;
