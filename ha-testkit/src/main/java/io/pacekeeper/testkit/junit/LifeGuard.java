@@ -60,6 +60,12 @@ final class LifeGuard implements OperationGuard {
   }
 
   @Override
+  public long stopNanos() {
+    Effect.Guard current = deadlines;
+    return current == null || over ? 0 : current.stopAtNanos() - now();
+  }
+
+  @Override
   public boolean isOver() {
     Effect.Guard current = deadlines;
     return over || (current != null && current.armed() && now() - current.killAtNanos() >= 0);

@@ -17,6 +17,7 @@ import io.pacekeeper.runtime.operation.NodeCheckpoints;
 import io.pacekeeper.runtime.operation.Observers;
 import io.pacekeeper.runtime.operation.OperationRunner;
 import io.pacekeeper.runtime.operation.ThreadedOperationRunner;
+import io.pacekeeper.testkit.store.PeerNetwork;
 import io.pacekeeper.testkit.time.ProcessTimeline;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -59,6 +60,8 @@ final class NodeLife {
   interface Surroundings {
     ServiceRecord record();
 
+    PeerNetwork peers();
+
     /** Returns whether the test wants this monitor to fail. */
     boolean failsMonitor(String resource);
   }
@@ -67,6 +70,7 @@ final class NodeLife {
   private final String node;
   private final ProcessTimeline timeline;
   private final StoreLink link;
+  private final PeerNetwork.Port port;
   private final ServiceThreads threads;
   private final LifeGuard guard;
   private final ThreadedOperationRunner operations;
@@ -103,6 +107,7 @@ final class NodeLife {
     this.events = application.events();
     this.timeline = new ProcessTimeline(world.timeline());
     this.link = world.connect(setup, timeline);
+    this.port = surroundings.peers().port(node, timeline);
     this.threads = threads;
     threads.follow(world, timeline);
     this.guard = new LifeGuard(world, this::halted);
@@ -139,10 +144,14 @@ final class NodeLife {
                 (run, took) -> application.observers().decided(took),
                 application.located(),
                 known -> application.known().accept(new LocalView(known, guard::remainingNanos)),
-                this::finished),
+                this::finished,
+                port),
             world.clock(),
             () -> world.soon(this::wake));
     resources.forEach(resource -> NodeCheckpoints.announce(resource, loop::post));
+    if (setup.peers().isOn()) {
+      port.open(node + "-" + number, setup.peers().limit(), loop::post);
+    }
   }
 
   private static final class Incarnations {
@@ -203,6 +212,16 @@ final class NodeLife {
 
   StoreLink link() {
     return link;
+  }
+
+  void cutOff() {
+    link.cutOff();
+    port.setCutOff(true);
+  }
+
+  void reconnect() {
+    link.reconnect();
+    port.setCutOff(false);
   }
 
   boolean isJoined() {

@@ -7,6 +7,7 @@ import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.runtime.NodeSetup;
 import io.pacekeeper.runtime.admin.Administration;
+import io.pacekeeper.testkit.store.PeerNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -53,12 +54,18 @@ public final class TestCluster implements AutoCloseable {
   private final Set<String> failingMonitors = ConcurrentHashMap.newKeySet();
   private final AtomicInteger lives = new AtomicInteger();
   private final Map<String, Consumer<? super NodeBuilder<?>>> releases = new HashMap<>();
+  private final PeerNetwork peers = new PeerNetwork((from, to) -> List.of(0L));
   private boolean closed;
 
   private final class Surroundings implements NodeLife.Surroundings {
     @Override
     public ServiceRecord record() {
       return record;
+    }
+
+    @Override
+    public PeerNetwork peers() {
+      return peers;
     }
 
     @Override
@@ -276,16 +283,24 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Cuts a node off from the cluster until it is {@linkplain #reconnect connected again}. It stops
-   * its services before its lease ends, and they start on other nodes afterwards.
+   * Cuts a node off from the store and its peers until it is {@linkplain #reconnect connected
+   * again}. It stops its services before its lease ends, and they start on other nodes afterwards.
    */
   public void cutOff(String node) {
+    act(living(node)::cutOff);
+  }
+
+  /**
+   * Cuts a node off from the store alone, until it is {@linkplain #reconnect connected again}. If
+   * it has a {@linkplain NodeBuilder#peerPort peer port}, it still reaches its peers.
+   */
+  public void cutOffFromStore(String node) {
     act(living(node).link()::cutOff);
   }
 
   /** Connects a node again that was {@linkplain #cutOff cut off}. */
   public void reconnect(String node) {
-    act(living(node).link()::reconnect);
+    act(living(node)::reconnect);
   }
 
   /** Lets the store forget the session of a node, as after a long disturbance. */
@@ -455,7 +470,7 @@ public final class TestCluster implements AutoCloseable {
           () -> {
             for (NodeLife life : leaving) {
               life.resume();
-              life.link().reconnect();
+              life.reconnect();
               life.leave("the test is over");
             }
             return true;

@@ -40,6 +40,7 @@ public final class PeerNetwork {
     private final ProcessTimeline process;
     private Effect.UsePeers known = new Effect.UsePeers("", Map.of());
     private Consumer<? super Input> mailbox = input -> {};
+    private boolean cutOff;
 
     private Port(String node, ProcessTimeline process) {
       this.node = node;
@@ -54,6 +55,11 @@ public final class PeerNetwork {
       loop.accept(new Input.PeerPortOpened(new PeerEndpoint(node + ":1", key, limit)));
     }
 
+    /** Sets whether nothing gets in or out. */
+    public void setCutOff(boolean wanted) {
+      cutOff = wanted;
+    }
+
     @Override
     public void accept(Effect.OfPeers effect) {
       if (effect instanceof Effect.UsePeers peers) {
@@ -66,7 +72,7 @@ public final class PeerNetwork {
     private void send(PeerMessage message) {
       PeerEndpoint endpoint = known.peers().get(message.to());
       Port target = endpoint == null ? null : ports.get(endpoint.key());
-      if (target != null) {
+      if (target != null && !cutOff) {
         for (long delay : route.delays(node, target.node)) {
           target.process.after(delay, () -> target.receive(message));
         }
@@ -74,7 +80,9 @@ public final class PeerNetwork {
     }
 
     private void receive(PeerMessage message) {
-      if (known.self().equals(message.to()) && known.peers().containsKey(message.from())) {
+      if (!cutOff
+          && known.self().equals(message.to())
+          && known.peers().containsKey(message.from())) {
         mailbox.accept(new Input.FromPeer(message));
       }
     }
