@@ -1,7 +1,7 @@
 package io.pacekeeper.benchmarks.failover;
 
 import io.pacekeeper.benchmarks.outages.PlainNode;
-import io.pacekeeper.benchmarks.outages.PlainNode.Library;
+import io.pacekeeper.benchmarks.outages.Setting;
 import io.pacekeeper.lab.evidence.EvidenceFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ final class StartSeries {
     try (Ensemble ensemble = Ensemble.start(1, options.folder())) {
       for (int round = 0; round <= options.starts(); round++) {
         machine.sample();
-        for (Library library : Library.values()) {
+        for (Setting library : List.of(Setting.DEFAULTS, Setting.LATCH)) {
           for (String kind : List.of("new", "again")) {
             millis
                 .computeIfAbsent(library + ", " + kind, key -> new ArrayList<>())
@@ -40,7 +40,7 @@ final class StartSeries {
     machine.describe("failover", args).forEach(System.out::println);
   }
 
-  private static double start(Library library, String name, Ensemble ensemble, Options options)
+  private static double start(Setting library, String name, Ensemble ensemble, Options options)
       throws Exception {
     Path evidence = Files.writeString(options.folder().resolve(name), "");
     Waits.keepStill();

@@ -2,9 +2,12 @@ package io.pacekeeper.benchmarks.outages;
 
 import io.pacekeeper.benchmarks.failover.ChildJvm;
 import io.pacekeeper.benchmarks.failover.Waits;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.lab.evidence.EvidenceFile;
 import io.pacekeeper.lab.evidence.EvidenceLine;
 import io.pacekeeper.lab.evidence.EvidenceLine.Event;
+import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,12 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The three JVMs of one library. */
+/** The three JVMs of one setting. */
 final class Application {
   static final List<String> NODES = List.of("n1", "n2", "n3");
 
   private final Hosts hosts;
-  private final PlainNode.Library library;
+  private final Setting setting;
   private final String cluster;
   private final Path evidence;
   private final Map<String, ChildJvm> jvms = new HashMap<>();
@@ -27,12 +30,11 @@ final class Application {
   private int endedUnasked;
 
   /** Starts the JVMs one by one, so that the first is the DC. */
-  Application(Hosts hosts, PlainNode.Library library, String cluster, Path folder)
-      throws Exception {
+  Application(Hosts hosts, Setting setting, String cluster, Path folder) throws Exception {
     this.hosts = hosts;
-    this.library = library;
+    this.setting = setting;
     this.cluster = cluster;
-    this.evidence = Files.createFile(folder.resolve(cluster + "-" + library));
+    this.evidence = Files.createFile(folder.resolve(cluster));
     for (String node : NODES) {
       start(node).hear("ready");
     }
@@ -40,13 +42,31 @@ final class Application {
     jvms.values().forEach(jvm -> jvm.say(""));
   }
 
+  /** With peers, waits until each lease lists both other nodes. */
+  void awaitWitnesses() throws Exception {
+    if (setting.hasPeers()) {
+      try (ZooKeeperClusterClient client =
+          ZooKeeperClusterClient.builder(Hosts.SERVERS).cluster(cluster).connect()) {
+        for (String node : NODES) {
+          Waits.await(
+              "the witnesses of " + node,
+              () -> {
+                LeaseDocument lease =
+                    client.view().document(DocumentKey.lease(node), LeaseDocument.class);
+                return lease != null && lease.witnesses().listed().size() == NODES.size() - 1;
+              });
+        }
+      }
+    }
+  }
+
   ChildJvm start(String node) throws IOException {
     ChildJvm jvm =
         hosts.start(
             node,
-            cluster + "-" + library,
+            cluster,
             PlainNode.class,
-            List.of(library.name(), Hosts.SERVERS, cluster, node, evidence.toString()));
+            List.of(setting.name(), Hosts.SERVERS, cluster, node, evidence.toString()));
     jvms.put(node, jvm);
     return jvm;
   }
@@ -58,7 +78,7 @@ final class Application {
   void kill(String node, boolean withCompanion) throws InterruptedException {
     ChildJvm jvm = jvms.remove(node);
     if (jvm != null) {
-      died(node);
+      died(node, System.nanoTime());
       if (withCompanion) {
         jvm.killWithChildren();
       } else {
@@ -67,9 +87,10 @@ final class Application {
     }
   }
 
-  private void died(String node) {
+  /** Notes that the services of a node serve nobody from this time on. */
+  void died(String node, long nanos) {
     for (int i = 0; i < PlainNode.SERVICES; i++) {
-      deaths.add(new EvidenceLine(System.nanoTime(), node, "s" + i, Event.STOP, 0));
+      deaths.add(new EvidenceLine(nanos, node, "s" + i, Event.STOP, 0));
     }
   }
 
@@ -80,7 +101,7 @@ final class Application {
             (node, jvm) -> {
               if (!jvm.isAlive()) {
                 jvms.remove(node);
-                died(node);
+                died(node, System.nanoTime());
                 endedUnasked++;
               }
             });

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -35,6 +36,10 @@ final class Hosts {
   Hosts(String prefix, Path folder) {
     this.prefix = prefix;
     this.folder = folder;
+  }
+
+  static String addressOfNode(String node) {
+    return "10.213.0.10" + node.substring(1);
   }
 
   ChildJvm start(String host, String name, Class<?> main, List<String> arguments)
@@ -99,11 +104,12 @@ final class Hosts {
     }
   }
 
-  String leader() {
+  /** Returns the server that takes writes. It calls itself the leader once a majority follows. */
+  Optional<String> leader() {
     return servers.keySet().stream()
+        .filter(host -> !cut.contains(host))
         .filter(host -> status(host).contains("Mode: leader"))
-        .findFirst()
-        .orElseThrow();
+        .findFirst();
   }
 
   void killServer(String host) throws InterruptedException {

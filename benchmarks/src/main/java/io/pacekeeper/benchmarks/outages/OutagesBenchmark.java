@@ -7,10 +7,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Hits Pacekeeper and LeaderLatch with the same fault, each time in fresh JVMs. */
+/** Hits several settings with the same fault, each time in fresh JVMs. */
 public final class OutagesBenchmark {
   private static final String VICTIM = "n1";
 
@@ -29,37 +30,58 @@ public final class OutagesBenchmark {
   }
 
   private final Hosts hosts;
+  private final List<Setting> settings;
   private final List<Application> applications = new ArrayList<>();
+  private long electedNanos;
 
-  private OutagesBenchmark(Hosts hosts) {
+  private OutagesBenchmark(Hosts hosts, List<Setting> settings) {
     this.hosts = hosts;
+    this.settings = settings;
   }
 
   public static void main(String[] args) throws Exception {
-    List<String> known = Stream.of(Fault.values()).map(Fault::name).toList();
+    List<Setting> settings = named(Setting.values(), args);
+    List<Fault> faults = named(Fault.values(), args);
     String prefix = System.getProperty("hosts");
-    if (prefix == null || !known.containsAll(List.of(args))) {
-      System.err.println("usage: benchmarks/outages [FAULT...], with any of " + known);
+    if (prefix == null || Set.copyOf(settings).size() + faults.size() < args.length) {
+      System.err.printf(
+          "usage: benchmarks/outages [SETTING...] [FAULT...], with any of %s once, and any of %s%n",
+          List.of(Setting.values()), List.of(Fault.values()));
       System.exit(2);
       return;
+    }
+    if (settings.isEmpty()) {
+      settings = List.of(Setting.DEFAULTS, Setting.LATCH);
     }
     Path folder = Files.createDirectory(Path.of("/tmp", prefix + ".logs"));
     System.err.println("The logs are in " + folder);
     Hosts hosts = new Hosts(prefix, folder);
     Machine machine = new Machine();
-    System.out.println(
-        "| fault | Pacekeeper, s | overlaps | JVMs ended | LeaderLatch, s | overlaps | JVMs ended |");
-    for (String fault : args.length == 0 ? known : List.of(args)) {
+    System.out.print("| fault |");
+    settings.forEach(setting -> System.out.print(" " + setting + ", s | overlaps | JVMs ended |"));
+    System.out.println();
+    int trial = 0;
+    for (Fault fault : faults.isEmpty() ? List.of(Fault.values()) : faults) {
       machine.sample();
-      System.out.println(new OutagesBenchmark(hosts).row(Fault.valueOf(fault), folder));
+      System.out.println(new OutagesBenchmark(hosts, settings).row(++trial, fault, folder));
     }
     machine.describe("outages", args).forEach(System.out::println);
   }
 
-  private String row(Fault fault, Path folder) throws Exception {
+  private static <E extends Enum<E>> List<E> named(E[] all, String[] names) {
+    return Stream.of(names)
+        .flatMap(name -> Stream.of(all).filter(one -> one.name().equals(name)))
+        .toList();
+  }
+
+  private String row(int trial, Fault fault, Path folder) throws Exception {
     hosts.repair();
-    for (PlainNode.Library library : PlainNode.Library.values()) {
-      applications.add(new Application(hosts, library, fault.name(), folder));
+    for (Setting setting : settings) {
+      applications.add(
+          new Application(hosts, setting, fault + "-" + trial + "-" + setting, folder));
+    }
+    for (Application application : applications) {
+      application.awaitWitnesses();
     }
     Waits.awaitIdleJvms();
     long since = System.nanoTime();
@@ -69,23 +91,30 @@ public final class OutagesBenchmark {
     for (Application application : applications) {
       Waits.await("all services", () -> application.damage(since).running() == PlainNode.SERVICES);
       Damage damage = application.damage(since);
-      row.append(
-          String.format(
-              Locale.ROOT,
-              " %.2f | %d | %d |",
-              damage.nanos() / 1e9,
-              damage.overlaps(),
-              application.countEnded()));
+      row.append(String.format(Locale.ROOT, " %.2f", damage.nanos() / 1e9));
+      if (fault == Fault.HOST_AND_LEADER_LOST) {
+        row.append(
+            String.format(
+                Locale.ROOT,
+                " (all run %.2f after the election)",
+                (damage.lastStart() - electedNanos) / 1e9));
+      }
+      row.append(" | " + damage.overlaps() + " | " + application.countEnded() + " |");
     }
     for (String node : Application.NODES) {
-      kill(node, true);
+      kill(node);
     }
     return row.toString();
   }
 
   private void hit(Fault fault) throws Exception {
     switch (fault) {
-      case KILL -> kill(VICTIM, false);
+      case KILL -> {
+        for (Application application : applications) {
+          application.kill(VICTIM, false);
+          watch(2);
+        }
+      }
       case LEAVE -> {
         for (Application application : applications) {
           application.leave(VICTIM);
@@ -101,36 +130,38 @@ public final class OutagesBenchmark {
         }
       }
       case HOST_LOST -> {
+        long lost = System.nanoTime();
         hosts.cut(VICTIM);
-        kill(VICTIM, true);
+        applications.forEach(application -> application.died(VICTIM, lost));
+        kill(VICTIM);
       }
-      case LEADER_KILLED -> hosts.killServer(hosts.leader());
-      case LEADER_CUT_OFF -> hosts.cut(hosts.leader());
+      case LEADER_KILLED -> hosts.killServer(hosts.leader().orElseThrow());
+      case LEADER_CUT_OFF -> hosts.cut(hosts.leader().orElseThrow());
       case HOST_AND_LEADER_LOST -> {
         hit(Fault.LEADER_CUT_OFF);
         hit(Fault.HOST_LOST);
+        Waits.await("a new leader", () -> hosts.leader().isPresent());
+        electedNanos = System.nanoTime();
       }
       case ZOOKEEPER_DOWN -> {
         hosts.killServers();
-        watch(60);
+        watch(settings.stream().anyMatch(Setting::hasPeers) ? 120 : 60);
         hosts.repair();
       }
     }
   }
 
-  private void kill(String node, boolean withCompanion) throws InterruptedException {
+  private void kill(String node) throws InterruptedException {
     for (Application application : applications) {
-      application.kill(node, withCompanion);
+      application.kill(node, true);
     }
   }
 
-  private void watch(int seconds) throws Exception {
+  private void watch(int seconds) throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-    Waits.await(
-        "time to pass",
-        () -> {
-          applications.forEach(Application::countEnded);
-          return System.nanoTime() - end >= 0;
-        });
+    while (System.nanoTime() - end < 0) {
+      TimeUnit.MILLISECONDS.sleep(20);
+      applications.forEach(Application::countEnded);
+    }
   }
 }

@@ -8,6 +8,7 @@ import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.curator.framework.CuratorFramework;
@@ -16,18 +17,9 @@ import org.apache.curator.framework.recipes.leader.LeaderLatch;
 import org.apache.curator.framework.recipes.leader.LeaderLatchListener;
 import org.apache.curator.retry.ExponentialBackoffRetry;
 
-/**
- * A JVM with six services and every default. It prefers two of them, and leaves at its second line
- * of input.
- */
+/** A JVM with six services. It prefers two of them, and leaves at its second line of input. */
 public final class PlainNode {
   static final int SERVICES = 6;
-
-  /** What the JVM runs. */
-  public enum Library {
-    PACEKEEPER,
-    LATCH
-  }
 
   private final String name;
   private final EvidenceFile evidence;
@@ -37,13 +29,14 @@ public final class PlainNode {
     this.evidence = evidence;
   }
 
-  /** Takes the library, the servers, the cluster, the node's name and the file for the evidence. */
+  /** Takes the setting, the servers, the cluster, the node's name and the file for the evidence. */
   public static void main(String[] args) throws Exception {
     PlainNode node = new PlainNode(args[3], EvidenceFile.append(Path.of(args[4])));
+    Setting setting = Setting.valueOf(args[0]);
     AutoCloseable running =
-        Library.valueOf(args[0]) == Library.LATCH
+        setting == Setting.LATCH
             ? node.latches(args[1], args[2])
-            : node.pacekeeper(args[1], args[2]);
+            : node.pacekeeper(setting, args[1], args[2]);
     System.in.read();
     running.close();
     System.exit(0);
@@ -59,8 +52,18 @@ public final class PlainNode {
     System.in.read();
   }
 
-  private AutoCloseable pacekeeper(String servers, String cluster) throws IOException {
+  private AutoCloseable pacekeeper(Setting setting, String servers, String cluster)
+      throws IOException {
     ZooKeeperNode.Builder builder = ZooKeeperNode.builder(servers).cluster(cluster).node(name);
+    if (setting.hasPeers()) {
+      // The settings share their hosts, so each has its own port.
+      builder
+          .peerPort(setting == Setting.PEERS ? 7400 : 7401)
+          .peerAddress(Hosts.addressOfNode(name));
+    }
+    if (setting == Setting.PEERS_3S) {
+      builder.lease(Duration.ofSeconds(3));
+    }
     for (int i = 0; i < SERVICES; i++) {
       String id = "s" + i;
       builder.resource(

@@ -8,6 +8,9 @@ import com.google.common.collect.Lists;
 import com.google.common.io.Resources;
 import io.pacekeeper.api.process.ProgramRun;
 import io.pacekeeper.cli.Run;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -84,6 +87,11 @@ final class HostLab implements AutoCloseable {
     return network + ".200";
   }
 
+  /** Returns the address that a host always has. */
+  String address(String host) {
+    return network + ".1" + host.substring(4);
+  }
+
   Path file(String name) {
     return folder.resolve(name);
   }
@@ -108,10 +116,12 @@ final class HostLab implements AutoCloseable {
     shell(
         "ip link add %s master %s up type veth peer name eth0 netns %s"
             .formatted(cable(host), bridge, init(host)));
-    on(
-        host,
-        "ip address add %s.1%s/24 dev eth0 && ip link set eth0 up"
-            .formatted(network, host.substring(4)));
+    on(host, "ip address add %s/24 dev eth0 && ip link set eth0 up".formatted(address(host)));
+  }
+
+  void switchOff(String host) throws IOException {
+    Objects.requireNonNull(hosts.get(host)).getOutputStream().close();
+    await().atMost(TIMEOUT).until(() -> !isOn(host));
   }
 
   /** Runs {@code pk host run} on a host, and switches that on if it is off. */
@@ -142,7 +152,7 @@ final class HostLab implements AutoCloseable {
   /** Pulls the cable and freezes every process, so that the host cannot clean up by itself. */
   void lose(String host) throws Exception {
     plug(host, false);
-    on(host, "pkill -STOP -x 'java|corosync|pacemaker.*'");
+    on(host, "pkill -STOP -x 'java|keepalived|corosync|pacemaker.*'");
   }
 
   void plug(String host, boolean in) throws Exception {
@@ -179,13 +189,28 @@ final class HostLab implements AutoCloseable {
         });
   }
 
+  /** Waits until the lease of each host lists all others. */
+  void awaitWitnesses() {
+    try (ZooKeeperClusterClient client =
+        ZooKeeperClusterClient.builder(servers()).cluster("lab").connect()) {
+      for (String host : HOSTS) {
+        eventually(
+            () -> {
+              LeaseDocument lease =
+                  client.view().document(DocumentKey.lease(host), LeaseDocument.class);
+              assertThat(lease.witnesses().listed()).as(host).hasSize(HOSTS.size() - 1);
+            });
+      }
+    }
+  }
+
   void eventually(ThrowingRunnable check) {
+    eventually(Duration.ofMillis(100), check);
+  }
+
+  void eventually(Duration pause, ThrowingRunnable check) {
     try {
-      await()
-          .atMost(TIMEOUT)
-          .pollInterval(Duration.ofMillis(100))
-          .ignoreExceptions()
-          .untilAsserted(check);
+      await().atMost(TIMEOUT).pollInterval(pause).ignoreExceptions().untilAsserted(check);
     } catch (ConditionTimeoutException e) {
       throw new AssertionError(
           hosts.keySet().stream()
@@ -197,10 +222,14 @@ final class HostLab implements AutoCloseable {
 
   /** Returns the page at the moving address. */
   String page() throws IOException {
+    return page(200);
+  }
+
+  String page(int connectMillis) throws IOException {
     URLConnection connection =
         URI.create("http://" + address() + "/").toURL().openConnection(Proxy.NO_PROXY);
     connection.setRequestProperty("Connection", "close");
-    connection.setConnectTimeout(200);
+    connection.setConnectTimeout(connectMillis);
     connection.setReadTimeout(500);
     try (InputStream in = connection.getInputStream()) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
