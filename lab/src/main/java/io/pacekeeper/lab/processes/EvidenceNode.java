@@ -58,6 +58,13 @@ public final class EvidenceNode {
             .lease(options.lease())
             .companion(options.companion())
             .shutdownHook(false);
+    if (options.peerPort() > 0) {
+      builder
+          .peerPort(options.peerPort())
+          .peerBindAddress(options.peerAddress().replaceFirst(":.*", ""))
+          .peerAddress(options.peerAddress())
+          .outageLimit(options.outageLimit());
+    }
     for (int i = 0; i < options.resources(); i++) {
       builder.resource(resource("r" + i, options, evidence).build());
     }

@@ -39,6 +39,11 @@ import org.jspecify.annotations.Nullable;
  *     resource that ends in a deadlock, to test that; by default none
  * @param companion {@code --companion}: {@code required}, {@code preferred} or {@code off}; by
  *     default {@code preferred}
+ * @param peerPort {@code --peer-port}: by default there are no peers
+ * @param peerAddress {@code --peer-address}: where peers send to, as {@code host} or {@code
+ *     host:port}; the port is opened on that host; by default the loopback address
+ * @param outageLimit {@code --outage-limit}: how long promises keep the lease; by default 15
+ *     minutes
  */
 record EvidenceOptions(
     String zooKeeper,
@@ -56,7 +61,10 @@ record EvidenceOptions(
     Duration work,
     Duration timeout,
     @Nullable Operation deadlock,
-    Companion companion) {
+    Companion companion,
+    int peerPort,
+    String peerAddress,
+    Duration outageLimit) {
 
   private static final Set<String> REQUIRED =
       Set.of(
@@ -78,7 +86,10 @@ record EvidenceOptions(
           "--work",
           "--timeout",
           "--deadlock",
-          "--companion");
+          "--companion",
+          "--peer-port",
+          "--peer-address",
+          "--outage-limit");
 
   /**
    * Reads the command line.
@@ -112,7 +123,10 @@ record EvidenceOptions(
         duration(values, "--work", "0ms"),
         duration(values, "--timeout", "20s"),
         deadlock(values),
-        companion(values));
+        companion(values),
+        number(values, "--peer-port", "0"),
+        text(values, "--peer-address", "127.0.0.1"),
+        duration(values, "--outage-limit", "15min"));
   }
 
   private static @Nullable Operation deadlock(Map<String, String> values) {

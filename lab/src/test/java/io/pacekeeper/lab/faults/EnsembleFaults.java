@@ -120,7 +120,7 @@ final class EnsembleFaults {
         .count();
   }
 
-  private static void between(List<String> from, List<String> to, BiConsumer<String, String> what) {
+  static void between(List<String> from, List<String> to, BiConsumer<String, String> what) {
     from.forEach(a -> to.forEach(b -> what.accept(a, b)));
   }
 

@@ -34,12 +34,26 @@ enum FaultKind {
   /** What the ZooKeeper leader sends to the other servers is lost. */
   LEADER_MUTE(Domain.ENSEMBLE, 0.5, 1.5, Death.UNEXPECTED),
   /** The disk of one ZooKeeper server is full. */
-  DISK_FULL(Domain.ENSEMBLE, 1.0, 2.0, Death.UNEXPECTED);
+  DISK_FULL(Domain.ENSEMBLE, 1.0, 2.0, Death.UNEXPECTED),
+  /** No node reaches ZooKeeper, for several leases. */
+  OUTAGE_FOR_ALL(Domain.OUTAGE, 1.5, 7, Death.UNEXPECTED),
+  /** Some nodes do not reach ZooKeeper, for several leases. The others could revoke them. */
+  OUTAGE_FOR_SOME(Domain.OUTAGE, 1.5, 7, Death.UNEXPECTED),
+  /** A share of the messages between peers is lost. */
+  PEER_LOSS(Domain.PEERS, 2, 4, Death.UNEXPECTED),
+  /** Messages between peers come late, and overtake each other. */
+  PEER_DELAY(Domain.PEERS, 2, 4, Death.UNEXPECTED),
+  /** Messages between peers come a second time, later. */
+  PEER_DOUBLING(Domain.PEERS, 2, 4, Death.UNEXPECTED),
+  /** What one node sends to another is lost. */
+  PEER_ONE_WAY(Domain.PEERS, 2, 4, Death.UNEXPECTED);
 
   /** What it breaks; of two at once, each breaks another. */
   enum Domain {
     NODE,
-    ENSEMBLE
+    ENSEMBLE,
+    OUTAGE,
+    PEERS
   }
 
   /** Whether the node that it is for dies of it. */
@@ -71,6 +85,10 @@ enum FaultKind {
 
   double longest() {
     return longest;
+  }
+
+  boolean needsPeers() {
+    return domain == Domain.OUTAGE || domain == Domain.PEERS;
   }
 
   boolean kills() {

@@ -101,12 +101,13 @@ public final class FaultLab {
   }
 
   private void await(String what, BooleanSupplier condition) {
-    long until = System.nanoTime() + TIMEOUT.toNanos();
+    Duration timeout = TIMEOUT.plus(options.outageLimit());
+    long until = System.nanoTime() + timeout.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() - until > 0) {
         throw new IllegalStateException(
             "not in order after %s: %s; %s, active %s"
-                .formatted(TIMEOUT, what, ensemble.modes(), nodes.active()));
+                .formatted(timeout, what, ensemble.modes(), nodes.active()));
       }
       Shell.pass(POLL);
     }
@@ -168,6 +169,7 @@ public final class FaultLab {
     }
 
     void run() {
+      long onPromises = nodes.timesOnPromises();
       began = System.nanoTime();
       journal.say("step %s; active %s", step.toString().strip(), nodes.active());
       while (!events.isEmpty()) {
@@ -178,6 +180,9 @@ public final class FaultLab {
       long healed = System.nanoTime();
       double activeAfter = recover(healed);
       Shell.pass(step.rest());
+      if (options.hasPeers()) {
+        journal.ranOnPromises(step, nodes.timesOnPromises() - onPromises);
+      }
       double stall = nodes.stallSeconds();
       journal.say("  the machine kept the lab waiting for %.2f s at most", stall);
       journal.add(

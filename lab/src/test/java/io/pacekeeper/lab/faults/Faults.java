@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Breaks what a schedule says: nodes here, ZooKeeper in {@link EnsembleFaults}. */
+/**
+ * Breaks what a schedule says: nodes here, ZooKeeper in {@link EnsembleFaults}, promises in {@link
+ * PeerFaults}.
+ */
 final class Faults {
   private static final int SIGKILLED = 137;
 
@@ -24,6 +27,7 @@ final class Faults {
   private final Nodes nodes;
   private final Journal journal;
   private final EnsembleFaults ensembleFaults;
+  private final PeerFaults peerFaults;
   private int freezes;
 
   Faults(LabOptions options, Shell shell, Nodes nodes, Ensemble ensemble, Journal journal) {
@@ -32,11 +36,15 @@ final class Faults {
     this.nodes = nodes;
     this.journal = journal;
     this.ensembleFaults = new EnsembleFaults(shell, nodes, ensemble);
+    this.peerFaults = new PeerFaults(options, shell, nodes.names());
   }
 
   Injected inject(Schedule.Fault fault) {
     if (fault.kind().domain() == FaultKind.Domain.ENSEMBLE) {
       return ensembleFaults.inject(fault);
+    }
+    if (fault.kind().needsPeers()) {
+      return peerFaults.inject(fault);
     }
     NodeLife victim = nodes.life(busy(fault.target()));
     return switch (fault.kind()) {

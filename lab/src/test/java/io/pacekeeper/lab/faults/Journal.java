@@ -14,6 +14,7 @@ final class Journal {
   private final List<Death> silences = new ArrayList<>();
   private final List<Thaw> thaws = new ArrayList<>();
   private final Map<FaultKind, List<Double>> killedAfter = new TreeMap<>();
+  private final Map<Integer, Long> onPromises = new TreeMap<>();
   private final List<String> unexplained = new ArrayList<>();
 
   /**
@@ -93,6 +94,16 @@ final class Journal {
 
   List<String> unexplained() {
     return unexplained;
+  }
+
+  /** Notes how often a node began to run on promises during a step. */
+  void ranOnPromises(Schedule.Step step, long times) {
+    onPromises.put(step.number(), times);
+    say("  nodes ran on promises %d times", times);
+  }
+
+  long timesOnPromises(Happened happened) {
+    return onPromises.getOrDefault(happened.step().number(), 0L);
   }
 
   double minutes() {

@@ -10,6 +10,7 @@ import java.util.Map;
 /**
  * What {@code lab/run} hands to {@link FaultLab}, as {@code --name value}.
  *
+ * @param outageLimit zero if the nodes have no peers
  * @param prefix of the names of the network namespaces and control groups of this run
  * @param scripts where the lab's scripts are
  * @param folder for everything that is written while it runs
@@ -22,6 +23,7 @@ record LabOptions(
     int nodes,
     int steps,
     Duration lease,
+    Duration outageLimit,
     List<FaultKind> kinds,
     String prefix,
     Path scripts,
@@ -40,6 +42,8 @@ record LabOptions(
     for (int i = 0; i + 1 < args.length; i += 2) {
       values.put(args[i], args[i + 1]);
     }
+    Duration limit =
+        Duration.ofSeconds(Integer.parseInt(values.getOrDefault("--outage-limit", "0")));
     String faults = values.get("--faults");
     // Only if a clock is to jump.
     String faketime = values.get("--faketime");
@@ -55,11 +59,18 @@ record LabOptions(
       kinds =
           Arrays.stream(FaultKind.values())
               .filter(kind -> kind != FaultKind.CLOCK_JUMP || jumps)
+              .filter(kind -> !kind.needsPeers() || !limit.isZero())
               .toList();
     }
     if (kinds.contains(FaultKind.CLOCK_JUMP) && faketime.isEmpty()) {
       throw new IllegalArgumentException(
           "the fault clock-jump needs libfaketime: install it, or set LAB_FAKETIME to its library");
+    }
+    for (FaultKind kind : kinds) {
+      if (kind.needsPeers() && limit.isZero()) {
+        throw new IllegalArgumentException(
+            "the fault " + kind.label() + " needs peers: add --outage-limit");
+      }
     }
     return new LabOptions(
         Long.parseLong(values.get("--seed")),
@@ -67,6 +78,7 @@ record LabOptions(
         Integer.parseInt(values.get("--nodes")),
         Integer.parseInt(values.get("--steps")),
         Duration.ofSeconds(Integer.parseInt(values.get("--lease"))),
+        limit,
         kinds,
         values.get("--prefix"),
         Path.of(values.get("--scripts")),
@@ -79,7 +91,11 @@ record LabOptions(
 
   /** Returns within which time after the last fault is healed each resource has to be active. */
   Duration bound() {
-    return lease.multipliedBy(11).dividedBy(10).plusSeconds(20);
+    return lease.plus(outageLimit).multipliedBy(11).dividedBy(10).plusSeconds(20);
+  }
+
+  boolean hasPeers() {
+    return !outageLimit.isZero();
   }
 
   Path evidence() {

@@ -60,6 +60,17 @@ record LabReport(List<String> violations, String text) {
       }
     }
     violations.addAll(frozen(options.lease(), journal, proven, evidence));
+    List<Happened> outages =
+        journal.steps().stream()
+            .filter(
+                step ->
+                    step.step().faults().stream()
+                        .allMatch(fault -> fault.kind().domain() == FaultKind.Domain.OUTAGE))
+            .toList();
+    if (!outages.isEmpty()
+        && outages.stream().allMatch(step -> journal.timesOnPromises(step) == 0)) {
+      violations.add("no node ran on promises during an outage");
+    }
     List<Death> silent = new ArrayList<>(deaths);
     silent.addAll(journal.silences());
     Map<Integer, Double> without = withoutService(journal, EvidenceCheck.of(evidence, silent));
@@ -139,6 +150,14 @@ record LabReport(List<String> violations, String text) {
         format(
             "%d steps, %d activations, **overlaps and other violations of the evidence: %d**.\n\n",
             journal.steps().size(), proven.activations().size(), proven.violations().size()));
+    if (options.hasPeers()) {
+      text.append(
+          format(
+              "With an outage limit of %d s, **nodes ran on promises %d times, in %d steps**.\n\n",
+              options.outageLimit().toSeconds(),
+              journal.steps().stream().mapToLong(journal::timesOnPromises).sum(),
+              journal.steps().stream().filter(step -> journal.timesOnPromises(step) > 0).count()));
+    }
   }
 
   private static void table(Journal journal, Map<Integer, Double> without, StringBuilder text) {
@@ -147,7 +166,8 @@ record LabReport(List<String> violations, String text) {
       byKind.computeIfAbsent(step.step().label(), k -> new ArrayList<>()).add(step);
     }
     text.append("| fault | times | seen in effect | longest time without service, each time |");
-    text.append(" active once again after healing, at most |\n|---|---|---|---|---|\n");
+    text.append(
+        " active once again after healing, at most | times on promises |\n|---|---|---|---|---|---|\n");
     byKind.forEach(
         (kind, steps) -> {
           List<String> times =
@@ -158,12 +178,13 @@ record LabReport(List<String> violations, String text) {
                   .toList();
           text.append(
               format(
-                  "| %s | %d | %d | %s s | %.1f s |\n",
+                  "| %s | %d | %d | %s s | %.1f s | %d |\n",
                   kind,
                   steps.size(),
                   steps.stream().filter(step -> step.notShown().isEmpty()).count(),
                   String.join(" ", times),
-                  steps.stream().mapToDouble(Happened::activeAfterSeconds).max().orElse(0)));
+                  steps.stream().mapToDouble(Happened::activeAfterSeconds).max().orElse(0),
+                  steps.stream().mapToLong(journal::timesOnPromises).sum()));
         });
   }
 

@@ -33,6 +33,16 @@ class LabReportTest {
   }
 
   @Test
+  void outagesInWhichNobodyRanOnPromisesFail() {
+    happened(FaultKind.OUTAGE_FOR_ALL, 10, 20, 0);
+    assertThat(report(List.of()).violations())
+        .containsExactly("no node ran on promises during an outage");
+
+    journal.ranOnPromises(journal.steps().get(0).step(), 3);
+    assertThat(report(List.of()).text()).contains("| 0.0 s | 3 |", "PASSED");
+  }
+
+  @Test
   void anOverlapFails() {
     LabReport report = report(List.of(death("n1", 14)), "5 n1 r0 start 1", "13 n2 r0 start 2");
 

@@ -64,6 +64,18 @@ final class Nodes implements AutoCloseable {
     return names;
   }
 
+  static String address(String name) {
+    return "10.213.0." + (100 + Integer.parseInt(name.substring(1)));
+  }
+
+  /** Returns how often so far a node has said that only promises keep its services active. */
+  long timesOnPromises() {
+    return lives.stream()
+        .flatMap(life -> life.output().lines())
+        .filter(line -> line.contains("runs on the promises of"))
+        .count();
+  }
+
   void start(String name) {
     Path log =
         options.folder().resolve(String.format(Locale.ROOT, "%s-%02d.log", name, lives.size() + 1));
@@ -84,6 +96,12 @@ final class Nodes implements AutoCloseable {
             options.lease().toSeconds() + "s",
             "--companion",
             "required",
+            "--peer-port",
+            Integer.toString(options.hasPeers() ? Relay.NODE_PORT : 0),
+            "--peer-address",
+            address(name) + ":" + Relay.PORT,
+            "--outage-limit",
+            options.outageLimit().toSeconds() + "s",
             "--work",
             "20ms",
             "--evidence",

@@ -40,7 +40,9 @@ record Schedule(List<Step> steps) {
 
     /** Returns the kinds, as a row of a report has them. */
     String label() {
-      return faults.size() == 1 ? faults.get(0).kind().label() : "two at once";
+      return faults.size() == 1 || faults.stream().allMatch(fault -> fault.kind().needsPeers())
+          ? String.join(" + ", faults.stream().map(fault -> fault.kind().label()).sorted().toList())
+          : "two at once";
     }
   }
 
@@ -86,7 +88,14 @@ record Schedule(List<Step> steps) {
       faults.add(fault(kind, Duration.ZERO, nodes, lease, random));
       List<FaultKind> others =
           kinds.stream().filter(other -> other.domain() != kind.domain()).toList();
-      if (random.nextInt(PAIR_EVERY) == 0 && !others.isEmpty()) {
+      boolean pair = random.nextInt(PAIR_EVERY) == 0;
+      if (!pair && kind.domain() == FaultKind.Domain.PEERS) {
+        // Promises matter only while renewals fail.
+        others =
+            others.stream().filter(other -> other.domain() == FaultKind.Domain.OUTAGE).toList();
+        pair = true;
+      }
+      if (pair && !others.isEmpty()) {
         Duration after = Duration.ofMillis(random.nextInt((int) lease.toMillis()));
         FaultKind other = others.get(random.nextInt(others.size()));
         faults.add(fault(other, after, nodes, lease, random));
@@ -103,7 +112,7 @@ record Schedule(List<Step> steps) {
 
   private static Fault fault(
       FaultKind kind, Duration after, int nodes, Duration lease, Random random) {
-    int targets = kind.domain() == FaultKind.Domain.NODE ? nodes : Ensemble.SERVERS;
+    int targets = kind.domain() == FaultKind.Domain.ENSEMBLE ? Ensemble.SERVERS : nodes;
     double leases = kind.shortest() + random.nextDouble() * (kind.longest() - kind.shortest());
     return new Fault(
         kind,

@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ScheduleTest {
-  private static final List<FaultKind> ALL = List.of(FaultKind.values());
+  private static final List<FaultKind> ALL =
+      Stream.of(FaultKind.values()).filter(kind -> !kind.needsPeers()).toList();
 
   private static final Duration LEASE = Duration.ofSeconds(6);
 
@@ -45,7 +46,7 @@ class ScheduleTest {
             pair ->
                 assertThat(pair.faults())
                     .extracting(fault -> fault.kind().domain())
-                    .containsExactlyInAnyOrder(Domain.values()));
+                    .containsExactlyInAnyOrder(Domain.NODE, Domain.ENSEMBLE));
   }
 
   @Test
@@ -63,6 +64,16 @@ class ScheduleTest {
                 default -> assertThat(leases).isPositive();
               }
             });
+  }
+
+  @Test
+  void eachFaultBetweenPeersMeetsBothOutages() {
+    Schedule schedule =
+        Schedule.of(7, Duration.ofHours(2), 3, LEASE, List.of(FaultKind.values()), 1000);
+
+    assertThat(schedule.steps().stream().map(Schedule.Step::label).distinct())
+        .filteredOn(label -> label.matches("outage-.* peer-.*"))
+        .hasSize(8);
   }
 
   private static Schedule of(long seed) {

@@ -36,7 +36,10 @@ class EvidenceOptionsTest {
                 Duration.ZERO,
                 Duration.ofSeconds(20),
                 null,
-                Companion.PREFERRED));
+                Companion.PREFERRED,
+                0,
+                "127.0.0.1",
+                Duration.ofMinutes(15)));
   }
 
   @Test

@@ -122,6 +122,33 @@ class RollingUpgradeTest {
     }
   }
 
+  @Test
+  void nodesWithAPeerPortListNoWitnessesUntilTheLatestReleaseHasLeft() throws Exception {
+    released = ReleasedLibrary.classPath(LATEST_COMMIT);
+    try (EvidenceCluster started = EvidenceCluster.withoutNodes(folder, SHAPE)) {
+      cluster = started;
+      // A limit within max-lease and a DC with a peer port, so that only the feature set is in the
+      // way.
+      String peers = FIRST + " --outage-limit 20s ";
+      join("node1", released, FIRST);
+      join("node2", TODAY, peers + PeerPorts.option());
+      join("node3", TODAY, peers + PeerPorts.option());
+      join("old-guest", released, FIRST);
+      leave("node1");
+      assertThat(cluster.dc()).isIn("node2", "node3");
+      try (ZooKeeperClusterClient connected = cluster.client()) {
+        EvidenceCluster.pass(SHAPE.lease());
+        assertThat(living)
+            .allSatisfy(node -> assertThat(PeerPorts.witnesses(connected, node)).isEmpty());
+      }
+
+      leave("old-guest");
+      join("old-guest", TODAY, peers + PeerPorts.option());
+      PeerPorts.awaitWitnesses(cluster, living);
+      kill(active().get(0).node());
+    }
+  }
+
   /** In the end all nodes declare the same, and the DC is of this version. */
   private void upgradeAllButTheLastNode() throws Exception {
     restart("node1", TODAY);
