@@ -23,6 +23,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.node.ImportedHost;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.ClusterClient.WriteResult;
@@ -118,6 +119,11 @@ public final class ClusterImport implements Callable<Integer> {
                 steps.add(new Transaction.Create(key, settings));
               }
             });
+    for (String node : absent) {
+      requireOffline(view, node);
+      DocumentKey key = DocumentKey.lease(node);
+      steps.add(Transaction.write(key, stored.get(key), ImportedHost.lease(config, view.now())));
+    }
     if (client.write(new Transaction(steps)) != WriteResult.WRITTEN) {
       throw new HaException(
           "the cluster changed, or did not answer: see pk resource config, and try again");
@@ -127,13 +133,24 @@ public final class ClusterImport implements Callable<Integer> {
       out.println(
           "These hosts have not been probed yet: "
               + String.join(", ", absent)
-              + ". Start pk host run there.");
+              + ". Start pk host run there, or switch them off and run pk fence confirm.");
     }
     if (config.options().maintenanceMode()) {
-      out.println("The cluster is in maintenance. When all hosts are online or switched off, run:");
+      out.println("The cluster is in maintenance. When pk status shows no host as unclean, run:");
       out.println("  pk property set maintenance-mode=false");
     }
     Confirmations.await(spec, client);
+  }
+
+  /** The lease of any other node still guards what it runs, and cannot be replaced. */
+  private static void requireOffline(ClusterView view, String node) {
+    NodeState state = view.cib().nodes().get(node);
+    if (state != null
+        && (state.membership() != NodeState.Membership.OFFLINE || view.sparedOn(node) != null)) {
+      throw new HaException(
+          "nothing was imported, because the node %s can neither probe its host nor is it offline: stop it, or run pk fence confirm %1$s if it is lost"
+              .formatted(node));
+    }
   }
 
   private static boolean runsAgents(ClusterView view, String node) {

@@ -439,6 +439,10 @@ class AgentCommandsTest {
     assertThat(pk("cluster import --cluster web " + cib).err()).contains("nothing was imported");
     assertThat(done("cluster import --cluster web --force " + cib))
         .contains("not been probed yet: host1, host2, host3", "maintenance-mode=false");
+    done("fence confirm host3 --force --cluster web");
+    assertThat(pk("status --cluster web").out())
+        .contains("the host of host2 may still run address, nginx")
+        .doesNotContain("the host of host3");
     assertThat(done("resource create db rabbitmq-cluster clone --cluster web"))
         .contains("Warning: ocf:heartbeat:rabbitmq-cluster needs cibadmin");
     assertThat(done("resource config --cluster web"))

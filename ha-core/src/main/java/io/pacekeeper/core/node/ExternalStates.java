@@ -91,6 +91,8 @@ public final class ExternalStates {
     Set<String> candidates;
     if (lease != null && lease.host() == Host.OFF) {
       candidates = Set.of();
+    } else if (ImportedHost.has(lease)) {
+      candidates = ImportedHost.resources(config);
     } else if (report == null) {
       boolean removed =
           !documents.has(DocumentKey.report(node)) && !documents.has(DocumentKey.orders(node));

@@ -9,6 +9,7 @@ import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.node.ExternalStates;
+import io.pacekeeper.core.node.ImportedHost;
 import java.util.Collection;
 
 /** Names the hosts that may still run resources although their JVM is gone, or cannot tell. */
@@ -24,8 +25,9 @@ final class LeftoverWarnings {
             documents.get(DocumentKey.report(node.name()), ReportDocument.class) != null;
         // Without the report, a new JVM cannot tell that it runs on the same machine.
         String advice =
-            reported
-                ? "start its node again, or switch it off"
+            reported || ImportedHost.has(lease)
+                ? "start its node%s, or switch it off"
+                    .formatted(ImportedHost.has(lease) ? "" : " again")
                 : "switch it off, because its report is missing or unreadable,";
         String remedy =
             lease.host() == LeaseDocument.Host.STOPPING

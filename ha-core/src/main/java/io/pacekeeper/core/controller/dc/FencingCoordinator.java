@@ -34,6 +34,7 @@ import io.pacekeeper.core.fencing.FencingRequests.Victim;
 import io.pacekeeper.core.fencing.FencingSetup;
 import io.pacekeeper.core.fencing.PriorityFencingDelay;
 import io.pacekeeper.core.node.ExternalStates;
+import io.pacekeeper.core.node.ImportedHost;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -289,6 +290,7 @@ final class FencingCoordinator {
       Moment now) {
     boolean rejoins =
         entry.report() == null
+            && !ImportedHost.has(lease)
             && documents.get(DocumentKey.report(node), ReportDocument.class) != null;
     if (lease.isOfNobody() || rejoins) {
       return null; // No confirmation could name the right incarnation.

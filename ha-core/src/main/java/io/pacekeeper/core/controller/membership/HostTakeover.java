@@ -22,6 +22,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.lease.LeaseObservation;
 import io.pacekeeper.core.node.EarlierReadings;
 import io.pacekeeper.core.node.ExternalStates;
+import io.pacekeeper.core.node.ImportedHost;
 import io.pacekeeper.core.node.NodeReading;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.util.HashSet;
@@ -98,6 +99,13 @@ final class HostTakeover {
               + " unless a device fences the host, correct the probe and restart the node,"
               + " or stop it there and run pk fence confirm %s")
           .formatted(unticketed, self.node());
+    }
+    if (ImportedHost.has(lease)) {
+      // A CIB tells only the name of the node, not its machine.
+      return self.options.hostAgents() || left.stream().allMatch(external::willProbe)
+          ? null
+          : "Pacemaker may have left %s running on its host, and this JVM cannot check that: use pk host run, or stop it there and run pk fence confirm %s"
+              .formatted(names, self.node());
     }
     boolean sameName = former != null && former.probes().host().equals(self.options.host());
     boolean sameMachine =

@@ -12,6 +12,8 @@ import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.engine.TinyHosts.Trouble;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
@@ -21,6 +23,7 @@ import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Participation;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.node.ImportedHost;
 import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.status.ServiceTimeline;
 import java.time.Instant;
@@ -391,5 +394,52 @@ class KeptResourcesTest {
     hosts.leave("n1");
 
     assertThat(hosts.calls).containsExactly("stop db@n1");
+  }
+
+  /** Only n1 has a node, and Pacemaker has left db running on n2. */
+  private void importWithoutSecondNode(boolean startupFencing) {
+    hosts.declare(agent("db"));
+    ConfigDocument config =
+        DeclaredProperties.set(
+            DeclaredProperties.set(ConfigDocument.EMPTY, "maintenance-mode", "true"),
+            "startup-fencing",
+            "" + startupFencing);
+    Application made =
+        new Application(1, new TreeMap<>(Map.of("db", agent("db").build().definition())));
+    hosts.cluster.write(
+        DocumentKey.CONFIG,
+        config.withApplications(new TreeMap<>(Map.of(ConfigDocument.ADMINISTRATOR, made))));
+    hosts.cluster.write(DocumentKey.node("n2"), NodeDocument.EMPTY);
+    hosts.cluster.write(DocumentKey.lease("n2"), ImportedHost.lease(config, Instant.EPOCH));
+    hosts.running.add("db@n2");
+    hosts.start("n1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void anImportedResourceWaitsForAHostThatWasNeverProbed(boolean startupFencing) {
+    importWithoutSecondNode(startupFencing);
+    assertThat(hosts.punished()).isEmpty();
+    assertThat(hosts.warnings()).anyMatch(line -> line.contains("host of n2 may still run db"));
+
+    maintenance("cluster", false);
+    hosts.pass(40);
+    assertThat(hosts.calls).isEmpty();
+    assertThat(hosts.punished().contains("n2")).isEqualTo(startupFencing);
+
+    hosts.cluster.write(DocumentKey.lease("n2"), hosts.cluster.lease("n2").dead(Host.OFF));
+    hosts.pass(1);
+    assertThat(hosts.calls).containsExactly("start db@n1");
+  }
+
+  @Test
+  void theFirstNodeOfAnImportedHostTakesOverWhatRunsThere() {
+    importWithoutSecondNode(true);
+    hosts.start("n2");
+    maintenance("cluster", false);
+
+    assertThat(hosts.state("db", "n2").phase()).isEqualTo(Phase.STARTED);
+    assertThat(hosts.calls).isEmpty();
+    assertThat(hosts.punished()).isEmpty();
   }
 }

@@ -1,0 +1,40 @@
+package io.pacekeeper.core.node;
+
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.protocol.FeatureSet;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A host that may still run what Pacemaker has started. It gets the lease of an incarnation that
+ * never lived, so it is unclean until a probe, a device or an administrator says otherwise. A
+ * report cannot say that, because administrators may not write one.
+ */
+public final class ImportedHost {
+  private static final String PREFIX = "imported@";
+
+  private ImportedHost() {}
+
+  /** Returns whether an import has written this lease. */
+  public static boolean has(@Nullable LeaseDocument lease) {
+    return lease != null && lease.incarnation().startsWith(PREFIX);
+  }
+
+  /** Returns the lease of a host, to be written with a configuration in maintenance. */
+  public static LeaseDocument lease(ConfigDocument config, Instant now) {
+    // A release spares the host. Below that feature set, the maintenance would not.
+    boolean fenced =
+        config.options().fencing().startup() && config.featureSet() >= FeatureSet.KEPT_RESOURCES;
+    LeaseDocument.State state = fenced ? LeaseDocument.State.DEAD : LeaseDocument.State.RELEASED;
+    return new LeaseDocument(
+        state, PREFIX + now.toEpochMilli(), Duration.ofSeconds(1), Duration.ZERO);
+  }
+
+  /** Returns what could be active on such a host. */
+  static Set<String> resources(@Nullable ConfigDocument config) {
+    return config == null ? Set.of() : config.administered().resources().keySet();
+  }
+}
