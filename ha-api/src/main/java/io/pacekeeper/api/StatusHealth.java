@@ -6,9 +6,12 @@ import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.api.ClusterStatus.Membership;
 import io.pacekeeper.api.ClusterStatus.NodeHealth;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
+import io.pacekeeper.api.ClusterStatus.Phase;
+import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.api.status.Warning;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -34,6 +37,9 @@ record StatusHealth(Health health, List<String> problems) {
     }
     List<InstanceCount> down = new ArrayList<>();
     List<InstanceCount> reduced = new ArrayList<>();
+    List<InstanceCount> unknown = new ArrayList<>();
+    List<InstanceCount> kept = new ArrayList<>();
+    Map<String, Boolean> unwatched = unwatched(status);
     Set<String> onTheWay = new LinkedHashSet<>();
     Set<String> withoutInstance = new HashSet<>();
     for (InstanceCount count : status.instances()) {
@@ -45,15 +51,18 @@ record StatusHealth(Health health, List<String> problems) {
       }
       if (count.changing() >= count.missing()) {
         onTheWay.add(count.resource());
-      } else if (count.active() + count.changing() == 0
-          || (count.numbered() && !count.promoted())) {
+      } else if (unwatched.containsKey(count.resource())) {
+        (isDown(count) && !unwatched.get(count.resource()) ? unknown : kept).add(count);
+      } else if (isDown(count)) {
         down.add(count);
       } else {
         reduced.add(count);
       }
     }
-    addMissing(down, failed);
-    addMissing(reduced, degraded);
+    addMissing(down, "", failed);
+    addMissing(unknown, "known to be ", failed);
+    addMissing(reduced, "", degraded);
+    addMissing(kept, "known to be ", degraded);
     if (!onTheWay.isEmpty()) {
       degraded.add(subject(List.copyOf(onTheWay)) + " being started or stopped");
     }
@@ -77,13 +86,42 @@ record StatusHealth(Health health, List<String> problems) {
     return new StatusHealth(health, List.copyOf(problems));
   }
 
+  private static boolean isDown(InstanceCount count) {
+    return count.active() + count.changing() == 0 || (count.numbered() && !count.promoted());
+  }
+
+  /**
+   * Returns the resources that may run on a host without a node, and for each whether maintenance
+   * explains that.
+   */
+  private static Map<String, Boolean> unwatched(ClusterStatus status) {
+    Map<String, Boolean> found = new HashMap<>();
+    for (NodeStatus node : status.nodes()) {
+      if (node.membership() != Membership.UNCLEAN
+          || status.warningDetails().stream()
+              .noneMatch(
+                  one -> one.kind() == Warning.Kind.FENCING && node.name().equals(one.node()))) {
+        continue;
+      }
+      for (ResourceStatus resource : status.resources()) {
+        if (resource.active().stream()
+            .anyMatch(one -> one.node().equals(node.name()) && one.phase() == Phase.UNKNOWN)) {
+          found.merge(
+              resource.id(), node.maintenance() || !resource.managed(), Boolean::logicalAnd);
+        }
+      }
+    }
+    return found;
+  }
+
   /** Resources without any instance share a problem if they share the remedy. */
-  private static void addMissing(List<InstanceCount> counts, List<String> problems) {
+  private static void addMissing(List<InstanceCount> counts, String doubt, List<String> problems) {
     Map<String, List<String>> absent = new LinkedHashMap<>();
     List<String> incomplete = new ArrayList<>();
     for (InstanceCount count : counts) {
       String rest =
-          (count.promoted() ? "promoted" : "active")
+          doubt
+              + (count.promoted() ? "promoted" : "active")
               + (count.remedy() == null ? "" : ": " + count.remedy());
       if (count.active() == 0) {
         absent.computeIfAbsent(rest, any -> new ArrayList<>()).add(count.resource());

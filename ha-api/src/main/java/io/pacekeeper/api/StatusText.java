@@ -349,10 +349,14 @@ final class StatusText {
   }
 
   /**
-   * Returns the nodes to show. Uncertain ones are left out if the resource is confirmed on another.
+   * Returns the nodes to show. Uncertain ones are left out if the resource is confirmed on another,
+   * unless it has roles or no token: an instance of a clone says nothing of the others.
    */
   private static List<Activity> shown(ResourceStatus resource) {
-    boolean known = resource.active().stream().anyMatch(Activity::confirmed);
+    boolean known =
+        resource.active().stream()
+            .anyMatch(
+                one -> one.confirmed() && one.role() == Role.STARTED && one.fencingToken() != 0);
     return known
         ? resource.active().stream()
             .filter(activity -> activity.confirmed() || activity.phase() != Phase.UNKNOWN)

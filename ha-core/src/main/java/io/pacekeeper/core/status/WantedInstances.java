@@ -287,6 +287,16 @@ public final class WantedInstances {
   }
 
   private String remedy(ResourceDefinition definition, boolean ofPromoted) {
+    List<String> unwatched =
+        cib.nodes().values().stream()
+            .filter(node -> node.membership() == NodeState.Membership.UNCLEAN)
+            .filter(
+                node -> definition.agent() != null && node.resource(definition.id()).isUnprobed())
+            .map(NodeState::name)
+            .toList();
+    if (!unwatched.isEmpty()) {
+      return "start the node on " + String.join(", ", unwatched);
+    }
     if (cib.options().maintenanceMode()) {
       return "end the maintenance of the cluster with "
           + (config.options().maintenanceMode()

@@ -442,4 +442,23 @@ class KeptResourcesTest {
     assertThat(hosts.calls).isEmpty();
     assertThat(hosts.punished()).isEmpty();
   }
+
+  @Test
+  void theStatusDoesNotCallStoppedWhatWasLeftRunning() {
+    start(agent("db").promotable(clone -> {}), agent("address"));
+    maintenance("cluster", true);
+    hosts.leave("n1");
+
+    assertThat(hosts.view().status().toText())
+        .contains(
+            "Health: degraded",
+            "address is not known to be active: start the node on n1",
+            "db is not known to be promoted",
+            "Unpromoted n2, UNKNOWN n1")
+        .doesNotContain("end the maintenance");
+
+    maintenance("cluster", false);
+    assertThat(hosts.view().status().toText())
+        .contains("Health: failed (address is not known to be active");
+  }
 }
