@@ -185,7 +185,8 @@ final class EngineInput {
         PrimitiveDefinition primitive = primitive(r);
         // A group may have the same name, and then comes first.
         byName.put(
-            primitive.id() + ' ', cloning == null ? primitive : clone(cloning, meta(r), primitive));
+            primitive.id() + ' ',
+            cloning == null ? primitive : clone(cloning, List.of(r), meta(r), primitive));
       }
     }
     return new ArrayList<>(byName.values());
@@ -210,7 +211,7 @@ final class EngineInput {
     GroupDefinition group =
         new GroupDefinition(id, Map.of(), List.of(set(id, meta)), List.of(), List.of(), primitives);
     ClonePolicy cloning = decisionIndex.cloning(name);
-    return cloning == null ? group : clone(cloning, new ArrayList<>(meta), group);
+    return cloning == null ? group : clone(cloning, members, new ArrayList<>(meta), group);
   }
 
   /**
@@ -220,12 +221,15 @@ final class EngineInput {
    */
   private CloneDefinition clone(
       ClonePolicy cloning,
+      List<Integer> members,
       List<Attribute> meta,
       io.pacekeeper.core.policy.model.ResourceDefinition child) {
     if (cloning.max() > 0) {
-      // No node runs two that are alike, so more would only take time.
-      int most = cloning.globallyUnique() ? cloning.max() : Math.max(1, decisionIndex.nodes.size());
-      meta.add(new Attribute("clone-max", Integer.toString(Math.min(cloning.max(), most))));
+      int most =
+          cloning.globallyUnique()
+              ? cloning.max()
+              : history.room(cloning.max(), members, decisionIndex);
+      meta.add(new Attribute("clone-max", Integer.toString(most)));
     }
     meta.add(new Attribute("clone-node-max", Integer.toString(cloning.nodeMax())));
     meta.add(new Attribute("clone-min", Integer.toString(cloning.min())));

@@ -115,6 +115,27 @@ final class History {
             .orElse(null);
   }
 
+  /**
+   * Returns how many instances of an anonymous clone can be placed. What agents may still run on
+   * unclean hosts counts towards the maximum, but displaces nothing that is active.
+   */
+  int room(int max, List<Integer> members, DecisionIndex decisionIndex) {
+    BitSet unclean = new BitSet();
+    BitSet active = new BitSet();
+    for (int r : members) {
+      if (decisionIndex.resources.get(r).agent() != null) {
+        of(r).unclean().forEach(place -> unclean.set(place.node()));
+      }
+      of(r).active().forEach(place -> active.set(place.node()));
+      if (supposed.node(r) != Decision.NOWHERE) {
+        active.set(supposed.node(r));
+      }
+    }
+    // No node runs two that are alike, so more would only take time.
+    int most = Math.min(max, Math.max(1, decisionIndex.nodes.size()));
+    return Math.min(most, Math.max(active.cardinality(), max - unclean.cardinality()));
+  }
+
   StuckResources stuck() {
     return stuck;
   }

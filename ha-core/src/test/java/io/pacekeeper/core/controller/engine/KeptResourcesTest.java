@@ -461,4 +461,22 @@ class KeptResourcesTest {
     assertThat(hosts.view().status().toText())
         .contains("Health: failed (address is not known to be active");
   }
+
+  @ParameterizedTest
+  @CsvSource({"1,false", "2,false", "1,true", "2,true"})
+  void aKeptInstanceCountsTowardsTheMaximumOfItsClone(int max, boolean group) {
+    Resource.Builder db = agent("db").cloned(clone -> clone.max(max));
+    Resource.Builder proxy = agent("proxy").cloned(clone -> clone.max(max));
+    start(group ? db.group("all", 0) : db, group ? proxy.group("all", 1) : proxy.after("db"));
+    hosts.start("n3");
+    maintenance("cluster", true);
+    hosts.leave("n1");
+    maintenance("cluster", false);
+    assertThat(hosts.calls).isEmpty();
+    System.out.println(hosts.explain("db").toText());
+
+    hosts.cluster.write(DocumentKey.lease("n1"), hosts.cluster.lease("n1").dead(Host.OFF));
+    hosts.pass(2);
+    assertThat(hosts.calls).hasSize(2).allMatch(call -> call.startsWith("start"));
+  }
 }
