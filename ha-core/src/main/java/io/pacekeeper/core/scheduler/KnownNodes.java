@@ -110,8 +110,16 @@ final class KnownNodes {
       if ((score == null || score >= 0) && pins.keepsPromotion(place, decisionIndex)) {
         score = Score.INFINITY;
       }
+      if ((score == null || score > 0) && place.isStarting() && isNotifiedAgent(r)) {
+        score = 0; // Its start may hang without a primary, so a started replica comes first.
+      }
       node.promotionScores.put(name, score == null ? DEFAULT_PROMOTION_SCORE : score);
     }
+  }
+
+  private boolean isNotifiedAgent(int r) {
+    var definition = decisionIndex.resources.get(r);
+    return definition.agent() != null && definition.handling().notifyTimeout() != null;
   }
 
   /**

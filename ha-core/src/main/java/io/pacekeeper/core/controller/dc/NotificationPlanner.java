@@ -1,6 +1,8 @@
 package io.pacekeeper.core.controller.dc;
 
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Sets;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.OrderNumber;
@@ -47,6 +49,9 @@ final class NotificationPlanner {
   /** For each clone with notifications, whether all active instances know what is planned. */
   private final Map<String, Boolean> informed = new HashMap<>();
 
+  /** The clones whose promotions wait for a start that is under way. */
+  private final Set<String> starting = new HashSet<>();
+
   private final Set<String> outdated = new HashSet<>();
   private final List<String> tooLarge = new ArrayList<>();
   private int entries;
@@ -72,6 +77,10 @@ final class NotificationPlanner {
         receivers.put(place.node(), place.entry());
       }
     }
+    Map<String, CloneView> ofStarts = external ? viewsOfStarts(clone, places) : Map.of();
+    if (ofStarts.values().stream().anyMatch(NotificationPlanner::precedesPromotion)) {
+      starting.add(clone);
+    }
     CloneView view =
         new CloneView(
             active(places, lastView(clone)),
@@ -82,13 +91,17 @@ final class NotificationPlanner {
       // An agent also gets the lists for a start, and for the stop of what has failed.
       view.planned().forEach(next -> readers.add(next.node()));
     }
-    int size = readers.size() * Math.max(view.active().size(), view.planned().size());
+    int size =
+        Sets.union(readers, ofStarts.keySet()).size()
+            * Math.max(view.active().size(), view.planned().size());
     if (entries + size > MAX_ENTRIES) {
       tooLarge.add(clone);
       return;
     }
     entries += size;
     informed.put(clone, true);
+    ofStarts.forEach(
+        (node, told) -> views.computeIfAbsent(node, any -> new TreeMap<>()).put(clone, told));
     readers.forEach(node -> views.computeIfAbsent(node, any -> new TreeMap<>()).put(clone, view));
     receivers.forEach(
         (node, entry) -> {
@@ -102,6 +115,47 @@ final class NotificationPlanner {
             informed.put(clone, false);
           }
         });
+  }
+
+  /** Returns what the starts that are under way were told, by node. New orders repeat it. */
+  private static Map<String, CloneView> viewsOfStarts(String clone, List<Place> places) {
+    Map<String, CloneView> told = new HashMap<>();
+    for (Place place : places) {
+      ResourceState state = place.state();
+      OrdersDocument orders = place.entry().orders();
+      CloneView view = orders == null ? null : orders.clones().get(clone);
+      if (view != null
+          && place.entry().facts().membership() == Membership.ONLINE
+          && (state.phase() == Phase.STARTING
+              || (state.phase() == Phase.UNKNOWN && !state.isUnprobed()))
+          && !state.delayed()) {
+        told.put(place.node(), view);
+      }
+    }
+    return told;
+  }
+
+  /**
+   * As in Pacemaker, promotions follow starts: an agent that is starting cannot be notified. But a
+   * start that has begun under a primary may hang without it, and must not hold up the failover.
+   */
+  private static boolean precedesPromotion(CloneView ofStart) {
+    return ofStart.active().stream().allMatch(peer -> peer.promotion() == 0)
+        || ofStart.later().stream().anyMatch(one -> one.operation() == Operation.PROMOTE);
+  }
+
+  /** Returns whether orders only repeat the view that an earlier start was told. */
+  private static boolean repeats(OrdersDocument orders, String node, CloneView view) {
+    return orders.actions().stream()
+        .filter(one -> one.operation() == Operation.START && one.token() < orders.number().token())
+        .anyMatch(
+            one -> view.planned().contains(new Planned(Operation.START, one.resource(), node)));
+  }
+
+  private boolean isNext(ResourceAction action) {
+    return action.after().isEmpty()
+        && !(action.operation() == Operation.PROMOTE
+            && starting.contains(InstanceName.resource(action.resource())));
   }
 
   private List<Place> places(String clone) {
@@ -124,10 +178,13 @@ final class NotificationPlanner {
   private CloneView lastView(String clone) {
     CloneView last = CloneView.EMPTY;
     OrderNumber newest = OrderNumber.NONE;
-    for (NodeTracker.Entry entry : nodes.values()) {
-      OrdersDocument orders = entry.orders();
+    for (Map.Entry<String, NodeTracker.Entry> node : nodes.entrySet()) {
+      OrdersDocument orders = node.getValue().orders();
       CloneView view = orders == null ? null : orders.clones().get(clone);
-      if (orders != null && view != null && orders.number().compareTo(newest) > 0) {
+      if (orders != null
+          && view != null
+          && orders.number().compareTo(newest) > 0
+          && !repeats(orders, node.getKey(), view)) {
         last = view;
         newest = orders.number();
       }
@@ -161,11 +218,11 @@ final class NotificationPlanner {
     return active;
   }
 
-  private static List<Planned> planned(String clone, Transition transition, boolean next) {
+  private List<Planned> planned(String clone, Transition transition, boolean next) {
     List<Planned> planned = new ArrayList<>();
     for (Transition.Action action : transition.actions()) {
       if (action instanceof ResourceAction it
-          && it.after().isEmpty() == next
+          && isNext(it) == next
           && InstanceName.resource(it.resource()).equals(clone)) {
         planned.add(new Planned(it.operation(), it.resource(), it.node()));
       }
@@ -176,7 +233,7 @@ final class NotificationPlanner {
   /** Returns whether a new action may be ordered now. */
   boolean allows(ResourceAction action) {
     Boolean known = informed.get(InstanceName.resource(action.resource()));
-    return known == null || (known && action.after().isEmpty());
+    return known == null || (known && isNext(action));
   }
 
   /** Returns whether a node needs new orders, because its instances have something to learn. */

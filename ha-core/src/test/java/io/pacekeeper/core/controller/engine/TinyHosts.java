@@ -48,7 +48,9 @@ final class TinyHosts {
     /** It is not installed. */
     MISSING,
     /** Its probe does not return until the trouble is over. */
-    SLOW
+    SLOW,
+    /** The same for its start. */
+    SLOW_START
   }
 
   static final Machine MACHINE = new Machine("board", "boot", "net");
@@ -183,6 +185,9 @@ final class TinyHosts {
     String place = run.resource() + "@" + node.name;
     told.put(run.operation() + " " + place, run.external());
     Trouble trouble = troubles.get(place);
+    if (trouble == Trouble.SLOW_START) {
+      trouble = run.operation() == Operation.START ? Trouble.SLOW : null;
+    }
     if (trouble == Trouble.SLOW) {
       return false;
     }
