@@ -1,5 +1,6 @@
 package io.pacekeeper.core.scheduler;
 
+import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.Explanation.NodeCase;
 import io.pacekeeper.api.Operation;
@@ -23,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -63,7 +65,14 @@ final class Explainer {
     this.name = shard ? asked : decisionIndex.resources.get(resource).id();
     this.several = !shard && decisionIndex.resources.get(resource).cloning() != null;
     Hold held = history.of(resource).hold();
-    this.hold = held != null ? held : shard ? heldAlone() : pinned();
+    this.hold =
+        held != null
+            ? held
+            : shard
+                ? heldAlone()
+                : decision.assigned(resource).isEmpty() && active().isEmpty()
+                    ? leftRunning()
+                    : pinned();
     if (shard) {
       List<Assigned> places = decision.assigned(resource, name);
       this.target = places.isEmpty() ? Decision.NOWHERE : places.get(0).node();
@@ -106,6 +115,31 @@ final class Explainer {
     return active().isEmpty() ? null : pinned();
   }
 
+  /** Returns which unclean hosts use up the instances of a clone; null if none does. */
+  private @Nullable Hold leftRunning() {
+    ClonePolicy cloning = decisionIndex.resources.get(resource).cloning();
+    List<Integer> members =
+        Objects.requireNonNullElse(decisionIndex.groupOf(resource), List.of(resource));
+    if (cloning == null || cloning.globallyUnique()) {
+      return null;
+    }
+    int room = history.room(cloning.max(), members, decisionIndex);
+    if (room == Math.min(cloning.max(), Math.max(1, decisionIndex.nodes.size()))
+        || decision.assigned(resource).size() < room) {
+      return null;
+    }
+    String nodes =
+        members.stream()
+            .flatMap(r -> history.of(r).unclean().stream())
+            .map(place -> decisionIndex.nodeName(place.node()))
+            .distinct()
+            .collect(Collectors.joining(", "));
+    return new Hold(
+        Decision.NOWHERE,
+        "may still run on " + nodes + ", which counts towards its clone-max",
+        "start the node on " + nodes + ", or stop it there and run pk fence confirm");
+  }
+
   /** Returns why nothing is done with a resource that is pinned; null for any other. */
   private @Nullable Hold pinned() {
     ResourceStatus status = history.of(resource);
@@ -130,6 +164,10 @@ final class Explainer {
       remedy = remedy();
     }
     String summary = summary() + ".";
+    Hold left = hold == null ? leftRunning() : null;
+    if (left != null) {
+      summary += " It " + left.reason() + ".";
+    }
     Instant attempt = reasons.nextAttempt(resource);
     if (attempt != null && (!shard || target == Decision.NOWHERE)) {
       summary += " Its start has failed, and is tried again at %s.".formatted(attempt);
@@ -187,7 +225,8 @@ final class Explainer {
 
   private String summary() {
     if (hold != null) {
-      String where = target == Decision.NOWHERE ? "runs nowhere" : "is left alone";
+      String nowhere = hold.equals(leftRunning()) ? "starts nowhere" : "runs nowhere";
+      String where = target == Decision.NOWHERE ? nowhere : "is left alone";
       return where + ", because it " + hold.reason();
     }
     return several ? summaryOfClone() : summaryOfOne();

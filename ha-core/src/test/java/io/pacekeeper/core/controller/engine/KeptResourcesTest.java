@@ -473,10 +473,12 @@ class KeptResourcesTest {
     hosts.leave("n1");
     maintenance("cluster", false);
     assertThat(hosts.calls).isEmpty();
-    System.out.println(hosts.explain("db").toText());
+    assertThat(hosts.explain("db").toText())
+        .contains("may still run on n1, which counts")
+        .doesNotContain("raise clone-max");
 
     hosts.cluster.write(DocumentKey.lease("n1"), hosts.cluster.lease("n1").dead(Host.OFF));
     hosts.pass(2);
-    assertThat(hosts.calls).hasSize(2).allMatch(call -> call.startsWith("start"));
+    assertThat(hosts.running).filteredOn(place -> !place.endsWith("n1")).hasSize(2 * max);
   }
 }
