@@ -13,14 +13,19 @@ import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.admin.ConfigChecks;
+import io.pacekeeper.core.admin.MoveConstraints;
+import io.pacekeeper.core.admin.Moves;
 import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.node.ImportedHost;
@@ -97,17 +102,32 @@ public final class ClusterImport implements Callable<Integer> {
     // A host that has not joined was not probed, and may still run what Pacemaker started.
     List<String> absent =
         imported.nodes().keySet().stream().filter(node -> !runsAgents(view, node)).toList();
+    List<ResourceLocation> moves =
+        imported.config().constraints().stream()
+            .filter(one -> one.id().matches("cli-(prefer|ban)-.*"))
+            .toList();
     ConfigDocument config = merged(view, imported.config());
+    config =
+        config.withConstraints(
+            config.constraints().stream().filter(one -> !moves.contains(one)).toList());
     if (!absent.isEmpty()) {
       config = config.withOptions(config.options().withMaintenanceMode(true));
     }
     ConfigChecks.options(documents, config);
     List<Transaction.Step> steps = new ArrayList<>();
+    ChangeNote note = CommandAuthor.note(spec, "import of " + file.getFileName());
+    if (!moves.isEmpty()) {
+      // Among the directives, a later move replaces them and a clear removes them.
+      DirectivesDocument directives = MoveConstraints.directives(view);
+      for (ResourceLocation move : moves) {
+        directives = Moves.with(directives, move, note);
+      }
+      steps.add(
+          Transaction.write(
+              DocumentKey.DIRECTIVES, stored.get(DocumentKey.DIRECTIVES), directives));
+    }
     steps.add(
-        Transaction.write(
-            DocumentKey.CONFIG,
-            stored.get(DocumentKey.CONFIG),
-            config.with(CommandAuthor.note(spec, "import of " + file.getFileName()))));
+        Transaction.write(DocumentKey.CONFIG, stored.get(DocumentKey.CONFIG), config.with(note)));
     imported
         .nodes()
         .forEach(

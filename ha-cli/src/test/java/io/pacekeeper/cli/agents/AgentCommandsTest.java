@@ -194,6 +194,27 @@ class AgentCommandsTest {
   }
 
   @Test
+  void importedMovesAndBansCanBeCleared() throws Exception {
+    Path cib = folder.resolve("moved.xml");
+    Files.writeString(
+        cib,
+        Resources.toString(Resources.getResource(getClass(), "web.xml"), StandardCharsets.UTF_8)
+            .replace(
+                "<constraints/>",
+                """
+                <constraints>
+                  <rsc_location id='cli-prefer-web' rsc='web' node='host2' score='INFINITY'/>
+                  <rsc_location id='cli-ban-web-on-host1' rsc='web' node='host1' score='-INFINITY'/>
+                  <rsc_location id='lasting' rsc='web' node='host3' score='5'/>
+                </constraints>
+                """));
+    done("cluster import --cluster moved --force " + cib);
+
+    assertThat(done("resource clear web --cluster moved")).contains("cli-prefer-web");
+    assertThat(done("constraint list --cluster moved")).contains("lasting").doesNotContain("cli-");
+  }
+
+  @Test
   void anImportedTicketOfAGroupBindsNewMembers() throws Exception {
     Path cib = folder.resolve("ticket.xml");
     Files.writeString(
