@@ -111,6 +111,14 @@ location add l a n1 5 resource-discovery=never | needs the score -INFINITY
   }
 
   @Test
+  void removingThePartOfASetNamesTheRest() {
+    done("constraint colocation set a b c setoptions score=-INFINITY id=apart");
+
+    assertThat(done("constraint remove apart")).contains("pk constraint remove apart-2 apart-3");
+    assertThat(done("constraint remove apart-2 apart-3")).doesNotContain("Warning");
+  }
+
+  @Test
   void anOrderOfStopsMustNotContradictTheReverseOfAnother() {
     done("constraint order promote db then start a");
     done("constraint order promote db then start b symmetrical=false");

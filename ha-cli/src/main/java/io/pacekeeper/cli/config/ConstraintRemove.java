@@ -15,6 +15,7 @@ import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterClient;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -60,6 +61,20 @@ final class ConstraintRemove implements Callable<Integer> {
             before -> MoveConstraints.without(before, of -> ids.contains(of.id()), note));
       }
       spec.commandLine().getOut().println("removed " + String.join(", ", ids));
+      // Only the ids tell of a set, and somebody may have chosen such an id for another purpose.
+      List<String> rest =
+          ConstraintEntry.of(view).stream()
+              .map(ConstraintEntry::id)
+              .filter(Objects::nonNull)
+              .filter(id -> !ids.contains(id) && ids.contains(id.replaceFirst("-\\d+$", "")))
+              .toList();
+      if (!rest.isEmpty()) {
+        spec.commandLine()
+            .getOut()
+            .println(
+                "Warning: if that was part of a set, the rest still holds: run pk constraint remove "
+                    + String.join(" ", rest));
+      }
     }
     return ExitStatus.DONE;
   }
