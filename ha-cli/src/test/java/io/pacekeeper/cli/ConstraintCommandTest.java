@@ -111,6 +111,17 @@ location add l a n1 5 resource-discovery=never | needs the score -INFINITY
   }
 
   @Test
+  void aColocationByAnAttributeThatNoNodeHasIsWarnedOf() {
+    assertThat(done("constraint colocation add a with b node-attribute=zone"))
+        .contains("no node has the attribute zone");
+    assertThat(done("constraint colocation set b c setoptions node-attribute=zone"))
+        .contains("no node has the attribute zone");
+    done("node attribute n1 zone=east");
+    assertThat(done("constraint colocation add a with db node-attribute=zone"))
+        .doesNotContain("Warning");
+  }
+
+  @Test
   void removingThePartOfASetNamesTheRest() {
     done("constraint colocation set a b c setoptions score=-INFINITY id=apart");
 

@@ -19,6 +19,7 @@ import io.pacekeeper.core.constraint.ActionOrder;
 import io.pacekeeper.core.constraint.ConstraintOptions;
 import io.pacekeeper.core.constraint.DetailedColocation;
 import io.pacekeeper.core.constraint.ExtendedConstraint;
+import io.pacekeeper.core.constraint.RuleText;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.status.ClusterView;
@@ -26,6 +27,7 @@ import io.pacekeeper.store.ClusterClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -254,6 +256,19 @@ final class ConstraintAdd {
                 : ConfigChecks.withoutNewWarnings(before, ConfigChecks.features(after))
                     .with(CommandAuthor.note(spec, "constraint " + id));
           });
+      warning(view, added).ifPresent(spec.commandLine().getOut()::println);
     }
+  }
+
+  /** Warns of a colocation by an attribute that no node has. An agent may still set it. */
+  static Optional<String> warning(ClusterView view, ExtendedConstraint added) {
+    return added instanceof DetailedColocation one
+            && !one.attribute().equals(RuleText.NODE_NAME)
+            && view.cib().nodes().values().stream()
+                .noneMatch(node -> node.attributes().containsKey(one.attribute()))
+        ? Optional.of(
+            "Warning: no node has the attribute %s, so all nodes count as one place: set it with pk node attribute"
+                .formatted(one.attribute()))
+        : Optional.empty();
   }
 }

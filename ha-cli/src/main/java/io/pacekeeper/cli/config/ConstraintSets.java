@@ -19,6 +19,7 @@ import io.pacekeeper.core.policy.model.ResourceSetDefinition;
 import io.pacekeeper.core.status.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -44,6 +45,8 @@ final class ConstraintSets implements Callable<Integer> {
       description = "RESOURCE... [NAME=VALUE]... [set ...]... [setoptions NAME=VALUE...]")
   private List<String> words = new ArrayList<>();
 
+  private Optional<String> warning = Optional.empty();
+
   private record Part(List<String> members, ConstraintOptions options) {}
 
   private record Pair(String holder, String id, ExtendedConstraint constraint) {}
@@ -55,8 +58,13 @@ final class ConstraintSets implements Callable<Integer> {
     if (names.size() < 2) {
       throw new ParameterException(spec.commandLine(), "expected at least two resources");
     }
-    return ConfigEdit.apply(
-        spec, "added the " + spec.parent().name() + " of " + String.join(", ", names), this::add);
+    int status =
+        ConfigEdit.apply(
+            spec,
+            "added the " + spec.parent().name() + " of " + String.join(", ", names),
+            this::add);
+    warning.ifPresent(spec.commandLine().getOut()::println);
+    return status;
   }
 
   private void add(ConfigEdit edit, ClusterView view) {
@@ -83,6 +91,7 @@ final class ConstraintSets implements Callable<Integer> {
     if (pairs.isEmpty()) {
       throw new HaException("a single set with sequential=false has no effect: add another set");
     }
+    warning = ConstraintAdd.warning(view, pairs.get(0).constraint());
     for (int i = 0; i < pairs.size(); i++) {
       Pair pair = pairs.get(i);
       String own = id == null ? pair.id() : i == 0 ? id : id + "-" + (i + 1);

@@ -102,8 +102,14 @@ final class Wording {
     boolean apart = colocation != null && colocation.score() < 0;
     String places = places(primary, colocation);
     String reference = reference(reason);
+    String attribute = colocation == null ? null : colocation.attribute();
+    String otherwise = "";
+    if (attribute != null && !attribute.equals("#uname")) {
+      reference = ", by the node attribute " + attribute + reference;
+      otherwise = ", or give the nodes different values of " + attribute;
+    }
     if (apart) {
-      return new Cause("apart from " + what + reference, "move " + what + " away");
+      return new Cause("apart from " + what + reference, "move " + what + " away" + otherwise);
     }
     if (reason.score() > -Score.INFINITY) {
       return new Cause("with " + what + reference, null);
