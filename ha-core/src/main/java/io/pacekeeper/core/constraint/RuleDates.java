@@ -16,8 +16,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the dates of rules, and finds what they say at one moment, and for how long. */
@@ -59,6 +61,20 @@ final class RuleDates {
     return text;
   }
 
+  /** Refuses a range that is empty in every time zone. */
+  static void requireRising(String start, String end) {
+    if (Stream.of(ZoneOffset.MIN, ZoneOffset.MAX)
+        .allMatch(zone -> seconds(end, zone) < seconds(start, zone))) {
+      throw new IllegalArgumentException(
+          "the range %s to %s ends before it begins: write the earlier date first"
+              .formatted(start, end));
+    }
+  }
+
+  private static long seconds(String date, ZoneId zone) {
+    return Objects.requireNonNull(new RuleTime(0, zone).at(date)).seconds();
+  }
+
   static Map<String, String> requireSpec(ConstraintOptions options) {
     Map<String, String> spec = new HashMap<>();
     for (Field field : FIELDS) {
@@ -68,7 +84,8 @@ final class RuleDates {
           throw ConstraintOptions.invalid(
               field.name(),
               text,
-              "a number or a rising range in %s-%s".formatted(field.least(), field.most()));
+              "a number or a rising range in %s-%s; for one that wraps around, join two date-specs with 'or'"
+                  .formatted(field.least(), field.most()));
         }
         spec.put(field.name(), text);
       }

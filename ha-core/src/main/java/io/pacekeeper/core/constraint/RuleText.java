@@ -111,7 +111,11 @@ public final class RuleText {
     } else if (start != null && skip("duration")) {
       return new DateExpression(operator, start, null, null, RuleDates.requireDuration(fields()));
     }
-    return new DateExpression(operator, start, moment(), null, null);
+    String end = moment();
+    if (start != null) {
+      RuleDates.requireRising(start, end);
+    }
+    return new DateExpression(operator, start, end, null, null);
   }
 
   private String moment() {

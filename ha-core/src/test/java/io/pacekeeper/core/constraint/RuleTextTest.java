@@ -30,7 +30,8 @@ class RuleTextTest {
     "a eq 1), where 'and' or 'or'",
     "date gt 2030-02-30, invalid date",
     "date gt 08:00, invalid date",
-    "date-spec hours=22-6, rising range",
+    "date-spec hours=22-6, join two date-specs",
+    "date in_range 2030-01-01 to 2029-01-01, ends before it begins",
     "date-spec weekdays=0, in 1-7",
     "date-spec moon=1, unknown setting",
     "defined #is_dc, no attribute #is_dc"
