@@ -100,10 +100,21 @@ public final class PcsWait {
       return status != ExitStatus.DONE
           ? status
           : runner.run(
-              (view, caller) -> Plan.saying().awaiting(goal(resource, caller.stepTimeout()), null));
+              (view, caller) ->
+                  saying(view, resource).awaiting(goal(resource, caller.stepTimeout()), null));
     } catch (HaException e) {
       throw new CommandLine.ExecutionException(command.commandLine(), "the wait has failed", e);
     }
+  }
+
+  /** The wait leaves out what the cluster does not manage, which must not pass for a start. */
+  private static Plan saying(ClusterView view, String resource) {
+    ResourceTarget target = ResourceTarget.orNull(view, resource);
+    return target == null || target.members().stream().allMatch(view.cib()::manages)
+        ? Plan.saying()
+        : Plan.saying(
+            "%s is in maintenance or not managed, so its starts and stops are held back; see pk resource explain %1$s"
+                .formatted(resource));
   }
 
   private static Goal goal(String resource, Duration timeout) {
