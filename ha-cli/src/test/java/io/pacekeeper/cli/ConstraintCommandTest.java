@@ -111,6 +111,14 @@ location add l a n1 5 resource-discovery=never | needs the score -INFINITY
   }
 
   @Test
+  void aRefusedCycleDoesNotCallTheExistingOrderIgnored() {
+    done("constraint order stop a then stop b id=os");
+
+    assertThat(pk("constraint", "order", "set", "a", "b").err())
+        .contains("with this change, constraint os could not hold");
+  }
+
+  @Test
   void aColocationByAnAttributeThatNoNodeHasIsWarnedOf() {
     assertThat(done("constraint colocation add a with b node-attribute=zone"))
         .contains("no node has the attribute zone");

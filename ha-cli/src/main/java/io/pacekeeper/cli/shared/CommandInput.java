@@ -52,7 +52,12 @@ public final class CommandInput {
       }
       String name = text.substring(0, equals);
       if (pairs.put(name, text.substring(equals + 1)) != null) {
-        throw new HaException(name + " is set twice");
+        throw new HaException(
+            name
+                + " is set twice: remove one"
+                + (name.startsWith("op.monitor.")
+                    ? ", or give one monitor of a promotable clone role=Promoted"
+                    : ""));
       }
     }
     return pairs;

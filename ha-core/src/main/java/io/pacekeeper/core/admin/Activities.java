@@ -6,6 +6,7 @@ import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.Phase;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.Role;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.FailedProbes;
 import io.pacekeeper.core.cib.NodeState;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -159,9 +161,15 @@ public final class Activities {
     for (String resource : resources) {
       for (ResourceStatus status : instances(view, resource).toList()) {
         for (Activity activity : status.active()) {
+          boolean hasRole = activity.phase() == Phase.STARTED && activity.role() != Role.STARTED;
+          String state = hasRole ? word(activity.role()) : word(activity.phase());
+          // A change of the role passes through several tokens, which are no news.
           lines.put(
-              List.of(status.id(), activity),
-              "%s: %s on %s".formatted(status.id(), word(activity.phase()), activity.node()));
+              hasRole
+                  ? List.of(
+                      status.id(), activity.node(), state, Optional.ofNullable(activity.since()))
+                  : List.of(status.id(), activity),
+              "%s: %s on %s".formatted(status.id(), state, activity.node()));
         }
       }
       lines.putAll(lines(failures(view, resource)));

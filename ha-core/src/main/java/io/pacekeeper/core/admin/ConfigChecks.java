@@ -91,7 +91,12 @@ public final class ConfigChecks {
     List<String> warnings = new ArrayList<>(EffectiveResources.of(after).warnings());
     warnings.removeAll(EffectiveResources.of(before).warnings());
     if (!warnings.isEmpty()) {
-      throw Refusals.notPossible("nothing changed: " + warnings.get(0));
+      throw Refusals.notPossible(
+          "nothing changed: "
+              + warnings
+                  .get(0)
+                  .replaceFirst(
+                      "^(constraint \\S+) is ignored", "with this change, $1 could not hold"));
     }
     return after;
   }
