@@ -118,6 +118,12 @@ final class ResourceConfig implements Callable<Integer> {
       if (definition.agent() != null) {
         out.println(indent + "  agent: " + definition.agent());
       }
+      if (definition.isPromotable()) {
+        out.println(indent + "  promotable=true");
+      }
+      if (definition.handling().notifyTimeout() != null) {
+        out.println(indent + "  notify=true");
+      }
       for (Setting one : settings.attributes()) {
         if (!one.isDefault() || !one.source().equals(DeclaredSettings.CODE)) {
           out.println("%s  %s=%s%s".formatted(indent, one.name(), one.value(), mark(one.source())));
