@@ -41,6 +41,20 @@ class ReplicatedRedisTest {
       lab.pk("node standby " + next);
       awaitPrimary(lab, 3, 1);
       assertThat(HostLab.shell(client + " mget first second")).isEqualTo("1\n2");
+
+      // One command starts a replica and moves the primary.
+      String primary = lab.holders().get(2);
+      String replica =
+          HostLab.HOSTS.stream()
+              .filter(host -> !host.equals(next) && !host.equals(primary))
+              .findFirst()
+              .orElseThrow();
+      lab.pk("maintenance on");
+      lab.pk("resource clear cache");
+      lab.pk("node unstandby " + next);
+      lab.pk("constraint location cache prefers " + replica + " role=promoted");
+      lab.pk("maintenance off");
+      assertThat(awaitPrimary(lab, 4, 2)).isEqualTo(replica);
       assertThat(lab.pk("status"))
           .doesNotContain("not supported")
           .doesNotContainIgnoringCase("failed");
