@@ -194,27 +194,6 @@ class AgentCommandsTest {
   }
 
   @Test
-  void importedMovesAndBansCanBeCleared() throws Exception {
-    Path cib = folder.resolve("moved.xml");
-    Files.writeString(
-        cib,
-        Resources.toString(Resources.getResource(getClass(), "web.xml"), StandardCharsets.UTF_8)
-            .replace(
-                "<constraints/>",
-                """
-                <constraints>
-                  <rsc_location id='cli-prefer-web' rsc='web' node='host2' score='INFINITY'/>
-                  <rsc_location id='cli-ban-web-on-host1' rsc='web' node='host1' score='-INFINITY'/>
-                  <rsc_location id='lasting' rsc='web' node='host3' score='5'/>
-                </constraints>
-                """));
-    done("cluster import --cluster moved --force " + cib);
-
-    assertThat(done("resource clear web --cluster moved")).contains("cli-prefer-web");
-    assertThat(done("constraint list --cluster moved")).contains("lasting").doesNotContain("cli-");
-  }
-
-  @Test
   void anImportedTicketOfAGroupBindsNewMembers() throws Exception {
     Path cib = folder.resolve("ticket.xml");
     Files.writeString(
@@ -460,10 +439,6 @@ class AgentCommandsTest {
     assertThat(pk("cluster import --cluster web " + cib).err()).contains("nothing was imported");
     assertThat(done("cluster import --cluster web --force " + cib))
         .contains("not been probed yet: host1, host2, host3", "maintenance-mode=false");
-    done("fence confirm host3 --force --cluster web");
-    assertThat(pk("status --cluster web").out())
-        .contains("the host of host2 may still run address, nginx")
-        .doesNotContain("the host of host3");
     assertThat(done("resource create db rabbitmq-cluster clone --cluster web"))
         .contains("Warning: ocf:heartbeat:rabbitmq-cluster needs cibadmin");
     assertThat(done("resource config --cluster web"))

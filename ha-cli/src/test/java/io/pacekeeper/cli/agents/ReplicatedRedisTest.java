@@ -42,7 +42,7 @@ class ReplicatedRedisTest {
       awaitPrimary(lab, 3, 1);
       assertThat(HostLab.shell(client + " mget first second")).isEqualTo("1\n2");
 
-      // One command starts a replica and moves the primary.
+      // The end of the maintenance starts a replica and moves the primary.
       String primary = lab.holders().get(2);
       String replica =
           HostLab.HOSTS.stream()
