@@ -143,7 +143,11 @@ final class NodeLife {
                 this::heard,
                 (run, took) -> application.observers().decided(took),
                 application.located(),
-                known -> application.known().accept(new LocalView(known, guard::remainingNanos)),
+                known ->
+                    application
+                        .known()
+                        .accept(
+                            new LocalView(known, guard::remainingNanos, world.clock()::nanoTime)),
                 this::finished,
                 port),
             world.clock(),

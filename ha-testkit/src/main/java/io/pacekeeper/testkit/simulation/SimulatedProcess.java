@@ -86,7 +86,7 @@ public final class SimulatedProcess {
                 event -> cluster.happen(new Happening.Told(name, event)),
                 (run, took) -> scheduled(run),
                 found -> located = found,
-                known -> view = new LocalView(known, guard::remainingNanos),
+                known -> view = new LocalView(known, guard::remainingNanos, clock::nanoTime),
                 this::finished,
                 port),
             clock,
