@@ -246,7 +246,7 @@ public final class PeerHistory {
       story.run();
     } catch (RuntimeException | Error e) {
       throw new AssertionError(
-          "seed %d: %s%nlimit %s, leases %s, %s%n%s"
+          "seed %s: %s%nlimit %s, leases %s, %s%n%s"
               .formatted(
                   seed,
                   e,
