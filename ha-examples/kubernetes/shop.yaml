@@ -47,7 +47,7 @@ spec:
               port: 8080
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 180
+            failureThreshold: 240
           # Fails when the node has ended with an error, but not while ZooKeeper is away.
           livenessProbe:
             httpGet:

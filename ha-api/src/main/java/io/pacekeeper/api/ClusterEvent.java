@@ -60,8 +60,18 @@ public sealed interface ClusterEvent {
     }
   }
 
-  /** This node has not joined yet. It keeps trying, or waits for an administrator. */
-  record JoinDelayed(String node, String reason) implements ClusterEvent {
+  /**
+   * This node has not joined yet. It keeps trying, or waits for an administrator.
+   *
+   * @param promised how much longer its former incarnation may run on the promises of its peers, if
+   *     it waits for that; otherwise zero
+   */
+  record JoinDelayed(String node, String reason, Duration promised) implements ClusterEvent {
+    /** Creates the event of a node that waits for no promises. */
+    public JoinDelayed(String node, String reason) {
+      this(node, reason, Duration.ZERO);
+    }
+
     @Override
     public String describe() {
       return node + " waits to join: " + reason;

@@ -79,6 +79,7 @@ final class NodeRun {
   /** Completes when everything has stopped but what ends with the JVM. */
   private final CompletableFuture<Void> exiting = new CompletableFuture<>();
 
+  private volatile Duration promised = Duration.ZERO;
   private volatile String lastWord = NO_CONNECTION;
   private volatile @Nullable String joinProblem;
   private volatile boolean leaving;
@@ -291,7 +292,7 @@ final class NodeRun {
   /** Waits until the node has joined. */
   void awaitJoined(Duration timeout) {
     try {
-      joined.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      awaitJoinedOrPromises(timeout);
     } catch (TimeoutException e) {
       String disconnected = layer.whyDisconnected();
       throw new JoinException(settings.node(), disconnected == null ? lastWord : disconnected);
@@ -300,6 +301,16 @@ final class NodeRun {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new JoinException(settings.node(), "the waiting thread was interrupted");
+    }
+  }
+
+  /** If the JVM gave up the wait for promises, its successor would have to begin it again. */
+  private void awaitJoinedOrPromises(Duration timeout)
+      throws TimeoutException, ExecutionException, InterruptedException {
+    try {
+      joined.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException e) {
+      joined.get(promised.toNanos(), TimeUnit.NANOSECONDS);
     }
   }
 
@@ -382,6 +393,7 @@ final class NodeRun {
         warmup.begin();
       }
     } else if (event instanceof ClusterEvent.JoinDelayed delayed) {
+      promised = delayed.promised().isZero() ? promised : delayed.promised();
       lastWord = delayed.reason();
       joinProblem = event.describe();
     } else if (event instanceof ClusterEvent.JoinRefused refused) {

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -161,7 +162,41 @@ class OutageWithPeersTest {
         .hasMessage("a standalone node has no peers: remove the peer port");
   }
 
+  @Test
+  @Tag("thorough")
+  void aJoinOutlastsTheWaitForLostWitnesses() {
+    try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder)) {
+      server.start();
+      Function<String, HaNode> impatient =
+          name ->
+              builder(server, name)
+                  .outageLimit(Duration.ofSeconds(15))
+                  .joinTimeout(Duration.ofSeconds(10))
+                  .drainTimeout(Duration.ofSeconds(1))
+                  .join();
+      try (HaNode one = impatient.apply("node1");
+          HaNode two = impatient.apply("node2")) {
+        await()
+            .atMost(TIMEOUT)
+            .until(() -> one.localStatus().survivesOutage() && two.localStatus().survivesOutage());
+        server.stop();
+      }
+      server.start();
+      long begun = System.nanoTime();
+
+      try (HaNode again = impatient.apply("node1")) {
+        assertThat(Duration.ofNanos(System.nanoTime() - begun))
+            .isGreaterThan(Duration.ofSeconds(15));
+        await().atMost(TIMEOUT).until(() -> again.activation("on-node1").isPresent());
+      }
+    }
+  }
+
   private HaNode join(EmbeddedZooKeeper server, String name) {
+    return builder(server, name).join();
+  }
+
+  private ZooKeeperNode.Builder builder(EmbeddedZooKeeper server, String name) {
     return ZooKeeperNode.builder(server.connectString())
         .cluster("shop")
         .node(name)
@@ -173,8 +208,7 @@ class OutageWithPeersTest {
         .warmup(false)
         .shutdownHook(false)
         .startupDelay(Duration.ZERO)
-        .resource(Resource.whileRunning("on-" + name, this::serve).build())
-        .join();
+        .resource(Resource.whileRunning("on-" + name, this::serve).build());
   }
 
   private void serve() {

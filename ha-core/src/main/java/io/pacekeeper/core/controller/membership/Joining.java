@@ -267,12 +267,12 @@ public final class Joining {
               + ": choose another name, or stop that JVM",
           now);
     } else if (lease != null && seen.waitsForLimit(now.nanos())) {
+      Duration left = Duration.ofNanos(seen.dueAtNanos() - now.nanos());
+      String witnesses = String.join(", ", lease.witnesses().listed().keySet());
       delayed(
-          "its former incarnation may run on the promises of %s for %s ms more: if all of them are dead, run pk fence confirm %s"
-              .formatted(
-                  String.join(", ", lease.witnesses().listed().keySet()),
-                  Duration.ofNanos(seen.dueAtNanos() - now.nanos()).toMillis(),
-                  self.node()));
+          "its former incarnation may run on the promises of %s for %s s more: if you are sure that one of them is dead, confirm that with pk fence confirm"
+              .formatted(witnesses, left.toSeconds()),
+          left);
     } else {
       String what =
           stored == null || (lease != null && lease.isOfNobody())
@@ -280,7 +280,9 @@ public final class Joining {
               : lease == null
                   ? "its lease is unreadable, and counts as held for "
                   : "the lease of its former incarnation may last ";
-      long left = Math.max(0, seen.sinceNanos() + seen.waitNanos() - now.nanos());
+      long left =
+          (stored != null ? seen.lookAtNanos(now.nanos()) : seen.sinceNanos() + seen.waitNanos())
+              - now.nanos();
       delayed(what + Duration.ofNanos(left).toMillis() + " ms more");
     }
     heldWhenObserved = held;
@@ -307,10 +309,14 @@ public final class Joining {
   }
 
   private void delayed(String reason) {
+    delayed(reason, Duration.ZERO);
+  }
+
+  private void delayed(String reason, Duration promised) {
     String word = reason.replaceAll("\\d+", "");
     if (!word.equals(lastReason)) {
       lastReason = word;
-      out.publish(new ClusterEvent.JoinDelayed(self.node(), reason));
+      out.publish(new ClusterEvent.JoinDelayed(self.node(), reason, promised));
     }
   }
 
