@@ -59,9 +59,13 @@ public record WitnessChoice(
       }
     }
     boolean withDc = self.equals(dc) || listed.containsValue(dc);
-    boolean dcIsSilent =
-        peers.stream().anyMatch(peer -> peer.incarnation.equals(dc) && peer.isSilent());
-    return new WitnessChoice(withDc ? listed : Map.of(), unreached, contacts, dcIsSilent);
+    for (Peer peer : peers) {
+      if (peer.incarnation.equals(dc) && peer.isSilent()) {
+        // The others may be silent only because they miss the DC, too.
+        return new WitnessChoice(Map.of(), Set.of(peer.node), contacts, true);
+      }
+    }
+    return new WitnessChoice(withDc ? listed : Map.of(), unreached, contacts, false);
   }
 
   /** Returns how likely a peer is to be lost together with one of the others. */

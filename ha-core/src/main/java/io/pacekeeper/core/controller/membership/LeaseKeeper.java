@@ -188,7 +188,7 @@ public final class LeaseKeeper {
     ending = true;
     String reason =
         threads.areAlive(now)
-            ? "its lease is about to end and could not be renewed"
+            ? "its lease is about to end and could not be renewed" + promises.whyNotKept(now)
             : "its lease is about to end and was not renewed, because no operation thread answers";
     NoQuorumPolicy policy = policy();
     boolean active = services.hasToEnd(service -> end(service, policy));

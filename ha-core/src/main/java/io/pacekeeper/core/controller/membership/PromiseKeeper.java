@@ -201,11 +201,31 @@ public final class PromiseKeeper {
       out.publish(
           new ClusterEvent.Warned(
               self.node(),
-              "%s cannot renew its lease, and runs on the promises of %s until %s at the latest: nothing starts there before it reaches the store again"
-                  .formatted(self.node(), String.join(", ", new TreeSet<>(witnesses)), until),
+              "it cannot renew its lease, and runs on the promises of %s until %s at the latest: nothing starts there before it reaches the store again"
+                  .formatted(String.join(", ", new TreeSet<>(witnesses)), until),
               Warning.Kind.LEASE));
     }
+    if (knowledge != null && !knowledge.unreached().containsAll(choice.unreached())) {
+      String text =
+          "it gets no answer on the peer port from " + String.join(", ", choice.unreached());
+      out.publish(new ClusterEvent.Warned(self.node(), text, Warning.Kind.MEMBERSHIP));
+    }
     knowledge = new PeerKnowledge(witnesses, choice.unreached(), stopsAt);
+  }
+
+  /**
+   * Returns why promises do not keep the lease, as the end of a sentence; empty without a peer
+   * port.
+   */
+  String whyNotKept(Moment now) {
+    PromisedRight right = lifecycle.promised();
+    if (right.witnesses().isEmpty()) {
+      return profile.peer() == null ? "" : ", and it has no witnesses";
+    } else if (now.nanos() + lifecycle.budgetNanos() - right.limitNanos() >= 0) {
+      return ", and its outage limit is reached";
+    }
+    Set<String> silent = new TreeSet<>(peers.nodes(right.missing()));
+    return silent.isEmpty() ? "" : ", and it gets no promise from " + String.join(", ", silent);
   }
 
   /** Returns what the node knows of its peers, or null if it has no peer port. */

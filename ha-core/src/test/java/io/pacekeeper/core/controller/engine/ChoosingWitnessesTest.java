@@ -107,4 +107,18 @@ class ChoosingWitnessesTest {
         .noneMatch(one -> one.from().equals(plain) || one.to().equals(plain));
     assertThat(peers.cluster.lease("n3").witnesses()).isEqualTo(Witnesses.NONE);
   }
+
+  @Test
+  void ifNobodyReachesTheDcOnlyTheDcIsBlamed() {
+    TinyPeers peers = new TinyPeers(3);
+    peers.passes = (from, to) -> !to.equals("n1");
+    peers.pass(10);
+
+    assertThat(peers.cluster.lease("n2").witnesses().unreached()).containsExactly("n1");
+    assertThat(peers.log("n2"))
+        .filteredOn(line -> line.contains("no answer"))
+        .singleElement()
+        .asString()
+        .endsWith("from n1");
+  }
 }

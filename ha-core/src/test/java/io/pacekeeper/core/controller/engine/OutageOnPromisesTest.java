@@ -51,6 +51,7 @@ class OutageOnPromisesTest {
     peers.pass(1);
 
     assertThat(peers.running()).isEmpty();
+    assertThat(peers.log("n5")).anyMatch(line -> line.endsWith("its outage limit is reached"));
     assertThat(peers.cluster.nodes.values()).allMatch(node -> node.halted == null);
     assertThat(peers.node("n5").known.knowledge().peers().stopsAtNanos()).isNull();
   }
@@ -104,6 +105,7 @@ class OutageOnPromisesTest {
     peers.pass(10);
 
     assertThat(peers.running()).isEmpty();
+    assertThat(peers.log("n5")).anyMatch(line -> line.endsWith("it gets no promise from n1"));
 
     peers.cluster.nodes.values().forEach(TinyCluster.Node::connect);
     peers.pass(3.5);
