@@ -169,7 +169,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
   /** Sets the local address of the {@link #peerPort}. By default it listens on all. */
   public B peerBindAddress(String host) {
-    peers = peers.withBindAddress(host);
+    peers = peers.withBindAddress(Objects.requireNonNull(host, "host"));
     return self();
   }
 
@@ -178,7 +178,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * default the bind address, or else the address from which this host reaches the store.
    */
   public B peerAddress(String address) {
-    peers = peers.withAddress(address);
+    peers = peers.withAddress(Objects.requireNonNull(address, "address"));
     return self();
   }
 
@@ -187,7 +187,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * long if it is lost with all its witnesses. From the lease to 24 hours. Default 15 minutes.
    */
   public B outageLimit(Duration limit) {
-    peers = peers.withLimit(limit);
+    peers = peers.withLimit(Objects.requireNonNull(limit, "limit"));
     return self();
   }
 

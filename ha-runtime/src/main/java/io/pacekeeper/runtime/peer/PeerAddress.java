@@ -43,6 +43,12 @@ record PeerAddress(String host, int port) {
     return InetAddresses.isInetAddress(host) ? InetAddresses.forString(host) : null;
   }
 
+  /** Returns whether it is a multicast or the broadcast address. */
+  boolean isOfMany() {
+    InetAddress literal = literal();
+    return host.equals("255.255.255.255") || (literal != null && literal.isMulticastAddress());
+  }
+
   @Override
   public String toString() {
     return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;

@@ -38,9 +38,9 @@ public final class PeerSettings {
 
   public PeerSettings withBindAddress(String text) {
     PeerAddress address = PeerAddress.parse(text);
-    if (address == null || address.port() != 0) {
+    if (address == null || address.port() != 0 || address.isOfMany()) {
       throw new IllegalArgumentException(
-          "the peer bind address must be a name or an IP address without a port, but it is '%s'"
+          "the peer bind address must be a name or an IP address of this host without a port, but it is '%s'"
               .formatted(text));
     }
     return new PeerSettings(port, address.host(), announced, limit);
@@ -49,8 +49,7 @@ public final class PeerSettings {
   public PeerSettings withAddress(String text) {
     PeerAddress address = PeerAddress.parse(text);
     InetAddress literal = address == null ? null : address.literal();
-    if (address == null
-        || (literal != null && (literal.isAnyLocalAddress() || literal.isMulticastAddress()))) {
+    if (address == null || address.isOfMany() || (literal != null && literal.isAnyLocalAddress())) {
       throw new IllegalArgumentException(
           "the peer address must be the host or host:port at which other nodes reach this one, but it is '%s'"
               .formatted(text));

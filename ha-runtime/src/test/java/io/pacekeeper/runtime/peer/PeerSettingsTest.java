@@ -46,6 +46,7 @@ class PeerSettingsTest {
       assertThatThrownBy(() -> ON.withAddress(bad)).hasMessageEndingWith("it is '" + bad + "'");
     }
     assertThatThrownBy(() -> ON.withBindAddress("a:7")).hasMessageContaining("without a port");
+    assertThatThrownBy(() -> ON.withBindAddress("224.0.0.1")).hasMessageContaining("of this host");
     assertThatThrownBy(() -> ON.withPort(65_536)).hasMessageContaining("0 to 65535");
   }
 
