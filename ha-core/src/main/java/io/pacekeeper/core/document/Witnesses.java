@@ -18,6 +18,12 @@ public record Witnesses(Duration limit, Map<String, String> listed, Set<String> 
   /** Of a node without peers. */
   public static final Witnesses NONE = new Witnesses(Duration.ZERO, Map.of(), Set.of());
 
+  /**
+   * How long a node may be without the store while its witness has it. That is enough to reconnect.
+   * After it the node has to give up its resources, because it hears no orders.
+   */
+  public static final Duration PATIENCE = Duration.ofSeconds(20);
+
   public Witnesses {
     limit = Durations.atMostTenYears(limit);
     listed = ImmutableSortedMap.copyOf(listed);

@@ -15,8 +15,8 @@ import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ReportDocument.Confirmed;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Witnesses;
 import io.pacekeeper.core.lease.LeaseObservation;
-import io.pacekeeper.core.promise.GivenPromises;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -109,8 +109,7 @@ public final class NodeConfirmations {
 
   /** A witness that has the store refuses a node that has none, and then revokes its lease. */
   private static long endsWithin(LeaseObservation lease) {
-    return Math.min(
-        lease.longestWaitNanos(), GivenPromises.PATIENCE.toNanos() + 2 * lease.waitNanos());
+    return Math.min(lease.longestWaitNanos(), Witnesses.PATIENCE.toNanos() + 2 * lease.waitNanos());
   }
 
   private boolean isDone(String node, Reading reading) {

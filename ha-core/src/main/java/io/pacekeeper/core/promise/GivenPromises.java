@@ -1,5 +1,6 @@
 package io.pacekeeper.core.promise;
 
+import io.pacekeeper.core.document.Witnesses;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,11 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What a witness has promised, and whom it refuses: rule P5. */
 public final class GivenPromises {
-  /**
-   * How long a node may be without the store while its witness has it. That is enough to reconnect.
-   * After it the node has to give up its resources, because it hears no orders.
-   */
-  public static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private record Given(long round, long nanos, @Nullable Long withoutStoreSince) {}
 
@@ -58,7 +54,7 @@ public final class GivenPromises {
   private boolean hasLostPatience(long sinceNanos) {
     return renewedNanos != null
         && Math.min(renewedNanos - sinceNanos, renewedNanos - renewsSinceNanos)
-            >= PATIENCE.toNanos();
+            >= Witnesses.PATIENCE.toNanos();
   }
 
   /** Returns a time after which this incarnation got no promise, or null if it never got one. */

@@ -21,9 +21,9 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.document.Witnesses;
 import io.pacekeeper.core.lease.LeaseObservation;
 import io.pacekeeper.core.node.Documents;
-import io.pacekeeper.core.promise.GivenPromises;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -256,7 +256,7 @@ public final class Election {
 
   /** Says once why there is no DC, when a witness that lives would have taken over by now. */
   private void warnOfLongWait(String dc, LeaseObservation seen, Moment now) {
-    long ago = now.nanos() - GivenPromises.PATIENCE.toNanos() - seen.waitNanos();
+    long ago = now.nanos() - Witnesses.PATIENCE.toNanos() - seen.waitNanos();
     boolean waits = seen.waitsForLimit(ago);
     if (waits && !warned) {
       String text =

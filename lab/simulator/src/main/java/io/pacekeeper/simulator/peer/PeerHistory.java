@@ -11,7 +11,7 @@ import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.FencingOptions;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.core.promise.GivenPromises;
+import io.pacekeeper.core.document.Witnesses;
 import io.pacekeeper.testkit.chaos.Chaos;
 import io.pacekeeper.testkit.invariant.DecisionsCanBeRepeated;
 import io.pacekeeper.testkit.invariant.Happening;
@@ -173,7 +173,7 @@ public final class PeerHistory {
         cluster.queue().after(random.between(0, SECOND), cluster.store()::dropIfWithoutQuorum);
         cluster.queue().after(ofAll, cluster::regainQuorum);
       }
-      long longest = Math.min(nanos, ofAll + GivenPromises.PATIENCE.toNanos() * 3 / 4);
+      long longest = Math.min(nanos, ofAll + Witnesses.PATIENCE.toNanos() * 3 / 4);
       for (SimulatedProcess process : cluster.processes()) {
         if (random.chance(0.5)) {
           stayAway(process, random.between(ofAll, longest));
