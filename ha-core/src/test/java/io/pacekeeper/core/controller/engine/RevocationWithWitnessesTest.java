@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.core.cib.DeclaredProperties;
+import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.DocumentCache;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -147,6 +148,19 @@ class RevocationWithWitnessesTest {
     peers.pass(6);
 
     assertThat(peers.node("n1").fences).hasSize(1);
+  }
+
+  @Test
+  void aNewDcCallsNoDeviceBeforeThePromisesHaveEnded() {
+    useDevice();
+    peers.cutOff("n5");
+    peers.pass(5);
+    peers.node("n1").tell(new Input.LeaveRequested("a deployment"));
+    peers.pass(1);
+
+    assertThat(peers.cluster.term().node()).isEqualTo("n2");
+    assertThat(peers.node("n5").active).isNotEmpty();
+    assertThat(peers.node("n2").fences).isEmpty();
   }
 
   private void useDevice() {
