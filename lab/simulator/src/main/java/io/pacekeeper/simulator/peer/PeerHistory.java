@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** A short history of a random cluster with peers. The same seed gives the same history. */
 public final class PeerHistory {
   private static final Duration LEASE = Duration.ofSeconds(3);
-  private static final Duration HEALS_WITHIN = Duration.ofSeconds(120);
+  private static final Duration HEALS_WITHIN = Duration.ofMinutes(2);
   private static final long SECOND = 1_000_000_000;
 
   private final long seed;
