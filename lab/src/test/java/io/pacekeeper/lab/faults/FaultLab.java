@@ -52,7 +52,8 @@ public final class FaultLab {
     Schedule schedule =
         Schedule.of(
             options.seed(),
-            Duration.ofMinutes(options.minutes()),
+            // More than fits, because a short lease recovers sooner than the schedule assumes.
+            Duration.ofMinutes(2L * options.minutes()),
             options.nodes(),
             options.lease(),
             options.kinds(),
