@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * Breaks what a schedule says: nodes here, ZooKeeper in {@link EnsembleFaults}, promises in {@link
@@ -248,8 +250,20 @@ final class Faults {
         FaultKind.CLOCK_JUMP,
         victim.name(),
         "the wall clock of %s jumps by %s s".formatted(victim.name(), offset),
-        () -> jumpProof(victim.name(), Integer.parseInt(offset)),
+        () -> awaitJump(victim.name(), Integer.parseInt(offset)),
         () -> nodes.setClock(victim.name(), "+0"));
+  }
+
+  /** libfaketime keeps its offset for up to two seconds, which can outlast the fault. */
+  private Proof awaitJump(String node, int offset) {
+    try {
+      return Awaitility.await()
+          .pollInSameThread()
+          .atMost(Duration.ofSeconds(2))
+          .until(() -> jumpProof(node, offset), Proof::shown);
+    } catch (ConditionTimeoutException e) {
+      return jumpProof(node, offset);
+    }
   }
 
   /** Looks at the wall clock in what an activation on that node wrote last. */
