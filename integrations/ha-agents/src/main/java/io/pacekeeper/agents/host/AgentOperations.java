@@ -363,7 +363,7 @@ final class AgentOperations {
       OcfStatus status =
           agent.startsWith(SystemdActions.PREFIX)
               ? systemd.run(instance, action, timeout)
-              : ocf.run(callable(instance, action), action, timeout, interval);
+              : ocf.run(callable(instance, action), action, timeout, interval, running.isEnding());
       return running.isCancelled() ? OcfStatus.NO_RESULT : status;
     } catch (AgentFailure e) {
       return new OcfStatus(OcfStatus.INVALID_HERE, e.reason());

@@ -27,7 +27,7 @@ record AgentProgram(List<String> command, Map<String, String> environment) {
   private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
 
   /**
-   * Runs an action of a resource.
+   * Runs an action of a resource. Its tools find its process id in {@code PK_ACTION}.
    *
    * @param pidFile names the process while it runs. A process that it names already is killed
    *     first: a dead JVM has left it behind.
@@ -36,7 +36,10 @@ record AgentProgram(List<String> command, Map<String, String> environment) {
     kill(pidFile);
     // The program waits for a line, so that it cannot act before its process id is noted.
     return ProgramRun.of(
-        builder("read -r _ && "), "\n", timeout, pid -> Files.writeString(pidFile, identity(pid)));
+        builder("read -r _ && export PK_ACTION=$$ && "),
+        "\n",
+        timeout,
+        pid -> Files.writeString(pidFile, identity(pid)));
   }
 
   ProcessBuilder builder() throws IOException {

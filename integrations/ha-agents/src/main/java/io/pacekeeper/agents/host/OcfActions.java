@@ -22,7 +22,9 @@ record OcfActions(String node, AgentCatalog catalog, AgentFolder folder) {
   /** That of Pacemaker 3.0. Agents choose the options of its tools by it. */
   private static final String FEATURE_SET = "3.20.0";
 
-  OcfStatus run(Instance instance, String action, Duration timeout, Duration interval)
+  /** Runs an action. Unless it is part of an ending, its tools wait for an answer. */
+  OcfStatus run(
+      Instance instance, String action, Duration timeout, Duration interval, boolean ending)
       throws AgentFailure, IOException, InterruptedException {
     ParameterValues values = new ParameterValues(instance.agent());
     Map<String, String> environment =
@@ -47,6 +49,7 @@ record OcfActions(String node, AgentCatalog catalog, AgentFolder folder) {
                 environment.put("OCF_RESKEY_" + name, value);
               }
             });
+    environment.put("PK_WAITS", Boolean.toString(!ending));
     // With level 10, validate-all also checks the host.
     String level = action.equals("validate-all") ? "10" : "0";
     environment.put(CHECK_LEVEL, environment.getOrDefault("OCF_RESKEY_" + CHECK_LEVEL, level));

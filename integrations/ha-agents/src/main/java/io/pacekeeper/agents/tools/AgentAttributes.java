@@ -73,7 +73,9 @@ final class AgentAttributes {
   @Nullable String read(Attribute attribute, boolean ending) throws ToolFailure, IOException {
     KnownCluster cluster = cluster(ending || staysLocal(attribute));
     if (!ending) {
-      cluster.requireReadable(attribute.node());
+      // An agent that misreads its own node cannot act on that: its writes there fail, too.
+      cluster.requireReadable(
+          attribute.node(), isOwn(attribute) ? ToolFailure.NOT_CONNECTED : ToolFailure.UNANSWERED);
     }
     if (cluster.isOlder() && attribute.scope() == Scope.TRANSIENT && !isOwn(attribute)) {
       throw tooOld();
@@ -198,7 +200,7 @@ final class AgentAttributes {
 
   private void send(Attribute attribute, StoredAttributes.Change change)
       throws ToolFailure, IOException {
-    known.requireReadable(attribute.node());
+    known.requireReadable(attribute.node(), ToolFailure.NOT_CONNECTED);
     String before = known.value(attribute);
     if (!Objects.equals(before, change.of(before))) {
       remember(known.with(attribute, store().write(attribute, change)));

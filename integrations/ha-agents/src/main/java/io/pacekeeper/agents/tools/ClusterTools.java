@@ -190,11 +190,14 @@ public final class ClusterTools implements AutoCloseable {
     try {
       ToolCall call =
           new ToolCall(
-              node, attributes, words.get(1), action != null && action.ending, notes(instance));
+              node, attributes, words.get(1), action != null && action.isEnding(), notes(instance));
       return new Answer(0, call.run(tool, arguments));
     } catch (ToolFailure e) {
-      if (e.outage && action != null && !action.ending) {
+      if (e.outage && action != null && !action.isEnding()) {
         return holdBack(instance, action);
+      }
+      if (e.status == ToolFailure.UNANSWERED) {
+        return new Answer(e.status, String.valueOf(e.getMessage()));
       }
       if (e.status != ToolFailure.UNSUPPORTED) {
         return new Answer(e.status, tool + ": " + e.getMessage() + "\n");
@@ -205,7 +208,7 @@ public final class ClusterTools implements AutoCloseable {
     } catch (IllegalArgumentException e) {
       return new Answer(ToolFailure.USAGE, tool + ": " + e.getMessage() + "\n");
     } catch (IOException | RuntimeException | Error e) {
-      return new Answer(ToolFailure.ERROR, tool + ": " + e + "\n");
+      return new Answer(ToolFailure.UNANSWERED, e.toString());
     }
   }
 

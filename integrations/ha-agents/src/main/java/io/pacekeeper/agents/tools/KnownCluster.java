@@ -29,10 +29,10 @@ record KnownCluster(Map<String, String> texts) {
   }
 
   /** Throws if the attributes of a node are unknown, which is not the same as missing. */
-  void requireReadable(String node) throws ToolFailure {
+  void requireReadable(String node, int status) throws ToolFailure {
     String problem = texts.get("unreadable/" + node);
     if (problem != null) {
-      throw new ToolFailure(ToolFailure.NOT_CONNECTED, problem);
+      throw new ToolFailure(status, problem);
     }
   }
 

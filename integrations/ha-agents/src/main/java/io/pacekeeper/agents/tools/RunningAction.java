@@ -11,7 +11,7 @@ public final class RunningAction {
     void run() throws IOException, InterruptedException;
   }
 
-  final boolean ending;
+  private final boolean ending;
   private @Nullable Kill kill;
   private boolean cancelled;
 
@@ -33,6 +33,11 @@ public final class RunningAction {
   /** Returns an action that is killed, because its timeout would count as a failure. */
   public static RunningAction cancelledBy(Kill kill) {
     return new RunningAction(false, kill);
+  }
+
+  /** Returns whether it is part of a stop or demotion. */
+  public boolean isEnding() {
+    return ending;
   }
 
   /** Returns whether it was killed, so that its exit status says nothing. */

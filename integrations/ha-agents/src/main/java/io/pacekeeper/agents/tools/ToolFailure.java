@@ -8,6 +8,9 @@ final class ToolFailure extends Exception {
   static final int NOT_CONNECTED = 102;
   static final int NO_SUCH_OBJECT = 105;
 
+  /** Never reaches an agent: the tool asks again, or ends as not connected if it may not wait. */
+  static final int UNANSWERED = 69;
+
   private static final long serialVersionUID = 1;
 
   final int status;

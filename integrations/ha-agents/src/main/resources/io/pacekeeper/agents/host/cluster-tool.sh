@@ -3,26 +3,35 @@
 # node's user can enter, and waits for the answer: a line with the exit status, and then the output.
 tool=${0##*/}
 
-not_connected() {
+# Agents take a failed read for a missing value. So the call is repeated until the timeout ends its action.
+unanswered() {
   echo "$tool: not connected: $1" >&2
-  exit 102
+  shift
+  [ "${PK_WAITS:-}" = true ] && [ -n "${PK_CALLS:-}" ] && kill -0 "$PK_ACTION" 2>/dev/null || exit 102
+  sleep 1
+  exec "$0" "$@"
 }
 
-[ -d "${PK_CALLS:-}" ] && call=$(mktemp "$PK_CALLS/XXXXXXXXXX") || not_connected "only the agents of a node can call this"
-printf '%s\0' "$PK_INSTANCE" "${OCF_RESOURCE_INSTANCE:-}" "$tool" "$@" >"$call" && mv "$call" "$call.call" ||
-  not_connected "$PK_CALLS cannot be written to"
+[ -n "${PK_CALLS:-}" ] || unanswered "only the agents of a node can call this"
+call=$(mktemp "$PK_CALLS/XXXXXXXXXX" 2>/dev/null) &&
+  printf '%s\0' "$PK_INSTANCE" "${OCF_RESOURCE_INSTANCE:-}" "$tool" "$@" >"$call" && mv "$call" "$call.call" ||
+  unanswered "$PK_CALLS cannot be written to" "$@"
 
 tries=2000
 until [ -e "$call.answer" ]; do
   tries=$((tries - 1))
-  [ $tries -gt 0 ] || { rm -f "$call.call"; not_connected "the node does not answer"; }
+  [ $tries -gt 0 ] || { rm -f "$call.call"; unanswered "the node does not answer" "$@"; }
   sleep 0.01
 done
 exec <"$call.answer"
 rm "$call.answer"
 read -r status
-# The store is away. The timeout of the action ends this wait.
-[ "$status" != 75 ] || { sleep 0.2; exec "$0" "$@"; }
-[ "$status" = 0 ] || exec >&2
+case $status in
+  0) ;;
+  69) unanswered "$(cat)" "$@" ;;
+  # The store is away. The timeout of the action ends this wait.
+  75) sleep 0.2; exec "$0" "$@" ;;
+  *) exec >&2 ;;
+esac
 cat
 exit "$status"

@@ -199,11 +199,10 @@ class ClusterToolsTest {
   }
 
   @Test
-  void anUnreadableDocumentIsNotEmptyAndHarmsNoOtherNode() throws Exception {
+  void anUnreadableDocumentIsNotReplacedAndHarmsNoOtherNode() throws Exception {
     store.damage(DocumentKey.node("Node2"));
 
-    assertThat(
-            run("crm_attribute -N node2 -n a -d none; echo $?; attrd_updater -n a -v 1; echo $?"))
+    assertThat(run("crm_attribute -N node2 -n a -v 1; echo $?; attrd_updater -n a -v 1; echo $?"))
         .isEqualTo("102\n0");
   }
 
@@ -288,8 +287,7 @@ class ClusterToolsTest {
           throw new OutOfMemoryError("of the test");
         };
     store.beforeCommit = failure;
-    assertThat(run("attrd_updater -n pingd -v 1; echo $?; attrd_updater -n pingd -v 1"))
-        .isEqualTo("1");
+    assertThat(run("attrd_updater -n pingd -v 1; echo $?")).isEqualTo("0");
 
     store.beforeCommit = failure;
     assertThat(ping("-v 2", 5)).isEqualTo("1");

@@ -32,6 +32,7 @@ final class ScriptedStore implements AgentStore {
   final AtomicInteger failingReads = new AtomicInteger();
   volatile boolean away;
   volatile String incarnation = "first";
+  volatile Runnable beforeRead = () -> {};
   volatile Runnable beforeCommit = () -> {};
 
   ScriptedStore() {
@@ -72,6 +73,10 @@ final class ScriptedStore implements AgentStore {
     documents.put(key, new Stored(key, version(key) + 1, 1, 0, 1, document, null));
   }
 
+  void delete(DocumentKey key) {
+    documents.remove(key);
+  }
+
   void damage(DocumentKey key) {
     documents.put(key, new Stored(key, version(key) + 1, 1, 0, 1, null, "no JSON"));
   }
@@ -92,6 +97,9 @@ final class ScriptedStore implements AgentStore {
 
   @Override
   public ClusterView read() {
+    Runnable once = beforeRead;
+    beforeRead = () -> {};
+    once.run();
     if (away || failingReads.getAndDecrement() > 0) {
       throw new HaException("the store is away");
     }

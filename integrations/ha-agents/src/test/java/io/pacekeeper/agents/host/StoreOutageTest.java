@@ -154,7 +154,7 @@ class StoreOutageTest {
   @Test
   void aDamagedDocumentOrARefusedWriteHidesNoFailure() {
     store.damage(DocumentKey.node("Node2"));
-    assertThatThrownBy(() -> monitor("attrd_updater -N Node2 -n a -Q || exit 7"))
+    assertThatThrownBy(() -> monitor("attrd_updater -N Node2 -n a -v 1 || exit 7"))
         .hasMessageContaining("not running");
 
     store.beforeCommit =
