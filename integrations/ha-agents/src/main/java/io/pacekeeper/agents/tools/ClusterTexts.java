@@ -66,9 +66,10 @@ final class ClusterTexts {
   private void addNode(NodeState node) {
     String name = node.name();
     boolean pending = node.membership() == Membership.PENDING;
-    boolean online = pending || node.membership() == Membership.ONLINE;
+    boolean member = pending || node.membership() == Membership.ONLINE;
+    boolean online = member || mayReturn(name);
     addLine("nodes", name);
-    if (online) {
+    if (member) {
       addLine("members", name);
     }
     texts.put("id/" + name, id(name));
@@ -82,7 +83,7 @@ final class ClusterTexts {
         pending,
         node.membership() == Membership.UNCLEAN,
         node.leaving());
-    text.append("  * Node %s: %s\n".formatted(name, online ? "online" : node.membership()));
+    text.append("  * Node %s: %s\n".formatted(name, member ? "online" : node.membership()));
 
     try {
       NodeDocument settings = StoredAttributes.settings(view, name);
@@ -100,6 +101,15 @@ final class ClusterTexts {
     } catch (IllegalArgumentException e) {
       // The agents of other nodes go on.
       texts.put("unreadable/" + name, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Such a node keeps its promotion scores, and agents correct only those of online nodes. */
+  private boolean mayReturn(String node) {
+    try {
+      return !StoredAttributes.incarnation(view, node).isEmpty();
+    } catch (IllegalArgumentException e) {
+      return true; // Its lease is unreadable.
     }
   }
 

@@ -10,6 +10,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,6 +97,16 @@ class UnansweredCallsTest {
     run("crm_master -G -d none; echo $? >status", Operation.MONITOR);
 
     assertThat(host.lines("status")).containsExactly("102");
+  }
+
+  @Test
+  void aStandbyIsOnlineForAsLongAsItCanReturnWithItsScore() throws Exception {
+    store.delete(DocumentKey.member("Node2"));
+
+    run(DROP_STANDBY, Operation.MONITOR);
+
+    store.join("Node2", "first", Map.of());
+    assertRuledOut();
   }
 
   @ParameterizedTest
