@@ -1,9 +1,15 @@
 package io.pacekeeper.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ReportDocument.Probe;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.StoreSettings;
@@ -12,22 +18,32 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an import leaves in a cluster whose nodes have yet to start. */
+/** What an import leaves in a cluster whose hosts have yet to be probed. */
 class ImportCommandTest {
   private static final String ADDRESS = "memory://import";
 
   private Path cib;
 
+  /** Its session keeps the members that a test makes. */
+  private ClusterClient client;
+
   @BeforeEach
   void prepare(@TempDir Path folder) throws IOException {
     MemoryProvider.STORES.put(ADDRESS, InMemoryStore.create(Duration.ofSeconds(30)));
+    client =
+        new MemoryProvider()
+            .connect(new StoreSettings(ADDRESS, null, null, null, null, Map.of()), true);
     cib =
         Files.writeString(
             folder.resolve("cib.xml"),
@@ -49,6 +65,7 @@ class ImportCommandTest {
 
   @AfterEach
   void close() {
+    client.close();
     MemoryProvider.STORES.remove(ADDRESS).close();
   }
 
@@ -66,12 +83,38 @@ class ImportCommandTest {
   void theLeaseOfANodeThatMayLiveIsNotReplaced() {
     LeaseDocument held =
         new LeaseDocument(LeaseDocument.State.HELD, "one", Duration.ofSeconds(8), Duration.ZERO);
-    try (ClusterClient client = connect()) {
-      client.write(
-          new Transaction(List.of(new Transaction.Create(DocumentKey.lease("host2"), held))));
-    }
+    client.write(
+        new Transaction(List.of(new Transaction.Create(DocumentKey.lease("host2"), held))));
 
     assertThat(runImport().err()).contains("nothing was imported, because the node host2");
+  }
+
+  @Test
+  void nothingStartsUntilTheNodesThatAreOnlineHaveBegunToProbe() {
+    join("host1");
+    join("host2");
+
+    CompletableFuture<Run> running = CompletableFuture.supplyAsync(this::runImport);
+    await().until(this::isInMaintenance);
+    beginProbes("host1");
+    beginProbes("host2");
+
+    assertThat(running).succeedsWithin(Duration.ofSeconds(30)).extracting(Run::err).isEqualTo("");
+    assertThat(isInMaintenance()).isFalse();
+  }
+
+  @Test
+  void aNodeThatIsLostBeforeItsProbesLeavesTheClusterInMaintenance() {
+    join("host1");
+    join("host2");
+    beginProbes("host1");
+
+    Run run = pk("cluster", "import", "--force", "--timeout", "1s", cib.toString());
+
+    assertThat(isInMaintenance())
+        .as("the maintenance while a host is not probed: %s", run.err())
+        .isTrue();
+    assertThat(run.err()).contains("because host2 may run its resources");
   }
 
   @Test
@@ -82,13 +125,40 @@ class ImportCommandTest {
     assertThat(done("constraint list")).contains("lasting").doesNotContain("cli-");
   }
 
-  private Run runImport() {
-    return pk("cluster", "import", "--force", cib.toString());
+  private void join(String node) {
+    client.write(
+        new Transaction(
+            List.of(
+                new Transaction.Create(
+                    DocumentKey.lease(node),
+                    new LeaseDocument(
+                        LeaseDocument.State.HELD, "one", Duration.ofSeconds(8), Duration.ZERO)),
+                new Transaction.Create(
+                    DocumentKey.member(node),
+                    new MemberDocument(
+                        "one", node, 1, "1", Instant.EPOCH, new TreeSet<>(), new TreeMap<>())),
+                new Transaction.Create(
+                    DocumentKey.orders(node),
+                    new OrdersDocument("one", OrderNumber.NONE, List.of(), new TreeSet<>(), false)),
+                new Transaction.Create(DocumentKey.report(node), report(node, Map.of())))));
   }
 
-  private static ClusterClient connect() {
-    return new MemoryProvider()
-        .connect(new StoreSettings(ADDRESS, null, null, null, null, Map.of()), true);
+  private void beginProbes(String node) {
+    ReportDocument probing = report(node, Map.of("disk", Probe.PENDING, "site", Probe.PENDING));
+    client.change(DocumentKey.report(node), probing, before -> probing);
+  }
+
+  private static ReportDocument report(String node, Map<String, Probe> results) {
+    return new ReportDocument("one", OrderNumber.NONE, false, new TreeMap<>())
+        .with(new ReportDocument.Probes(node, true, new TreeMap<>(results)));
+  }
+
+  private boolean isInMaintenance() {
+    return client.view().cib().options().maintenanceMode();
+  }
+
+  private Run runImport() {
+    return pk("cluster", "import", "--force", cib.toString());
   }
 
   private static String done(String line) {

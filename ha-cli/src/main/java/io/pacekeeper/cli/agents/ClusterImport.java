@@ -1,6 +1,7 @@
 package io.pacekeeper.cli.agents;
 
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.ResourceDefinition;
@@ -30,6 +31,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.node.ImportedHost;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.runtime.admin.ProbeWait;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.ClusterClient.WriteResult;
 import java.io.PrintWriter;
@@ -40,6 +42,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -110,9 +113,8 @@ public final class ClusterImport implements Callable<Integer> {
     config =
         config.withConstraints(
             config.constraints().stream().filter(one -> !moves.contains(one)).toList());
-    if (!absent.isEmpty()) {
-      config = config.withOptions(config.options().withMaintenanceMode(true));
-    }
+    boolean staysInMaintenance = config.options().maintenanceMode() || !absent.isEmpty();
+    config = inMaintenance(config, true);
     ConfigChecks.options(documents, config);
     List<Transaction.Step> steps = new ArrayList<>();
     ChangeNote note = CommandAuthor.note(spec, "import of " + file.getFileName());
@@ -155,11 +157,33 @@ public final class ClusterImport implements Callable<Integer> {
               + String.join(", ", absent)
               + ". Start pk host run there, or switch them off and run pk fence confirm.");
     }
-    if (config.options().maintenanceMode()) {
+    awaitProbes(client, imported, absent);
+    if (staysInMaintenance) {
       out.println("The cluster is in maintenance. When pk status shows no host as unclean, run:");
       out.println("  pk property set maintenance-mode=false");
+    } else {
+      client.change(DocumentKey.CONFIG, ConfigDocument.EMPTY, now -> inMaintenance(now, false));
     }
     Confirmations.await(spec, client);
+  }
+
+  private static ConfigDocument inMaintenance(ConfigDocument config, boolean on) {
+    return config.withOptions(config.options().withMaintenanceMode(on));
+  }
+
+  private void awaitProbes(ClusterClient client, ImportedCluster imported, List<String> absent) {
+    spec.commandLine().getOut().flush();
+    List<String> silent =
+        ProbeWait.await(
+            client.store(),
+            Sets.difference(imported.nodes().keySet(), Set.copyOf(absent)),
+            imported.config().administered().resources().keySet(),
+            ((RootCommand) spec.root().userObject()).timeout());
+    if (!silent.isEmpty()) {
+      throw new HaException(
+          "the import is stored, but the cluster stays in maintenance, because %s may run its resources and did not answer: start pk host run there or switch the host off, then run pk property set maintenance-mode=false"
+              .formatted(String.join(", ", silent)));
+    }
   }
 
   /** The lease of any other node still guards what it runs, and cannot be replaced. */

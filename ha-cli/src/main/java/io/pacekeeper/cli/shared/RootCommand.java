@@ -144,7 +144,7 @@ public abstract class RootCommand extends CommandGroup {
   }
 
   /** Returns the value of {@code --timeout}, or null if there is none. */
-  @Nullable Duration timeout() {
+  public @Nullable Duration timeout() {
     return timeout == null ? null : CommandInput.duration("--timeout", timeout);
   }
 
