@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.lab.evidence.EvidenceCheck.Activation;
 import io.pacekeeper.lab.processes.EvidenceCluster.Shape;
+import io.pacekeeper.store.ClusterFollower;
+import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,6 +58,48 @@ class PeerClusterTest {
                 .count();
       }
       LongRun.result("peers minutes=%d stops=0 times_on_promises=%d", time.toMinutes(), onPromises);
+    }
+  }
+
+  @Test
+  void anOutageStopsNothingUntilItsLimit() throws Exception {
+    Duration limit = Duration.ofMinutes(Integer.getInteger("pacekeeper.minutes", 1));
+    try (EvidenceCluster cluster = EvidenceCluster.withoutNodes(folder, SHAPE)) {
+      for (String node : NODES) {
+        cluster.joinWith(
+            node, (PeerPorts.option() + " --outage-limit " + limit.toSeconds() + "s").split(" "));
+      }
+      PeerPorts.awaitWitnesses(cluster, NODES);
+      cluster.awaitSpread();
+
+      cluster.zooKeeper().stop();
+      assertNothingStops(cluster, limit.minus(SHAPE.lease().multipliedBy(2)));
+      EvidenceCluster.pass(SHAPE.lease().multipliedBy(2));
+      assertThat(active(cluster)).as("active after the limit").isEmpty();
+
+      cluster.zooKeeper().start();
+      cluster.awaitEverythingActiveOnce();
+      cluster.assertAllAlive();
+      assertThat(cluster.check().violations()).isEmpty();
+    }
+  }
+
+  @Test
+  void aWatchingStatusShowsNewWitnesses() throws Exception {
+    try (EvidenceCluster cluster = EvidenceCluster.withoutNodes(folder, SHAPE)) {
+      cluster.joinWith("node1", PeerPorts.option().split(" "));
+      try (ZooKeeperClusterClient client = cluster.client();
+          ClusterFollower follower = client.follower()) {
+        assertThat(follower.next().status().toText()).contains("node1").doesNotContain("witnessed");
+
+        cluster.joinWith("node2", PeerPorts.option().split(" "));
+
+        EvidenceCluster.patiently()
+            .untilAsserted(
+                () ->
+                    assertThat(follower.next().status().toText())
+                        .contains("witnessed by node1", "witnessed by node2"));
+      }
     }
   }
 
