@@ -8,7 +8,7 @@ import java.util.Locale;
 
 /** Logs what operations throw. While one keeps throwing the same class, only at DEBUG. */
 final class FailureTraces {
-  private static final String FORMAT = "cluster={} resource={} {} failed";
+  private static final String FORMAT = "cluster={} resource={} {} {}";
 
   private final SafeLog log;
   private final String cluster;
@@ -19,11 +19,14 @@ final class FailureTraces {
     this.cluster = cluster;
   }
 
-  void threw(Effect.RunOperation operation, Throwable thrown) {
+  void threw(OperationCall call, Throwable thrown) {
+    Effect.RunOperation operation = call.operation();
+    // A stop interrupts a healthy monitor, too. After a timeout, the trace shows where it hung.
+    String end = call.isInterrupted() ? "was interrupted" : "failed";
     if (failures.failed(subject(operation), thrown.getClass().getName()).news()) {
-      log.warn(FORMAT, cluster, operation.resource(), name(operation), thrown);
+      log.warn(FORMAT, cluster, operation.resource(), name(operation), end, thrown);
     } else {
-      log.debug(FORMAT, cluster, operation.resource(), name(operation), thrown);
+      log.debug(FORMAT, cluster, operation.resource(), name(operation), end, thrown);
     }
   }
 

@@ -229,7 +229,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
               operation.id(), OperationAnswers.shortened(e.reason()), null, e.result());
     } catch (Throwable e) {
       thrown = e;
-      traces.threw(operation, e);
+      traces.threw(call, e);
       answer =
           new Input.OperationReturned(operation.id(), OperationAnswers.shortened(e.toString()));
     }

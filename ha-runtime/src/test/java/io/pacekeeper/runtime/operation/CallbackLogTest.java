@@ -23,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.MDC;
@@ -38,6 +39,17 @@ class CallbackLogTest extends OperationRunnerFixture {
           "pacekeeper.token", "7");
 
   private final BlockingQueue<Map<String, String>> seen = new LinkedBlockingQueue<>();
+  private final Logger logger = TestLoggers.of(ThreadedOperationRunner.class);
+  private final List<ILoggingEvent> warnings = new CopyOnWriteArrayList<>();
+  private final AppenderBase<ILoggingEvent> appender =
+      new AppenderBase<>() {
+        @Override
+        protected void append(ILoggingEvent line) {
+          if (line.getLevel() == Level.WARN && line.getFormattedMessage().contains("=outbox ")) {
+            warnings.add(line);
+          }
+        }
+      };
 
   /** Notes what is there, and leaves something behind. */
   private final class NotingAgent implements ResourceAgent {
@@ -74,8 +86,15 @@ class CallbackLogTest extends OperationRunnerFixture {
     }
   }
 
+  @BeforeEach
+  void listen() {
+    appender.start();
+    logger.addAppender(appender);
+  }
+
   @AfterEach
   void forget() {
+    logger.detachAppender(appender);
     MDC.clear();
   }
 
@@ -136,19 +155,6 @@ class CallbackLogTest extends OperationRunnerFixture {
 
   @Test
   void aFailureThatRepeatsHasItsStackTraceLoggedOnceUntilItEnds() throws Exception {
-    Logger logger = TestLoggers.of(ThreadedOperationRunner.class);
-    List<String> traces = new CopyOnWriteArrayList<>();
-    AppenderBase<ILoggingEvent> appender =
-        new AppenderBase<>() {
-          @Override
-          protected void append(ILoggingEvent line) {
-            if (line.getLevel() == Level.WARN && line.getFormattedMessage().contains("=outbox ")) {
-              traces.add(line.getThrowableProxy().getMessage());
-            }
-          }
-        };
-    appender.start();
-    logger.addAppender(appender);
     Deque<String> outcomes = new ArrayDeque<>(List.of("first", "again", "", "anew"));
     script(
         "outbox",
@@ -162,16 +168,28 @@ class CallbackLogTest extends OperationRunnerFixture {
           }
         });
 
-    try {
-      for (int token = 1; token <= 4; token++) {
-        result(start("outbox", token));
-        result(stop("outbox", token));
-      }
-    } finally {
-      logger.detachAppender(appender);
+    for (int token = 1; token <= 4; token++) {
+      result(start("outbox", token));
+      result(stop("outbox", token));
     }
 
-    assertThat(traces).containsExactly("first", "anew");
+    assertThat(warnings)
+        .extracting(line -> line.getThrowableProxy().getMessage())
+        .containsExactly("first", "anew");
+  }
+
+  @Test
+  void whatTheNodeHasInterruptedIsNotSaidToHaveFailed() throws Exception {
+    ScriptedAgent agent = blockingAgent("outbox");
+    long id = run(Operation.START, "outbox", 1);
+    assertThat(agent.entered.await(10, TimeUnit.SECONDS)).isTrue();
+
+    runner.interrupt(id);
+    mailbox.take();
+
+    assertThat(warnings)
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .containsExactly("cluster=shop resource=outbox start was interrupted");
   }
 
   private Map<String, String> next() throws InterruptedException {
