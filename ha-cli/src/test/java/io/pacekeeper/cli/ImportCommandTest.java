@@ -114,7 +114,7 @@ class ImportCommandTest {
     assertThat(isInMaintenance())
         .as("the maintenance while a host is not probed: %s", run.err())
         .isTrue();
-    assertThat(run.err()).contains("because host2 may run its resources");
+    assertThat(run.err()).contains("because host2 did not answer");
   }
 
   @Test

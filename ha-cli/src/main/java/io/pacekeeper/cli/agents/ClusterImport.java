@@ -181,7 +181,7 @@ public final class ClusterImport implements Callable<Integer> {
             ((RootCommand) spec.root().userObject()).timeout());
     if (!silent.isEmpty()) {
       throw new HaException(
-          "the import is stored, but the cluster stays in maintenance, because %s may run its resources and did not answer: start pk host run there or switch the host off, then run pk property set maintenance-mode=false"
+          "the import is stored, but the cluster stays in maintenance, because %s did not answer and may run imported resources: start pk host run there or switch the host off, then run pk property set maintenance-mode=false"
               .formatted(String.join(", ", silent)));
     }
   }
