@@ -95,6 +95,14 @@ public interface Activation {
   }
 
   /**
+   * Returns how much longer the stop may take, once it has begun: the rest of the timeout in force,
+   * or of the stop budget if the lease is ending. Use it to give up what a stop can do without.
+   */
+  default Optional<Duration> stopTimeLeft() {
+    return Optional.empty();
+  }
+
+  /**
    * Returns the time until the node begins to stop everything if its lease is not renewed. Unlike
    * {@link #remaining}, it goes on during a stop. A stop that waits for work must end that work
    * when this is zero: only the stop budget is left then, 5 seconds by default.

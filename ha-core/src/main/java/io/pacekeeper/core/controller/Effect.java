@@ -5,6 +5,7 @@ import io.pacekeeper.api.ActiveInstance;
 import io.pacekeeper.api.CheckpointRefusedException;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
@@ -126,6 +127,7 @@ public sealed interface Effect {
    * @param reason why
    * @param callback what is called in place of the operation's usual method, or null
    * @param external what its external agent needs to know, or null if Java code runs the resource
+   * @param timeout how long it may take
    */
   record RunOperation(
       long id,
@@ -134,9 +136,10 @@ public sealed interface Effect {
       Right right,
       String reason,
       @Nullable Callback callback,
-      @Nullable AgentCall external)
+      @Nullable AgentCall external,
+      Duration timeout)
       implements Effect {
-    /** Creates an operation of Java code. */
+    /** Creates an operation of Java code, with the usual timeout. */
     public RunOperation(
         long id,
         Operation operation,
@@ -144,7 +147,15 @@ public sealed interface Effect {
         Right right,
         String reason,
         @Nullable Callback callback) {
-      this(id, operation, resource, right, reason, callback, null);
+      this(
+          id,
+          operation,
+          resource,
+          right,
+          reason,
+          callback,
+          null,
+          OperationDefinition.DEFAULT_TIMEOUT);
     }
 
     /** Creates an operation that calls its usual method. */

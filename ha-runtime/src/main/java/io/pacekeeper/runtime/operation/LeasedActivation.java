@@ -39,6 +39,7 @@ final class LeasedActivation implements Activation {
   private final PublishedTexts published;
   private final NodeCheckpoints.@Nullable Handle checkpoints;
   private volatile @Nullable Duration longStopTimeout;
+  private volatile @Nullable Long stopEndsAtNanos;
 
   /**
    * Creates an activation.
@@ -138,7 +139,18 @@ final class LeasedActivation implements Activation {
     return Optional.ofNullable(longStopTimeout);
   }
 
+  @Override
+  public Optional<Duration> stopTimeLeft() {
+    Long end = stopEndsAtNanos;
+    if (end == null) {
+      return Optional.empty();
+    }
+    long budget = guard.stopNanos() > 0 ? Long.MAX_VALUE : guard.remainingNanos();
+    return Optional.of(Duration.ofNanos(Math.max(0, Math.min(budget, end - timer().nanoTime()))));
+  }
+
   void beginStop(Effect.RunOperation operation) {
+    stopEndsAtNanos = timer().nanoTime() + operation.timeout().toNanos();
     if (operation.callback() instanceof Callback.LongStop stop) {
       longStopTimeout = stop.timeout();
     }

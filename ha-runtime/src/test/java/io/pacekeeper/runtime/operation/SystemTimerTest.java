@@ -72,8 +72,7 @@ class SystemTimerTest {
             "job",
             new Effect.Right(Role.STARTED, 1, true),
             "",
-            new Callback.LongStop(Duration.ofMinutes(1)),
-            null);
+            new Callback.LongStop(Duration.ofMinutes(1)));
     CompletableFuture<Boolean> second = new CompletableFuture<>();
     try (OperationThreads one = new OperationThreads("shop", 1, Duration.ofMinutes(1))) {
       one.of(stop).execute(second::join);

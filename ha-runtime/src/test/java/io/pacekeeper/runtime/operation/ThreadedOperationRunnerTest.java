@@ -23,6 +23,22 @@ class ThreadedOperationRunnerTest extends OperationRunnerFixture {
   private final CountDownLatch hung = new CountDownLatch(1);
 
   @Test
+  void aStopHasTheRestOfItsTimeoutOrOfTheStopBudget() throws InterruptedException {
+    result(start("ledger", 7));
+    var activation = active.find("ledger").orElseThrow();
+    assertThat(activation.stopTimeLeft()).isEmpty();
+
+    Duration hour = Duration.ofHours(1);
+    result(
+        new Effect.RunOperation(
+            9, Operation.STOP, "ledger", new Effect.Right(7), "", null, null, hour));
+    assertThat(activation.stopTimeLeft().orElseThrow()).isBetween(hour.minusMinutes(5), hour);
+
+    guard.set(new Effect.Guard(clock.in(0), clock.in(2_000), true, "i1"));
+    assertThat(activation.stopTimeLeft()).contains(Duration.ofSeconds(2));
+  }
+
+  @Test
   void aQuestionIsAnsweredThoughEveryThreadHoldsAnOperation() throws Exception {
     runner.ask(1, mailbox::add);
     assertThat(mailbox.poll(20, TimeUnit.SECONDS)).isEqualTo(new Input.ThreadsAnswered(1));

@@ -175,9 +175,9 @@ final class LocalResourceTable {
             right,
             reason,
             null,
-            external(service, check, timeout)),
+            external(service, check, timeout),
+            timeout),
         check,
-        timeout,
         now);
   }
 
@@ -203,23 +203,24 @@ final class LocalResourceTable {
             right,
             reason,
             callback,
-            external(service, null, timeout)),
+            external(service, null, timeout),
+            timeout),
         null,
-        timeout,
         now);
   }
 
   private void run(
-      LocalResource service,
-      Effect.RunOperation effect,
-      @Nullable Check check,
-      Duration timeout,
-      Moment now) {
+      LocalResource service, Effect.RunOperation effect, @Nullable Check check, Moment now) {
     long id = effect.id();
     Operation operation = effect.operation();
     service.begin(
         new LocalResource.Run(
-            id, operation, check, now.nanos(), now.nanos() + timeout.toNanos(), effect.callback()),
+            id,
+            operation,
+            check,
+            now.nanos(),
+            now.nanos() + effect.timeout().toNanos(),
+            effect.callback()),
         now);
     if (operation == Operation.STOP) {
       runs.ended(service, now.wall());

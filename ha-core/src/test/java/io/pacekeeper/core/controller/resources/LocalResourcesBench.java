@@ -99,7 +99,26 @@ public final class LocalResourcesBench {
 
   static Effect.RunOperation run(
       long id, Operation operation, String resource, int number, String reason) {
-    return new Effect.RunOperation(id, operation, resource, token(number), reason);
+    return new Effect.RunOperation(
+        id,
+        operation,
+        resource,
+        new Effect.Right(token(number)),
+        reason,
+        null,
+        null,
+        timeoutOf(operation));
+  }
+
+  static Duration timeoutOf(Operation operation) {
+    return Duration.ofSeconds(
+        switch (operation) {
+          case START -> 5;
+          case PROMOTE -> 4;
+          case STOP -> 3;
+          case DEMOTE -> 20;
+          case MONITOR -> 1;
+        });
   }
 
   static Effect started(String resource, int number, long millis) {

@@ -39,6 +39,7 @@ class LocalResourcesPromotionTest {
         Resource.of("db", () -> NOBODY)
             .promotable(
                 c -> c.promote(new OperationDefinition(Duration.ofSeconds(4), OnFail.RESTART)))
+            .startTimeout(Duration.ofSeconds(5))
             .stop(Duration.ofSeconds(3), OnFail.FENCE)
             .monitor(Duration.ofSeconds(10), second)
             .monitor(Duration.ofSeconds(11), second, OnFail.RESTART, Role.PROMOTED)
@@ -56,7 +57,14 @@ class LocalResourcesPromotionTest {
 
   private static Effect run(long id, Operation operation, Role role, int number, String reason) {
     return new Effect.RunOperation(
-        id, operation, "db", new Effect.Right(role, token(number), role == Role.PROMOTED), reason);
+        id,
+        operation,
+        "db",
+        new Effect.Right(role, token(number), role == Role.PROMOTED),
+        reason,
+        null,
+        null,
+        LocalResourcesBench.timeoutOf(operation));
   }
 
   private static Effect revoke(int number) {

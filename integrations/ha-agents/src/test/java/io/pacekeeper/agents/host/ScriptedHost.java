@@ -87,7 +87,14 @@ final class ScriptedHost implements AutoCloseable {
     AgentCall call = new AgentCall(definition, timeout, Duration.ofSeconds(10), stopRank, 3, peers);
     return host.run(
         new Effect.RunOperation(
-            1, operation, definition.id(), new Effect.Right(role, 1, true), "test", callback, call),
+            1,
+            operation,
+            definition.id(),
+            new Effect.Right(role, 1, true),
+            "test",
+            callback,
+            call,
+            timeout),
         score::set);
   }
 
