@@ -82,6 +82,7 @@
     <picocli.version>4.7.7</picocli.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <postgresql.version>42.7.14</postgresql.version>
+    <qpid.version>10.1.0</qpid.version>
     <selenium.version>4.53.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snappy.version>1.1.10.12</snappy.version>

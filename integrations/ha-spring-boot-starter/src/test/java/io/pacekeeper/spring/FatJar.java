@@ -18,7 +18,7 @@ import org.springframework.boot.loader.tools.Repackager;
 final class FatJar {
   private static final Pattern FOR_TESTS =
       Pattern.compile(
-          "(junit|assertj|loader-tools|spring-boot-test|spring-test|security|kafka|scala|spring-integration|reactor)[^/]*$");
+          "(junit|assertj|loader-tools|spring-boot-test|spring-test|security|kafka|scala|spring-integration|reactor|amqp|rabbit|jms|artemis|activemq|qpid)[^/]*$");
 
   private FatJar() {}
 

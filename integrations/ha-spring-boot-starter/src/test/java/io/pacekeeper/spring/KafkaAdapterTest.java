@@ -30,6 +30,7 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -249,6 +250,37 @@ class KafkaAdapterTest {
         .containsExactly("prices");
     contexts.agent().start(null);
     assertThat(containers).hasSize(4).allMatch(MessageListenerContainer::isRunning);
+  }
+
+  static class KeptDeadLetters extends Retries {
+    @RetryableTopic(
+        attempts = "2",
+        autoCreateTopics = "false",
+        kafkaTemplate = "kafkaTemplate",
+        autoStartDltHandler = "${drain}")
+    @KafkaListener(id = "refunds", topics = "refunds", autoStartup = "${auto}")
+    void refund(String refund) {}
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false", "false, false", "false, true"})
+  void deadLettersWaitIfTheirHandlerIsTurnedOff(boolean auto, boolean drain) throws Exception {
+    contexts.with(
+        "pacekeeper.resources.refunds.kafka-listeners=refunds", "auto=" + auto, "drain=" + drain);
+    var registry = start(KeptDeadLetters.class).getBean(KafkaListenerEndpointRegistry.class);
+    MessageListenerContainer deadLetters = registry.getListenerContainer("refunds-dlt");
+    ResourceAgent agent = contexts.agent();
+    agent.start(null);
+    assertThat(registry.getListenerContainers())
+        .filteredOn(one -> one != deadLetters)
+        .allMatch(MessageListenerContainer::isRunning);
+    assertThat(deadLetters.isRunning()).isEqualTo(drain);
+    assertThat(agent.monitor()).isTrue();
+
+    deadLetters.start();
+    assertThat(deadLetters.isRunning()).isTrue();
+    agent.stop();
+    assertThat(deadLetters.isRunning()).isFalse();
   }
 
   @HaResource("orders")

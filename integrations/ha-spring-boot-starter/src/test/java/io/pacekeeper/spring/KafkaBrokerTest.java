@@ -4,34 +4,24 @@ import static io.pacekeeper.spring.Contexts.WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.annotation.HaResource;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.concurrent.Semaphore;
-import kafka.server.KafkaConfig;
-import kafka.server.KafkaRaftServer;
-import kafka.tools.StorageTool;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.apache.kafka.common.utils.Time;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -80,7 +70,7 @@ class KafkaBrokerTest {
     }
 
     public static void main(String[] args) throws IOException {
-      quieten();
+      Broker.quieten();
       start("node2", args);
       // Ends with the test's JVM.
       System.in.readAllBytes();
@@ -110,11 +100,11 @@ class KafkaBrokerTest {
 
   @Test
   void aListenerMovesAndOneThatDoesNotEndHaltsItsJvmFirst() throws Exception {
-    quieten();
+    Broker.quieten();
     Path journal = Files.createFile(folder.resolve("journal"));
     Path log = folder.resolve("node2.log");
     try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder.resolve("zookeeper"));
-        Broker broker = new Broker(folder);
+        KafkaBroker broker = new KafkaBroker(folder);
         var producer =
             new KafkaProducer<>(
                 Map.of("bootstrap.servers", broker.address),
@@ -166,12 +156,6 @@ class KafkaBrokerTest {
     }
   }
 
-  private static void quieten() {
-    for (String name : List.of("kafka", "org.apache", "state.change", "org.springframework")) {
-      ((Logger) LoggerFactory.getLogger(name)).setLevel(Level.WARN);
-    }
-  }
-
   private static void awaitLines(Path journal, String... lines) throws IOException {
     await().atMost(WAIT).until(() -> Files.readAllLines(journal).size() >= lines.length);
     assertThat(Files.readAllLines(journal)).containsExactly(lines);
@@ -191,47 +175,5 @@ class KafkaBrokerTest {
         .redirectErrorStream(true)
         .redirectOutput(log.toFile())
         .start();
-  }
-
-  /** A broker that is its own controller, and listens only on loopback. */
-  private static final class Broker implements AutoCloseable {
-    final String address;
-    private final KafkaRaftServer server;
-
-    Broker(Path folder) throws IOException {
-      String controller;
-      try (ServerSocket one = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-          ServerSocket two = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-        address = "127.0.0.1:" + one.getLocalPort();
-        controller = "127.0.0.1:" + two.getLocalPort();
-      }
-      Properties settings = new Properties();
-      settings.putAll(
-          Map.of(
-              "process.roles", "broker,controller",
-              "node.id", "1",
-              "listeners", "PLAINTEXT://" + address + ",CONTROLLER://" + controller,
-              "controller.listener.names", "CONTROLLER",
-              "controller.quorum.voters", "1@" + controller,
-              "log.dirs", folder.resolve("kafka").toString(),
-              "log.cleaner.dedupe.buffer.size", "2097152",
-              "controlled.shutdown.enable", "false",
-              "offsets.topic.num.partitions", "1",
-              "offsets.topic.replication.factor", "1"));
-      Path file = folder.resolve("kafka.properties");
-      try (var out = Files.newOutputStream(file)) {
-        settings.store(out, null);
-      }
-      String[] format = {"format", "-t", "cGFjZWtlZXBlci10ZXN0cw", "-c", file.toString()};
-      assertThat(StorageTool.execute(format, System.out)).isZero();
-      server = new KafkaRaftServer(KafkaConfig.fromProps(settings), Time.SYSTEM);
-      server.startup();
-    }
-
-    @Override
-    public void close() {
-      server.shutdown();
-      server.awaitShutdown();
-    }
   }
 }

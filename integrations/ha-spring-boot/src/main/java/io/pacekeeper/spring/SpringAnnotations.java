@@ -4,6 +4,7 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.runtime.annotation.AnnotatedMethod;
 import io.pacekeeper.runtime.annotation.AnnotatedResource;
+import io.pacekeeper.spring.adapter.AdaptedResources;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -61,13 +62,9 @@ final class SpringAnnotations {
     warnOfTriggers(type, resource.definition().id(), checked::contains);
   }
 
-  /** Checks a class whose Kafka listeners belong to an adapter. */
+  /** Checks a class whose listeners belong to an adapter. */
   static void checkAdapted(Class<?> type) {
-    warnOfTriggers(
-        type,
-        AnnotatedResource.idOf(type),
-        place ->
-            annotations(place).isPresent("org.springframework.kafka.annotation.KafkaListener"));
+    warnOfTriggers(type, AnnotatedResource.idOf(type), AdaptedResources::isListener);
   }
 
   private static void warnOfTriggers(

@@ -1,6 +1,7 @@
 package io.pacekeeper.spring.adapter;
 
 import io.pacekeeper.api.Resource;
+import java.lang.reflect.AnnotatedElement;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -19,8 +20,8 @@ import org.springframework.context.SmartLifecycle;
  * The resources of a context that have an adapter. Keeps them from running without the cluster,
  * also in an application that has no node.
  *
- * <p>Kafka's containers and some endpoints exist only after all singletons. So this takes them over
- * in its own start, which comes before that of any other bean.
+ * <p>Listener containers and some endpoints exist only after all singletons. So this takes them
+ * over in its own start, which comes before that of any other bean.
  */
 public final class AdaptedResources
     implements InitializingBean, SmartInitializingSingleton, SmartLifecycle {
@@ -45,7 +46,13 @@ public final class AdaptedResources
     this.factory = context.getBeanFactory();
   }
 
-  /** Creates the lazy beans now: Kafka starts the listeners of a later one at once. */
+  /** Returns whether a class or a method is a listener that an adapter can run. */
+  public static boolean isListener(AnnotatedElement place) {
+    return Library.present().stream()
+        .anyMatch(library -> library.idsOn(place).findAny().isPresent());
+  }
+
+  /** Creates the lazy beans now: a library starts the listeners of a later one at once. */
   @Override
   public void afterPropertiesSet() {
     Declarations.annotatedBeans(factory);
@@ -83,7 +90,7 @@ public final class AdaptedResources
   public List<Resource> handTo(String node) {
     for (String name : factory.getBeanNamesForType(SmartLifecycle.class, false, false)) {
       Object bean = factory.getSingleton(name);
-      if (bean != null && declarations().isPart(bean)) {
+      if (bean != null && declarations().stopsAPart(bean)) {
         factory.registerDependentBean(name, node);
       }
     }

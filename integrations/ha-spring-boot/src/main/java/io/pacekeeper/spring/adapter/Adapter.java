@@ -39,7 +39,7 @@ final class Adapter {
     if (lock.tryLock()) {
       try {
         for (Part part : owner == null ? parts() : List.<Part>of()) {
-          if (part.lifecycle.isRunning()) {
+          if (part.isStray()) {
             Part.warnOfStray(part.name);
             part.beginStop();
           }
@@ -51,7 +51,7 @@ final class Adapter {
   }
 
   /** Stops the parts by falling phase, and those of one phase together, as Spring does. */
-  private void stopParts() throws InterruptedException {
+  private void stopParts(Patience patience) throws InterruptedException {
     Map<Integer, List<Part>> phases = new TreeMap<>(Comparator.reverseOrder());
     for (Part part : parts()) {
       phases.computeIfAbsent(part.lifecycle.getPhase(), phase -> new ArrayList<>()).add(0, part);
@@ -59,12 +59,22 @@ final class Adapter {
     for (List<Part> phase : phases.values()) {
       phase.forEach(Part::beginStop);
       for (Part part : phase) {
-        part.awaitEnd();
+        part.awaitEnd(patience);
+      }
+    }
+  }
+
+  private void startParts() throws InterruptedException {
+    for (Part part : parts()) {
+      if (!part.startsByHand) {
+        part.start();
       }
     }
   }
 
   private final class Agent implements ResourceAgent {
+    private @Nullable Activation granted;
+
     @Override
     public void start(Activation activation) throws InterruptedException {
       lock.lockInterruptibly();
@@ -75,19 +85,16 @@ final class Adapter {
                   + " has not stopped on this node, and its beans can run only once: restart the application");
         }
         owner = this;
+        granted = activation;
         // Something else may have started a part a moment ago.
-        stopParts();
-        List<Part> parts = parts();
-        if (role != null) {
-          parts.forEach(part -> part.gate.setOpen(true));
-          role.grant(activation);
+        stopParts(new Patience(null));
+        for (Part part : parts()) {
+          part.prepare();
         }
-        for (Part part : parts) {
-          if (role == null) {
-            part.gate.setOpen(true);
-            part.lifecycle.start();
-          }
-          part.awaitStart();
+        if (role == null) {
+          startParts();
+        } else {
+          role.grant(activation, Adapter.this::startParts);
         }
       } finally {
         lock.unlock();
@@ -99,8 +106,7 @@ final class Adapter {
       lock.lockInterruptibly();
       try {
         if (owner == this) {
-          // Before the event, on which the controller of roles would stop them and hide a failure.
-          stopParts();
+          stopParts(new Patience(granted));
           if (role != null) {
             role.revoke();
           }
@@ -114,7 +120,7 @@ final class Adapter {
     @Override
     public boolean monitor() {
       for (Part part : parts()) {
-        if (!part.works()) {
+        if (!part.startsByHand && !part.works()) {
           throw new IllegalStateException(part.name + " does not run any more");
         }
       }

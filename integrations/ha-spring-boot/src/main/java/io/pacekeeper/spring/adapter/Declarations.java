@@ -4,6 +4,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.runtime.annotation.AnnotatedResource;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
@@ -34,6 +35,7 @@ final class Declarations {
   private final boolean hasNode;
   private final IdentityHashMap<Object, String> owners = new IdentityHashMap<>();
   private final Set<String> roles = new HashSet<>();
+  private final Set<Library> libraries = EnumSet.noneOf(Library.class);
 
   final List<Resource> resources = new ArrayList<>();
   final List<Adapter> adapters = new ArrayList<>();
@@ -100,29 +102,25 @@ final class Declarations {
 
   private void add(String id, Settings settings, @Nullable String annotated) {
     Set<String> beans = new LinkedHashSet<>(settings.beans());
-    Set<String> listeners = new LinkedHashSet<>(settings.kafkaListeners());
     Class<?> type = null;
     if (annotated != null) {
       type = typeOf(factory.getBean(annotated));
       if (Lifecycle.class.isAssignableFrom(type)) {
         beans.add(annotated);
       }
-      if (Part.KAFKA) {
-        KafkaPart.idsIn(type)
-            .forEach(one -> listeners.add(context.getEnvironment().resolvePlaceholders(one)));
-      }
     }
+    Set<Listener> listeners = listeners(settings, type);
     if (!hasNode) {
       // A test or a batch job may have only some of the application's beans.
       beans.removeIf(name -> !factory.containsBean(name));
-      listeners.removeIf(one -> !Part.KAFKA || !KafkaPart.containers(factory).containsKey(one));
+      listeners.removeIf(one -> !one.library().containers(factory).containsKey(one.id()));
       if (beans.isEmpty() && listeners.isEmpty() && settings.role() == null) {
         return;
       }
     }
     List<Part> parts = new ArrayList<>();
     beans.forEach(name -> parts.add(bean(name)));
-    listeners.forEach(listener -> parts.addAll(listener(listener)));
+    listeners.forEach(listener -> parts.addAll(partsOf(listener)));
     LeaderRole role = role(settings.role());
     if (role != null && !parts.isEmpty()) {
       throw new IllegalArgumentException(
@@ -131,12 +129,12 @@ final class Declarations {
     if (role == null && parts.isEmpty()) {
       throw new IllegalArgumentException(
           type == null
-              ? "it has nothing to run: set beans, kafka-listeners or role below "
+              ? "it has nothing to run: set beans, kafka-listeners, rabbit-listeners, jms-listeners or role below "
                   + AdaptedResources.PROPERTY
                   + "."
                   + id
               : type.getName()
-                  + " has no method with @Start: add @Start and @Stop, implement SmartLifecycle, or add a @KafkaListener");
+                  + " has no method with @Start: add @Start and @Stop, implement SmartLifecycle, or add a listener for Kafka, Rabbit or JMS");
     }
     Adapter adapter = new Adapter(parts, role);
     adapter.parts().forEach(part -> claim(id, part));
@@ -160,24 +158,31 @@ final class Declarations {
     return Part.of("the bean " + name, bean);
   }
 
-  private List<Part> listener(String id) {
-    if (!Part.KAFKA) {
-      throw new IllegalArgumentException(
-          "a Kafka listener needs spring-kafka: add that dependency");
-    }
-    for (Method method : asyncMethods()) {
-      if (KafkaPart.idsThatCall(method)
-          .map(context.getEnvironment()::resolvePlaceholders)
-          .anyMatch(id::equals)) {
-        throw new IllegalArgumentException(
-            "the Kafka listener "
-                + id
-                + " has @Async, so its work could go on after the stop: remove @Async");
+  private record Listener(Library library, String id) {}
+
+  private Set<Listener> listeners(Settings settings, @Nullable Class<?> annotated) {
+    Set<Listener> found = new LinkedHashSet<>();
+    for (Library library : Library.values()) {
+      settings.listeners(library).forEach(id -> found.add(new Listener(library, id)));
+      for (String id : annotated == null ? List.<String>of() : library.idsIn(annotated)) {
+        found.add(new Listener(library, context.getEnvironment().resolvePlaceholders(id)));
       }
     }
-    return KafkaPart.containers(factory, id).entrySet().stream()
-        .map(one -> Part.of("the Kafka listener " + one.getKey(), one.getValue()))
-        .toList();
+    return found;
+  }
+
+  private List<Part> partsOf(Listener listener) {
+    Library library = listener.library();
+    if (asyncMethods().stream()
+        .flatMap(library::idsThatCall)
+        .map(context.getEnvironment()::resolvePlaceholders)
+        .anyMatch(listener.id()::equals)) {
+      throw new IllegalArgumentException(
+          "the %s %s has @Async, so its work could go on after the stop: remove @Async"
+              .formatted(library.listener(), listener.id()));
+    }
+    libraries.add(library);
+    return library.parts(factory, listener.id());
   }
 
   private @Nullable LeaderRole role(@Nullable String name) {
@@ -221,12 +226,14 @@ final class Declarations {
           part.name + " belongs to the resource " + other + " already: name it only once");
     }
     part.requireIdle();
-    if (!(Part.KAFKA && part instanceof KafkaPart)) {
+    if (!(part instanceof ListenerPart listener) || listener.isEndpoint()) {
       startedWithTheContext.add(part.name);
     }
   }
 
-  boolean isPart(Object bean) {
-    return owners.containsKey(Part.targetOf(bean));
+  /** Returns whether the stop of a bean may stop a part. */
+  boolean stopsAPart(Object bean) {
+    return owners.containsKey(Part.targetOf(bean))
+        || libraries.stream().anyMatch(library -> library.registry().isInstance(bean));
   }
 }

@@ -1,63 +1,59 @@
 package io.pacekeeper.spring.adapter;
 
-import java.util.ArrayList;
-import java.util.List;
-import org.aopalliance.aop.Advice;
-import org.aopalliance.intercept.MethodInterceptor;
-import org.aopalliance.intercept.MethodInvocation;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.integration.dsl.IntegrationFlow;
 import org.springframework.integration.endpoint.AbstractEndpoint;
 import org.springframework.integration.endpoint.AbstractPollingEndpoint;
+import org.springframework.integration.gateway.MessagingGatewaySupport;
+import org.springframework.util.ReflectionUtils;
 
-/**
- * An endpoint of Spring Integration. The stop of a poller neither waits for the message in hand nor
- * ends a poll of many messages, so each message passes the gate.
- */
+/** An endpoint of Spring Integration that has no threads of which the starter knows. */
 final class EndpointPart extends Part {
-  /** Whether it has consumer threads of Kafka, which stay inside the gate while they live. */
-  private final boolean consumes;
-
   private EndpointPart(String name, AbstractEndpoint endpoint) {
     super(name, endpoint);
-    if (endpoint instanceof AbstractPollingEndpoint poller) {
-      // The first advice is the outermost, so a transaction ends inside it.
-      List<Advice> chain = new ArrayList<>();
-      chain.add((MethodInterceptor) this::poll);
-      if (new DirectFieldAccessor(poller).getPropertyValue("adviceChain") instanceof List<?> own) {
-        own.forEach(advice -> chain.add((Advice) advice));
-      }
-      poller.setAdviceChain(chain);
-    }
-    consumes = KAFKA && KafkaPart.guardContainersIn(name, endpoint, gate);
   }
 
+  /** Returns the part for any kind of endpoint, or null if the bean is none. */
   static @Nullable Part ofEndpoint(String name, Object bean) {
     if (bean instanceof IntegrationFlow) {
       throw new IllegalArgumentException(
           name
               + " is a flow, whose endpoints start by themselves: give its first endpoint a role, and name that");
+    } else if (bean instanceof AbstractPollingEndpoint poller) {
+      return new PollerPart(name, poller);
+    } else if (bean instanceof AbstractEndpoint endpoint) {
+      Set<Object> inner = Collections.newSetFromMap(new IdentityHashMap<>());
+      collectLifecycles(endpoint, inner);
+      Part listener = ListenerPart.of(name, endpoint, inner);
+      return listener == null ? new EndpointPart(name, endpoint) : listener;
     }
-    return bean instanceof AbstractEndpoint endpoint ? new EndpointPart(name, endpoint) : null;
+    return null;
   }
 
-  private @Nullable Object poll(MethodInvocation poll) throws Throwable {
-    try {
-      return gate.enter() ? poll.proceed() : null;
-    } finally {
-      gate.leave();
-    }
+  /** Endpoints have no getter for their container, and a gateway has it in an inner endpoint. */
+  private static void collectLifecycles(Object endpoint, Set<Object> found) {
+    ReflectionUtils.doWithFields(
+        endpoint.getClass(),
+        field -> {
+          ReflectionUtils.makeAccessible(field);
+          Object inner = field.get(endpoint);
+          if (inner != null
+              && found.add(targetOf(inner))
+              && inner instanceof AbstractEndpoint
+              && endpoint instanceof MessagingGatewaySupport) {
+            collectLifecycles(inner, found);
+          }
+        },
+        field -> SmartLifecycle.class.isAssignableFrom(field.getType()));
   }
 
   @Override
-  boolean startsInTheBackground() {
-    return false;
-  }
-
-  @Override
-  boolean works() {
-    return super.works() && !(consumes && gate.isEmpty());
+  void awaitStart() {
+    requireRunning();
   }
 
   /** With a callback, an endpoint only logs a failure and then says that it does not run. */

@@ -1,29 +1,110 @@
 package io.pacekeeper.spring.adapter;
 
-/** Says whether a part may work, and counts the threads that do. It is closed at first. */
-final class Gate {
-  private boolean open;
-  private int inside;
+import java.util.concurrent.Executor;
+import java.util.function.LongPredicate;
 
-  synchronized void setOpen(boolean value) {
-    open = value;
+/**
+ * Says whether the application's code may be called, and counts the calls that are under way. A
+ * stop first closes it to new work. When it is empty, the stop locks it, and nothing gets in.
+ */
+final class Gate {
+  private enum State {
+    OPEN,
+    CLOSED,
+    LOCKED
+  }
+
+  private State state = State.LOCKED;
+  private int inside;
+  private long quietSince = System.nanoTime();
+
+  synchronized void open() {
+    state = State.OPEN;
+  }
+
+  synchronized void close() {
+    if (state == State.OPEN) {
+      state = State.CLOSED;
+    }
+    quietSince = System.nanoTime();
+  }
+
+  /** Locks it if it is empty, and has been so since a {@code nanoTime} that is long enough ago. */
+  synchronized boolean lockIfQuiet(LongPredicate longEnough) {
+    boolean quiet = isQuiet(longEnough);
+    if (quiet) {
+      state = State.LOCKED;
+    }
+    return quiet;
+  }
+
+  synchronized boolean isQuiet(LongPredicate longEnough) {
+    return inside == 0 && longEnough.test(quietSince);
   }
 
   synchronized boolean isOpen() {
-    return open;
-  }
-
-  /** Counts a thread until it leaves, whatever the result, and returns whether it may work. */
-  synchronized boolean enter() {
-    inside++;
-    return open;
-  }
-
-  synchronized void leave() {
-    inside--;
+    return state == State.OPEN;
   }
 
   synchronized boolean isEmpty() {
     return inside == 0;
+  }
+
+  synchronized int count() {
+    return inside;
+  }
+
+  /** Enters for new work, if the gate is open. */
+  synchronized boolean enterToBegin() {
+    return isOpen() && enterToFinish();
+  }
+
+  /** Enters for the rest of work that has begun, unless the gate is locked. */
+  synchronized boolean enterToFinish() {
+    if (state == State.LOCKED) {
+      return false;
+    }
+    inside++;
+    return true;
+  }
+
+  /** Enters whatever the state, for what must be awaited but cannot be refused. */
+  synchronized void enter() {
+    inside++;
+  }
+
+  synchronized void leave() {
+    inside--;
+    quietSince = System.nanoTime();
+  }
+
+  /** Runs a task inside, whatever the state. */
+  void run(Runnable task) {
+    enter();
+    try {
+      task.run();
+    } finally {
+      leave();
+    }
+  }
+
+  /** Returns an executor whose tasks are inside from when they are given to it. */
+  Executor counting(Executor threads) {
+    return task -> {
+      enter();
+      try {
+        threads.execute(
+            () -> {
+              try {
+                task.run();
+              } finally {
+                leave();
+              }
+            });
+      } catch (RuntimeException | Error e) {
+        leave();
+        throw e;
+      }
+    };
   }
 }

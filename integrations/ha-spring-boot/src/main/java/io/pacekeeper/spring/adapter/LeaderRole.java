@@ -7,6 +7,8 @@ import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,6 +25,7 @@ import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.integration.endpoint.AbstractEndpoint;
 import org.springframework.integration.leader.Context;
 import org.springframework.integration.leader.event.AbstractLeaderEvent;
 import org.springframework.integration.leader.event.OnGrantedEvent;
@@ -48,12 +51,24 @@ final class LeaderRole {
         BeanFactoryUtils.beansOfTypeIncludingAncestors(context, SmartLifecycleRoleController.class)
             .values();
     context.addApplicationListener(new OtherInitiators());
+    addForgottenEndpoints();
     List<String> known = controllers.stream().flatMap(one -> one.getRoles().stream()).toList();
     if (!known.isEmpty() && !known.contains(role)) {
       LOG.warn(
           "No endpoint has the role '{}', so it only has events: check whether you meant one of {}",
           role,
           known);
+    }
+  }
+
+  /** The inbound gateway for JMS takes a role, but does not tell the controller. */
+  private void addForgottenEndpoints() {
+    List<Object> known = parts().stream().map(part -> Part.targetOf(part.lifecycle)).toList();
+    for (AbstractEndpoint endpoint :
+        context.getBeansOfType(AbstractEndpoint.class, false, false).values()) {
+      if (role.equals(endpoint.getRole()) && !known.contains(Part.targetOf(endpoint))) {
+        controllers.stream().findFirst().ifPresent(one -> one.addLifecycleToRole(role, endpoint));
+      }
     }
   }
 
@@ -98,31 +113,67 @@ final class LeaderRole {
             ? named.getComponentName()
             : member.getClass().getName();
     Part part = Part.of(name + " of the role " + role, (SmartLifecycle) member);
-    part.gate.setOpen(granted != null);
+    if (granted != null) {
+      part.allow();
+    }
     return part;
   }
 
-  /** The controller of roles is among the listeners, and starts the members. */
-  void grant(Activation activation) {
+  /** Starts the members of the role. */
+  interface Start {
+    void run() throws InterruptedException;
+  }
+
+  /** Starts the members when it is the turn of the controller of roles among the listeners. */
+  void grant(Activation activation, Start members) throws InterruptedException {
     Leadership leadership = new Leadership(role, activation);
     granted = leadership;
-    publish(new OnGrantedEvent(this, leadership, role));
+    // It runs once, and keeps its failure until all listeners have heard the event.
+    FutureTask<Boolean> start =
+        new FutureTask<>(
+            () -> {
+              members.run();
+              return true;
+            });
+    publish(new OnGrantedEvent(this, leadership, role), start);
+    start.run();
+    try {
+      start.get();
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof InterruptedException timeout) {
+        throw timeout;
+      }
+      throw new IllegalStateException(
+          "the role " + role + " has not started: " + e.getCause(), e.getCause());
+    }
   }
 
   void revoke() {
     if (granted != null) {
-      publish(new OnRevokedEvent(this, granted, role));
+      publish(new OnRevokedEvent(this, granted, role), () -> {});
       granted = null;
     }
   }
 
-  /** The application's own multicaster may call listeners later, or swallow their exceptions. */
-  private void publish(ApplicationEvent event) {
+  /**
+   * The application's own multicaster may call listeners later, or swallow their exceptions. The
+   * controller of roles is left out: it hides failures, and would wait for a silent broker.
+   */
+  private void publish(ApplicationEvent event, Runnable inPlaceOfTheController) {
     for (ApplicationContext at = context;
         at instanceof AbstractApplicationContext one;
         at = one.getParent()) {
       SimpleApplicationEventMulticaster direct =
-          new SimpleApplicationEventMulticaster(one.getBeanFactory());
+          new SimpleApplicationEventMulticaster(one.getBeanFactory()) {
+            @Override
+            protected void invokeListener(ApplicationListener<?> listener, ApplicationEvent same) {
+              if (listener instanceof SmartLifecycleRoleController) {
+                inPlaceOfTheController.run();
+              } else {
+                super.invokeListener(listener, same);
+              }
+            }
+          };
       List.copyOf(one.getApplicationListeners()).forEach(direct::addApplicationListener);
       for (String name : one.getBeanNamesForType(ApplicationListener.class, true, false)) {
         direct.addApplicationListenerBean(name);

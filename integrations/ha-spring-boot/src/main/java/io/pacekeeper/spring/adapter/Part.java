@@ -1,7 +1,7 @@
 package io.pacekeeper.spring.adapter;
 
 import java.lang.reflect.Method;
-import java.util.concurrent.TimeUnit;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -13,15 +13,17 @@ import org.springframework.util.ReflectionUtils;
 
 /** One thing that a resource starts and stops. Subclasses know more of their library's threads. */
 class Part {
-  static final boolean KAFKA = has("org.springframework.kafka.listener.MessageListenerContainer");
   static final boolean INTEGRATION = has("org.springframework.integration.leader.Context");
 
   private static final Logger LOG = LoggerFactory.getLogger(Part.class);
-  private static final long LOOK_EVERY_MILLIS = 5;
 
   final String name;
   final SmartLifecycle lifecycle;
-  final Gate gate = new Gate();
+
+  /** Whether the application starts it when it likes, while the resource is active. */
+  boolean startsByHand;
+
+  private boolean started;
 
   /** Whether the last stop has called back. It outlives that stop, which may be tried again. */
   private AtomicBoolean confirmed = new AtomicBoolean(true);
@@ -31,7 +33,7 @@ class Part {
     this.lifecycle = lifecycle;
   }
 
-  private static boolean has(String type) {
+  static boolean has(String type) {
     return ClassUtils.isPresent(type, Part.class.getClassLoader());
   }
 
@@ -44,7 +46,8 @@ class Part {
       ReflectionUtils.makeAccessible(setter);
       ReflectionUtils.invokeMethod(setter, target, false);
     }
-    Part part = KAFKA ? KafkaPart.ofContainer(name, target) : null;
+    Part part =
+        target instanceof SmartLifecycle own ? ListenerPart.of(name, own, List.of(own)) : null;
     if (part == null && INTEGRATION) {
       part = EndpointPart.ofEndpoint(name, target);
     }
@@ -70,16 +73,31 @@ class Part {
     }
   }
 
-  final void awaitStart() throws InterruptedException {
-    if (startsInTheBackground()) {
-      await(lifecycle::isRunning, "does not run after its start");
-    } else if (!lifecycle.isRunning()) {
+  /** Comes before any part of the resource starts, because one may start another. */
+  void prepare() throws InterruptedException {}
+
+  /** Lets it work once it runs. */
+  void allow() {}
+
+  void start() throws InterruptedException {
+    started = true;
+    lifecycle.start();
+    awaitStart();
+  }
+
+  void awaitStart() throws InterruptedException {
+    await(lifecycle::isRunning, "does not run after its start");
+  }
+
+  final void requireRunning() {
+    if (!lifecycle.isRunning()) {
       throw new IllegalStateException(name + " has not started: see the error in the log");
     }
   }
 
-  boolean startsInTheBackground() {
-    return true;
+  /** Returns whether it needs a stop, if its resource is not active. */
+  boolean isStray() {
+    return lifecycle.isRunning();
   }
 
   boolean works() {
@@ -87,14 +105,14 @@ class Part {
   }
 
   /** Begins the stop, which {@link #awaitEnd} waits for. */
-  final void beginStop() {
-    boolean started = gate.isOpen();
-    gate.setOpen(false);
+  void beginStop() {
+    boolean wasStarted = started;
+    started = false;
     if (lifecycle.isRunning()) {
       AtomicBoolean called = new AtomicBoolean();
       stop(() -> called.set(true));
       confirmed = called;
-    } else if (started) {
+    } else if (wasStarted) {
       // It has failed, and may have left something. Spring never makes this call, so a bean need
       // not expect it.
       try {
@@ -109,18 +127,15 @@ class Part {
     lifecycle.stop(callback);
   }
 
-  final void awaitEnd() throws InterruptedException {
+  void awaitEnd(Patience patience) throws InterruptedException {
     await(confirmed::get, "has not called the callback of its stop");
     await(() -> !lifecycle.isRunning(), "still runs after its stop");
-    await(gate::isEmpty, "still has a thread at work");
   }
 
   /** The timeout of the operation ends this with an interrupt. */
-  private void await(BooleanSupplier condition, String otherwise) throws InterruptedException {
+  final void await(BooleanSupplier condition, String otherwise) throws InterruptedException {
     try {
-      while (!condition.getAsBoolean()) {
-        TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
-      }
+      Until.await(condition);
     } catch (InterruptedException e) {
       LOG.warn("The time is up, and {} {}", name, otherwise);
       throw e;

@@ -17,10 +17,13 @@ import org.springframework.core.env.Environment;
 record Settings(
     @DefaultValue List<String> beans,
     @DefaultValue List<String> kafkaListeners,
+    @DefaultValue List<String> rabbitListeners,
+    @DefaultValue List<String> jmsListeners,
     @Nullable String role,
     @Nullable Duration startTimeout,
     @Nullable Duration stopTimeout) {
-  static final Settings NONE = new Settings(List.of(), List.of(), null, null, null);
+  static final Settings NONE =
+      new Settings(List.of(), List.of(), List.of(), List.of(), null, null, null);
 
   private static final Duration MONITOR_INTERVAL = Duration.ofSeconds(5);
 
@@ -32,6 +35,14 @@ record Settings(
             Bindable.mapOf(String.class, Settings.class),
             new NoUnboundElementsBindHandler(BindHandler.DEFAULT))
         .orElseGet(Map::of);
+  }
+
+  List<String> listeners(Library library) {
+    return switch (library) {
+      case KAFKA -> kafkaListeners;
+      case RABBIT -> rabbitListeners;
+      case JMS -> jmsListeners;
+    };
   }
 
   Resource resource(String id, Adapter adapter) {

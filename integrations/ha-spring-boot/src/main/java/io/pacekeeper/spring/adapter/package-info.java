@@ -1,6 +1,7 @@
 /**
- * Runs what an application has already as resources: beans with a life cycle, Kafka listeners, and
- * roles of Spring Integration. A class that names one of these libraries is loaded only with it.
+ * Runs what an application has already as resources: beans with a life cycle, message listeners,
+ * and roles of Spring Integration. A class that names one of these libraries is loaded only with
+ * it.
  */
 @NullMarked
 @ToolApi

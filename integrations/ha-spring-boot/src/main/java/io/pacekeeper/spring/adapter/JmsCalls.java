@@ -1,0 +1,137 @@
+package io.pacekeeper.spring.adapter;
+
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.Session;
+import java.time.Duration;
+import java.util.Optional;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jms.connection.JmsTransactionManager;
+import org.springframework.jms.listener.AbstractMessageListenerContainer;
+import org.springframework.jms.listener.DefaultMessageListenerContainer;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.util.ErrorHandler;
+
+/** Leads the calls of a JMS listener through the gate, with their transaction and error handler. */
+final class JmsCalls {
+  private static final Logger LOG = LoggerFactory.getLogger(JmsCalls.class);
+  private static final Duration LONGEST_AT_THE_GATE = Duration.ofMinutes(10);
+
+  private final String name;
+  private final AbstractMessageListenerContainer container;
+  private final Gate gate;
+  private final @Nullable ErrorHandler errors;
+  private final @Nullable GatedTransactions transactions;
+
+  /** Whether the application has a mode in which a message that fails does not come again. */
+  private final boolean acknowledgesFailures;
+
+  private @Nullable Object guarded;
+
+  JmsCalls(String name, AbstractMessageListenerContainer container, Gate gate) {
+    this.name = name;
+    this.container = container;
+    this.gate = gate;
+    errors = container.getErrorHandler();
+    container.setErrorHandler(this::handleError);
+    transactions =
+        container instanceof DefaultMessageListenerContainer polling
+            ? gateTransactions(polling, gate)
+            : null;
+    // These modes acknowledge a message whether or not the listener gets it.
+    int mode = container.getSessionAcknowledgeMode();
+    acknowledgesFailures =
+        !container.isSessionTransacted()
+            && (mode == Session.AUTO_ACKNOWLEDGE || mode == Session.DUPS_OK_ACKNOWLEDGE);
+    if (acknowledgesFailures) {
+      container.setSessionAcknowledgeMode(Session.CLIENT_ACKNOWLEDGE);
+      container.setAcknowledgeAfterListener(true);
+    }
+    // To give a received message back costs it one of its deliveries, so the gate decides.
+    container.setAcceptMessagesWhileStopping(true);
+    guardListener();
+  }
+
+  /** The commit of a transaction that only the broker has is an acknowledgement. */
+  private static @Nullable GatedTransactions gateTransactions(
+      DefaultMessageListenerContainer container, Gate gate) {
+    Optional<GatedTransactions> gated =
+        new Fields(container, DefaultMessageListenerContainer.class)
+            .find("transactionManager", PlatformTransactionManager.class)
+            .filter(own -> !(own instanceof JmsTransactionManager))
+            .map(own -> new GatedTransactions(own, gate));
+    gated.ifPresent(container::setTransactionManager);
+    return gated.orElse(null);
+  }
+
+  /** An application may set the listener late. */
+  void guardListener() {
+    Object listener = container.getMessageListener();
+    if (listener != null && listener != guarded) {
+      guarded =
+          Proxies.around(
+              listener,
+              call -> call.getMethod().getName().equals("onMessage") ? call(call) : call.proceed());
+      container.setMessageListener(guarded);
+    }
+  }
+
+  private @Nullable Object call(MethodInvocation call) throws Throwable {
+    if (!gate.enterToFinish()) {
+      // While the container runs, a rejected message comes back, and uses up its deliveries.
+      Until.await(() -> gate.isOpen() || !container.isRunning(), LONGEST_AT_THE_GATE);
+      if (!gate.enterToBegin()) {
+        throw new NotActiveException();
+      }
+    }
+    boolean failed = true;
+    try {
+      if (transactions != null) {
+        transactions.stayInside();
+      }
+      Object result = call.proceed();
+      failed = false;
+      return result;
+    } finally {
+      gate.leave();
+      if (failed && acknowledgesFailures && call.getArguments()[0] instanceof Message message) {
+        acknowledge(message);
+      }
+    }
+  }
+
+  private void acknowledge(Message message) {
+    try {
+      message.acknowledge();
+    } catch (JMSException e) {
+      LOG.warn("A message on which {} has failed may be delivered again", name, e);
+    }
+  }
+
+  private void handleError(Throwable failure) {
+    if (failure instanceof NotActiveException) {
+      return;
+    }
+    if (errors == null || !gate.enterToFinish()) {
+      LOG.warn("A call of {} has failed", name, failure);
+      return;
+    }
+    try {
+      errors.handleError(failure);
+    } finally {
+      gate.leave();
+    }
+  }
+
+  /** Has the container give a message back to the broker. */
+  private static final class NotActiveException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    NotActiveException() {
+      super("the resource is not active on this node");
+    }
+  }
+}

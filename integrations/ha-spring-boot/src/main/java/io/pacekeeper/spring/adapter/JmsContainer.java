@@ -1,0 +1,155 @@
+package io.pacekeeper.spring.adapter;
+
+import jakarta.jms.MessageConsumer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.jms.config.JmsListenerEndpointRegistry;
+import org.springframework.jms.connection.CachingConnectionFactory;
+import org.springframework.jms.connection.DelegatingConnectionFactory;
+import org.springframework.jms.listener.AbstractMessageListenerContainer;
+import org.springframework.jms.listener.DefaultMessageListenerContainer;
+import org.springframework.jms.listener.SimpleMessageListenerContainer;
+import org.springframework.jms.support.JmsUtils;
+
+/**
+ * A listener container of Spring JMS. Its stop has to close the consumers, because the broker gives
+ * nobody else the messages that it has sent ahead to them.
+ */
+final class JmsContainer implements ListenerContainer {
+  private static final Logger LOG = LoggerFactory.getLogger(JmsContainer.class);
+
+  private final AbstractMessageListenerContainer container;
+  private final Gate gate;
+  private final JmsCalls calls;
+
+  private JmsContainer(String name, AbstractMessageListenerContainer container, Gate gate) {
+    this.container = container;
+    this.gate = gate;
+    if (container instanceof SimpleMessageListenerContainer simple) {
+      if (fields(simple).find("taskExecutor", Executor.class).isPresent()) {
+        throw new IllegalArgumentException(
+            name
+                + " has a SimpleMessageListenerContainer with a taskExecutor, so a stop would lose the messages that wait for it: remove the executor");
+      }
+      simple.setConnectLazily(true);
+      if (!simple.isRunning()) {
+        disconnect(simple);
+      }
+    } else if (container instanceof DefaultMessageListenerContainer polling) {
+      long own =
+          new Fields(polling, DefaultMessageListenerContainer.class)
+              .get("receiveTimeout", Long.class);
+      if (own == 0 || own > DefaultMessageListenerContainer.DEFAULT_RECEIVE_TIMEOUT) {
+        polling.setReceiveTimeout(DefaultMessageListenerContainer.DEFAULT_RECEIVE_TIMEOUT);
+      }
+    }
+    keepNoConsumers(name, container.getConnectionFactory());
+    if (container.isPubSubDomain() && !container.isSubscriptionDurable()) {
+      LOG.warn(
+          "The broker keeps no messages for {} while it moves: make its subscription durable",
+          name);
+    }
+    this.calls = new JmsCalls(name, container, gate);
+  }
+
+  static Optional<ListenerContainer> guard(String name, Object object, Gate gate) {
+    return object instanceof DefaultMessageListenerContainer
+            || object instanceof SimpleMessageListenerContainer
+        ? Optional.of(new JmsContainer(name, (AbstractMessageListenerContainer) object, gate))
+        : Optional.empty();
+  }
+
+  static Map<String, SmartLifecycle> registered(ListableBeanFactory factory) {
+    Map<String, SmartLifecycle> all = new TreeMap<>();
+    for (var registry : factory.getBeansOfType(JmsListenerEndpointRegistry.class).values()) {
+      for (String id : registry.getListenerContainerIds()) {
+        all.put(id, Objects.requireNonNull(registry.getListenerContainer(id)));
+      }
+    }
+    return all;
+  }
+
+  private static void keepNoConsumers(String name, @Nullable Object connections) {
+    if (connections != null
+        && Part.targetOf(connections) instanceof CachingConnectionFactory cache
+        && cache.isCacheConsumers()) {
+      LOG.info(
+          "Turning off cacheConsumers, because the consumers of {} must close at its stop", name);
+      cache.setCacheConsumers(false);
+    } else if (connections instanceof DelegatingConnectionFactory outer) {
+      keepNoConsumers(name, outer.getTargetConnectionFactory());
+    }
+  }
+
+  private static Fields fields(SimpleMessageListenerContainer simple) {
+    return new Fields(simple, SimpleMessageListenerContainer.class);
+  }
+
+  @Override
+  public SmartLifecycle lifecycle() {
+    return container;
+  }
+
+  @Override
+  public void prepare() {
+    calls.guardListener();
+    if (container instanceof SimpleMessageListenerContainer && !container.isActive()) {
+      container.initialize();
+    }
+  }
+
+  @Override
+  public void stop() throws InterruptedException {
+    if (container instanceof DefaultMessageListenerContainer polling) {
+      polling.stop();
+      // The last of them closes all consumers. Each waits for as long as the broker's client does.
+      Until.await(() -> polling.getActiveConsumerCount() == 0);
+    } else if (container instanceof SimpleMessageListenerContainer simple) {
+      // A shared connection does not stop. Each consumer closes when its call has returned.
+      Gate closing = new Gate();
+      for (MessageConsumer consumer : consumers(simple)) {
+        closing
+            .counting(GatedPart::onNewThread)
+            .execute(() -> JmsUtils.closeMessageConsumer(consumer));
+      }
+      try {
+        simple.stop();
+      } finally {
+        Until.await(() -> closing.isEmpty() && gate.isEmpty());
+        disconnect(simple);
+      }
+    }
+  }
+
+  /** Returns the broker's own consumers, since those of a cache ignore {@code close()}. */
+  private static List<MessageConsumer> consumers(SimpleMessageListenerContainer simple) {
+    List<MessageConsumer> found = new ArrayList<>();
+    for (Object consumer : fields(simple).find("consumers", Set.class).orElse(Set.of())) {
+      Class<?> type = consumer.getClass();
+      found.add(
+          type.getPackage().equals(CachingConnectionFactory.class.getPackage())
+              ? new Fields(consumer, type).get("target", MessageConsumer.class)
+              : (MessageConsumer) consumer);
+    }
+    return found;
+  }
+
+  /** It has consumers from its creation on, and after a shutdown would use the closed ones. */
+  private static void disconnect(SimpleMessageListenerContainer simple) {
+    consumers(simple).forEach(JmsUtils::closeMessageConsumer);
+    simple.shutdown();
+    fields(simple).set("consumers", null);
+    fields(simple).set("sessions", null);
+  }
+}

@@ -1,0 +1,21 @@
+package io.pacekeeper.spring.adapter;
+
+import org.springframework.context.SmartLifecycle;
+
+/** The listener container of a library, which calls the application only through a gate. */
+interface ListenerContainer {
+  SmartLifecycle lifecycle();
+
+  /** Comes before each start that the cluster orders. */
+  default void prepare() {}
+
+  default boolean works() {
+    return lifecycle().isRunning();
+  }
+
+  /** Stops it after the gate has closed, without disturbing a call. May wait for the broker. */
+  void stop() throws InterruptedException;
+
+  /** Interrupts the waits that keep a thread inside the gate for too long. */
+  default void hurry(Patience patience) {}
+}

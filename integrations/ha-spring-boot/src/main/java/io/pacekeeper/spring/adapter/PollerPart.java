@@ -1,0 +1,206 @@
+package io.pacekeeper.spring.adapter;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import org.aopalliance.aop.Advice;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.integration.StaticMessageHeaderAccessor;
+import org.springframework.integration.acks.AckUtils;
+import org.springframework.integration.channel.ReactiveStreamsSubscribableChannel;
+import org.springframework.integration.endpoint.AbstractPollingEndpoint;
+import org.springframework.integration.endpoint.PollingConsumer;
+import org.springframework.integration.endpoint.SourcePollingChannelAdapter;
+import org.springframework.integration.util.ErrorHandlingTaskExecutor;
+import org.springframework.messaging.Message;
+import org.springframework.messaging.MessageChannel;
+import org.springframework.messaging.support.ChannelInterceptor;
+import org.springframework.messaging.support.InterceptableChannel;
+import org.springframework.util.ErrorHandler;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * A polling endpoint of Spring Integration. Its own stop interrupts the message in hand and closes
+ * its source. But it neither waits for that message, nor ends a poll that runs on an executor.
+ */
+final class PollerPart extends GatedPart {
+  /** These run no code of the application, and can give a message back to their broker. */
+  private static final Set<String> BROKER_SOURCES =
+      Set.of("amqp:message-source", "kafka:message-source");
+
+  private final AbstractPollingEndpoint poller;
+  private final Fields fields;
+  private final boolean fromBroker;
+
+  /**
+   * The threads that poll and have no message yet. Those that ask a broker are outside the gate.
+   */
+  private final Set<Thread> empty = ConcurrentHashMap.newKeySet();
+
+  private final Waits receiving = new Waits();
+  private final Waits handling = new Waits();
+  private final ChannelInterceptor arrivals = new Arrivals();
+  private volatile @Nullable InterceptableChannel watched;
+  private volatile boolean impatient;
+  private volatile boolean hadLastChance;
+
+  PollerPart(String name, AbstractPollingEndpoint poller) {
+    super(name, poller, new Gate());
+    this.poller = poller;
+    this.fields = new Fields(poller, AbstractPollingEndpoint.class);
+    this.fromBroker = BROKER_SOURCES.contains(String.valueOf(poller.getComponentType()));
+    // The first advice is the outermost, so no transaction begins behind a closed gate.
+    List<Advice> chain = new ArrayList<>();
+    chain.add((MethodInterceptor) this::poll);
+    for (Object own : fields.find("adviceChain", List.class).orElse(List.of())) {
+      chain.add((Advice) own);
+    }
+    poller.setAdviceChain(chain);
+    // The error handler runs outside all advice.
+    Fields own =
+        new Fields(
+            fields.get("taskExecutor", ErrorHandlingTaskExecutor.class),
+            ErrorHandlingTaskExecutor.class);
+    Executor threads = own.get("executor", Executor.class);
+    fields.set(
+        "taskExecutor",
+        new ErrorHandlingTaskExecutor(
+            task -> threads.execute(() -> gate.run(task)),
+            own.get("errorHandler", ErrorHandler.class)));
+  }
+
+  private @Nullable Object poll(MethodInvocation poll) throws Throwable {
+    if (!gate.isOpen()) {
+      return null;
+    }
+    if (watched == null) {
+      handling.begin();
+    } else {
+      beginReceive();
+    }
+    try {
+      return poll.proceed();
+    } catch (Exception e) {
+      boolean stopped = receiving.end() || (fromBroker && !gate.isOpen());
+      if (stopped && empty.contains(Thread.currentThread())) {
+        return null;
+      }
+      throw e;
+    } finally {
+      receiving.end();
+      handling.end();
+      if (empty.remove(Thread.currentThread()) && fromBroker) {
+        gate.enter();
+      }
+    }
+  }
+
+  private void beginReceive() {
+    empty.add(Thread.currentThread());
+    receiving.begin();
+    if (fromBroker) {
+      gate.leave();
+    }
+  }
+
+  private void arrived(Message<?> message) {
+    if (!empty.contains(Thread.currentThread())) {
+      return;
+    }
+    receiving.end();
+    if (fromBroker && !gate.enterToFinish()) {
+      AckUtils.requeue(StaticMessageHeaderAccessor.getAcknowledgmentCallback(message));
+      throw new IllegalStateException(name + " has stopped");
+    }
+    empty.remove(Thread.currentThread());
+    handling.begin();
+  }
+
+  @Override
+  void start() {
+    impatient = false;
+    hadLastChance = false;
+    MessageChannel channel =
+        poller instanceof PollingConsumer consumer
+            ? consumer.getInputChannel()
+            : poller instanceof SourcePollingChannelAdapter source
+                ? source.getOutputChannel()
+                : null;
+    if (watched == null
+        && channel instanceof InterceptableChannel first
+        && !(channel instanceof ReactiveStreamsSubscribableChannel)) {
+      first.addInterceptor(0, arrivals);
+      watched = first;
+    }
+    poller.start();
+    requireRunning();
+  }
+
+  @Override
+  void stopLibrary() throws InterruptedException {
+    fields.find("runningTask", Future.class).ifPresent(polls -> polls.cancel(false));
+    if (fromBroker) {
+      Until.await(() -> empty.isEmpty() && gate.isEmpty());
+      poller.stop();
+      forgetFetchedRecords();
+    } else {
+      stopWithOwnCode();
+    }
+    InterceptableChannel channel = watched;
+    if (channel != null) {
+      channel.removeInterceptor(arrivals);
+      watched = null;
+    }
+  }
+
+  /**
+   * A source or a handler of the application may have a stop, which may end a wait for a message.
+   */
+  private void stopWithOwnCode() throws InterruptedException {
+    gate.enter();
+    try {
+      Until.await(() -> gate.count() == 1 || (impatient && handling.isEmpty()) || hadLastChance);
+      poller.stop();
+    } finally {
+      gate.leave();
+    }
+    Until.await(gate::isEmpty);
+  }
+
+  /** Kafka's source would hand out the rest of its last poll after its next start. */
+  private void forgetFetchedRecords() {
+    Object source = targetOf(((SourcePollingChannelAdapter) poller).getMessageSource());
+    if (ReflectionUtils.findField(source.getClass(), "recordsIterator") != null) {
+      new Fields(source, source.getClass()).set("recordsIterator", null);
+    }
+  }
+
+  @Override
+  void hurry(Patience patience) {
+    impatient = receiving.interrupt(patience::isOver);
+    if (!hadLastChance && patience.isLastChance()) {
+      hadLastChance = true;
+      handling.interrupt(since -> true);
+    }
+  }
+
+  /** A message has arrived when it leaves the input channel, or enters the output channel. */
+  private final class Arrivals implements ChannelInterceptor {
+    @Override
+    public Message<?> preSend(Message<?> message, MessageChannel channel) {
+      arrived(message);
+      return message;
+    }
+
+    @Override
+    public Message<?> postReceive(Message<?> message, MessageChannel channel) {
+      arrived(message);
+      return message;
+    }
+  }
+}

@@ -1,0 +1,132 @@
+package io.pacekeeper.spring.adapter;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer;
+import org.springframework.amqp.rabbit.listener.DirectMessageListenerContainer;
+import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
+import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
+import org.springframework.amqp.rabbit.support.ActiveObjectCounter;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * A listener container of Spring AMQP. Its own stop goes on with the prefetched messages, and after
+ * 5 seconds closes the channel under a call, whose message the broker then delivers again.
+ */
+final class RabbitContainer implements ListenerContainer {
+  /** Longer than a consumer needs to look up from its wait for a message. */
+  private static final Duration TO_NOTICE = Duration.ofMillis(1500);
+
+  private final AbstractMessageListenerContainer container;
+  private final Gate gate;
+  private final Fields fields;
+  private final RabbitCalls calls;
+
+  /** Counts the container's threads. Each closes its channel at its end. */
+  private final Gate threads = new Gate();
+
+  private RabbitContainer(String name, AbstractMessageListenerContainer container, Gate gate) {
+    var listener = container.getMessageListener();
+    if (listener != null && listener.isAsyncReplies()) {
+      throw Library.asynchronous(name);
+    } else if (container.getAcknowledgeMode().isAutoAck()) {
+      throw new IllegalArgumentException(
+          name
+              + " has the acknowledge mode NONE, so each stop would lose what the broker has sent ahead: use AUTO");
+    }
+    this.container = container;
+    this.gate = gate;
+    this.fields = new Fields(container, AbstractMessageListenerContainer.class);
+    this.calls = new RabbitCalls(name, container, gate);
+    container.setTaskExecutor(threads.counting(fields.get("taskExecutor", Executor.class)));
+    if (container instanceof SimpleMessageListenerContainer simple
+        && !simple.isConsumerBatchEnabled()) {
+      long own =
+          new Fields(simple, SimpleMessageListenerContainer.class)
+              .get("receiveTimeout", Long.class);
+      if (own < 0 || own > SimpleMessageListenerContainer.DEFAULT_RECEIVE_TIMEOUT) {
+        simple.setReceiveTimeout(SimpleMessageListenerContainer.DEFAULT_RECEIVE_TIMEOUT);
+      }
+    }
+    // Only then does it read its advice again.
+    fields.set("initialized", false);
+    container.initialize();
+  }
+
+  static Optional<ListenerContainer> guard(String name, Object object, Gate gate) {
+    return object instanceof SimpleMessageListenerContainer
+            || object instanceof DirectMessageListenerContainer
+        ? Optional.of(new RabbitContainer(name, (AbstractMessageListenerContainer) object, gate))
+        : Optional.empty();
+  }
+
+  static Map<String, SmartLifecycle> registered(ListableBeanFactory factory) {
+    Map<String, SmartLifecycle> all = new TreeMap<>();
+    for (var registry : factory.getBeansOfType(RabbitListenerEndpointRegistry.class).values()) {
+      // The type of the containers differs between the versions, so no signature may name it.
+      Map<?, ?> containers =
+          new Fields(registry, RabbitListenerEndpointRegistry.class)
+              .get("listenerContainers", Map.class);
+      containers.forEach((id, container) -> all.put((String) id, (SmartLifecycle) container));
+    }
+    return all;
+  }
+
+  @Override
+  public SmartLifecycle lifecycle() {
+    return container;
+  }
+
+  @Override
+  public void prepare() {
+    calls.reset();
+  }
+
+  @Override
+  public void stop() throws InterruptedException {
+    if (container instanceof SimpleMessageListenerContainer) {
+      // Only force ends a consumer that gathers a batch, so the calls have to end first.
+      Until.await(
+          () -> gate.lockIfQuiet(since -> !calls.isMidway() || Until.hasPassed(TO_NOTICE, since)));
+      stop(true);
+      Until.await(threads::isEmpty, TO_NOTICE);
+    } else {
+      // Its calls run on threads that all listeners of the connection share. None may wait long.
+      stop(false);
+      ActiveObjectCounter<?> channels =
+          new Fields(container, DirectMessageListenerContainer.class)
+              .get("cancellationLock", ActiveObjectCounter.class);
+      Until.await(
+          () ->
+              gate.isQuiet(since -> channels.getCount() == 0 || Until.hasPassed(TO_NOTICE, since)));
+    }
+  }
+
+  /** The application's settings stay in force for its own stops. */
+  private void stop(boolean closeByForce) {
+    long timeout = fields.get("shutdownTimeout", Long.class);
+    boolean forceStop = fields.get("forceStop", Boolean.class);
+    boolean forceClose = fields.get("forceCloseChannel", Boolean.class);
+    container.setShutdownTimeout(TO_NOTICE.toMillis());
+    container.setForceStop(false);
+    container.setForceCloseChannel(closeByForce);
+    try {
+      container.stop();
+    } finally {
+      container.setShutdownTimeout(timeout);
+      container.setForceStop(forceStop);
+      container.setForceCloseChannel(forceClose);
+    }
+  }
+
+  @Override
+  public void hurry(Patience patience) {
+    if (patience.isLastChance()) {
+      calls.endRetries();
+    }
+  }
+}
