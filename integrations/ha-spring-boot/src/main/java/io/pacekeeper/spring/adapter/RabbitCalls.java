@@ -139,7 +139,7 @@ final class RabbitCalls {
   private boolean enter(long tag) {
     long allowed = midway.getOrDefault(Thread.currentThread(), NO_TAG);
     boolean entered =
-        allowed == ANY_TAG || allowed == tag ? gate.enterToFinish() : gate.enterToBegin();
+        (allowed == ANY_TAG || allowed == tag) ? gate.enterToFinish() : gate.enterToBegin();
     midway.remove(Thread.currentThread());
     if (entered) {
       return true;
