@@ -283,16 +283,32 @@ tests:
   - name: a node that is scraped twice counts once
     interval: 1m
     input_series:
-      - {series: 'pacekeeper_resource_active{cluster="shop", node="node1", service="shop", resource="ledger", role="started"}', values: '1x12'}
-      - {series: 'pacekeeper_resource_wanted{cluster="shop", node="node1", service="shop", resource="ledger", role="started"}', values: '1x12'}
-      - {series: 'pacekeeper_resource_starts_total{cluster="shop", node="node1", service="shop", resource="ledger"}', values: '0+0.7x12'}
-      - {series: 'pacekeeper_resource_active{cluster="shop", node="node1", service="ledger", resource="ledger", role="started"}', values: '1x12'}
-      - {series: 'pacekeeper_resource_wanted{cluster="shop", node="node1", service="ledger", resource="ledger", role="started"}', values: '1x12'}
-      - {series: 'pacekeeper_resource_starts_total{cluster="shop", node="node1", service="ledger", resource="ledger"}', values: '0+0.7x12'}
+      - {series: 'pacekeeper_resource_active{cluster="shop", node="node1", instance="shop-1:8080", service="shop", resource="ledger", role="started"}', values: '1x12'}
+      - {series: 'pacekeeper_resource_wanted{cluster="shop", node="node1", instance="shop-1:8080", service="shop", resource="ledger", role="started"}', values: '1x12'}
+      - {series: 'pacekeeper_resource_starts_total{cluster="shop", node="node1", instance="shop-1:8080", service="shop", resource="ledger"}', values: '0+0.7x12'}
+      - {series: 'pacekeeper_resource_active{cluster="shop", node="node1", instance="shop-1:8080", service="ledger", resource="ledger", role="started"}', values: '1x12'}
+      - {series: 'pacekeeper_resource_wanted{cluster="shop", node="node1", instance="shop-1:8080", service="ledger", resource="ledger", role="started"}', values: '1x12'}
+      - {series: 'pacekeeper_resource_starts_total{cluster="shop", node="node1", instance="shop-1:8080", service="ledger", resource="ledger"}', values: '0+0.7x12'}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 12m
         exp_samples: []
+
+  - name: two JVMs of one node name count twice
+    interval: 1m
+    input_series:
+      - {series: 'pacekeeper_resource_active{cluster="shop", node="local", instance="shop-1:8080", resource="ledger", role="started"}', values: '1x12'}
+      - {series: 'pacekeeper_resource_wanted{cluster="shop", node="local", instance="shop-1:8080", resource="ledger", role="started"}', values: '1x12'}
+      - {series: 'pacekeeper_resource_starts_total{cluster="shop", node="local", instance="shop-1:8080", resource="ledger"}', values: '0+0.7x12'}
+      - {series: 'pacekeeper_resource_active{cluster="shop", node="local", instance="shop-2:8080", resource="ledger", role="started"}', values: '1x12'}
+      - {series: 'pacekeeper_resource_wanted{cluster="shop", node="local", instance="shop-2:8080", resource="ledger", role="started"}', values: '1x12'}
+      - {series: 'pacekeeper_resource_starts_total{cluster="shop", node="local", instance="shop-2:8080", resource="ledger"}', values: '0+0.7x12'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="PacekeeperNotExactlyOneActive"}', value: 1}
+          - {labels: '{alertname="PacekeeperRestarts"}', value: 1}
 
   - name: two nodes on one host of Kubernetes count twice
     interval: 1m

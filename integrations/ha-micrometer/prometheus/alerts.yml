@@ -1,6 +1,6 @@
 # Alerts for Prometheus. docs/monitoring.md says what to do about each.
 # If a target has a label cluster or node, Prometheus renames ours to exported_cluster or exported_node.
-# A node may be scraped twice, so each sum takes one value for each node.
+# A JVM may be scraped twice, and two may have one node name. So each sum takes one value for each node and instance.
 groups:
   - name: pacekeeper
     rules:
@@ -9,11 +9,11 @@ groups:
         expr: |
           (
             sum by (namespace, cluster, exported_cluster, resource, role) (
-              max by (namespace, cluster, exported_cluster, resource, role, node, exported_node) (pacekeeper_resource_active)
+              max by (namespace, cluster, exported_cluster, resource, role, node, exported_node, instance) (pacekeeper_resource_active)
             ) > max by (namespace, cluster, exported_cluster, resource, role) (pacekeeper_resource_wanted >= 0)
           ) or (
             sum by (namespace, cluster, exported_cluster, resource, role) (
-              max by (namespace, cluster, exported_cluster, resource, role, node, exported_node) (pacekeeper_resource_active)
+              max by (namespace, cluster, exported_cluster, resource, role, node, exported_node, instance) (pacekeeper_resource_active)
             ) < max by (namespace, cluster, exported_cluster, resource, role) (pacekeeper_resource_wanted >= 0)
             unless on (namespace, cluster, exported_cluster, resource, role) pacekeeper_resource_missing == 0
           )
@@ -107,7 +107,7 @@ groups:
         # Nodes up to version 0.3.0 have only the second meter, which misses the first start in each JVM.
         expr: |
           60 * sum by (namespace, cluster, exported_cluster, resource) (
-            max by (namespace, cluster, exported_cluster, resource, node, exported_node) (
+            max by (namespace, cluster, exported_cluster, resource, node, exported_node, instance) (
               rate(pacekeeper_resource_starts_total[5m])
                 or
               rate(pacekeeper_operation_seconds_count{operation="start", outcome="success"}[5m])
