@@ -33,6 +33,7 @@ public final class GuavaResource {
     private final CountDownLatch started = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile boolean ran;
+    private volatile boolean stopWanted;
     private volatile @Nullable Throwable failedStop;
     private @Nullable Service service;
 
@@ -67,7 +68,10 @@ public final class GuavaResource {
     @Override
     public void stop() throws InterruptedException {
       if (service != null) {
-        service.stopAsync();
+        stopWanted = true;
+        if (service.state() != State.STARTING || !LateStart.isAwaited(service)) {
+          service.stopAsync();
+        }
         ended.await();
         if (failedStop != null) {
           throw new IllegalStateException(service + " has not stopped: " + failedStop, failedStop);
@@ -92,6 +96,9 @@ public final class GuavaResource {
       public void running() {
         ran = true;
         started.countDown();
+        if (stopWanted && service != null) {
+          service.stopAsync();
+        }
       }
 
       @Override
@@ -101,7 +108,7 @@ public final class GuavaResource {
 
       @Override
       public void failed(State from, Throwable failure) {
-        if (from == State.STOPPING) {
+        if (from == State.STOPPING && (ran || !LateStart.threw(failure))) {
           failedStop = failure;
         }
         end("it threw " + failure);
