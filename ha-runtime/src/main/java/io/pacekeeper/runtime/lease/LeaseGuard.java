@@ -4,6 +4,7 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.companion.OuterGuard;
 import io.pacekeeper.runtime.log.SafeLog;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -15,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * nothing but compare the clock with that deadline.
  *
  * <p>Nothing can delay the halt: the guard does not use the loop's thread, logs on yet another
- * thread, for which it waits only while there is time, and calls {@link Runtime#halt}, which runs
- * no shutdown hooks.
+ * thread, for which it waits only briefly, and calls a {@link Halter}, which runs no shutdown
+ * hooks.
  */
 public final class LeaseGuard implements OperationGuard, AutoCloseable {
   private static final SafeLog LOG = new SafeLog(LeaseGuard.class);
@@ -35,6 +36,9 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
    * take half a second; a JVM whose compiler is busy takes longer.
    */
   private static final long HALT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  /** How long a halt that is late already waits for a standard error that blocks. */
+  private static final long LATE_WORD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** How long a start waits for the companion. After that it fails, and the DC may retry it. */
   private static final Duration OUTER_TIMEOUT = Duration.ofSeconds(1);
@@ -252,25 +256,29 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
     }
   }
 
-  /** Logs the reason on a separate thread, and waits for that while there is time. */
+  /**
+   * Logs the reason on a separate thread, and waits for that while there is time. A late halt waits
+   * only for standard error.
+   */
   private void say(String reason, long waitNanos) {
-    Thread word = new Thread(() -> write(reason), "ha-" + cluster + "-halt");
+    CountDownLatch printed = new CountDownLatch(1);
+    Thread word = new Thread(() -> write(reason, printed), "ha-" + cluster + "-halt");
     word.setDaemon(true);
     word.start();
-    long millis = TimeUnit.NANOSECONDS.toMillis(waitNanos);
-    if (millis > 0) {
-      try {
-        word.join(millis);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
+    try {
+      TimeUnit.NANOSECONDS.timedJoin(word, waitNanos);
+      long rest = Math.min(wordNanos, LATE_WORD_NANOS) - Math.max(0, waitNanos);
+      var unused = printed.await(rest, TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 
   // Also write to standard error, because an asynchronous logger would lose the line.
-  private void write(String reason) {
+  private void write(String reason, CountDownLatch printed) {
     String line = "cluster=" + cluster + " this JVM is halted: " + reason;
     System.err.println(line);
+    printed.countDown();
     LOG.error(line);
   }
 }

@@ -10,6 +10,9 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.FakeClock;
 import io.pacekeeper.runtime.TestLoggers;
 import io.pacekeeper.runtime.companion.OuterGuard;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -117,6 +120,28 @@ class LeaseGuardTest {
     guard.halt("a stop failed");
 
     assertThat(halts.poll(10, TimeUnit.SECONDS)).isEqualTo(HaltGuard.HALT_STATUS);
+  }
+
+  @Test
+  void aHaltAfterAPauseStillSaysWhy() throws Exception {
+    PrintStream original = System.err;
+    ByteArrayOutputStream written = new ByteArrayOutputStream();
+    BlockingQueue<String> atHalt = new LinkedBlockingQueue<>();
+    Halter halter = status -> atHalt.add(written.toString(StandardCharsets.UTF_8));
+    System.setErr(new PrintStream(written, true, StandardCharsets.UTF_8));
+    try {
+      // Without a wait it is a race, which the line wins now and then.
+      for (int i = 0; i < 5; i++) {
+        try (LeaseGuard late =
+            new LeaseGuard("late" + i, clock::nanos, halter, Duration.ofMillis(200))) {
+          late.set(new Effect.Guard(clock.in(-9_000), clock.in(-5_000), true, "i1"));
+          assertThat(atHalt.poll(10, TimeUnit.SECONDS))
+              .contains("late" + i + " this JVM is halted");
+        }
+      }
+    } finally {
+      System.setErr(original);
+    }
   }
 
   @Test
