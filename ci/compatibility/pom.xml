@@ -37,6 +37,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-test</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.pacekeeper</groupId>
       <artifactId>ha-spring-boot-starter</artifactId>
       <scope>test</scope>
@@ -79,6 +85,19 @@
     <dependency>
       <groupId>io.pacekeeper</groupId>
       <artifactId>ha-cli</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- The libraries of the adapters, in the versions that Spring Boot manages. -->
+    <dependency>
+      <groupId>org.springframework.kafka</groupId>
+      <artifactId>spring-kafka</artifactId>
+      <version>4.2.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.integration</groupId>
+      <artifactId>spring-integration-core</artifactId>
+      <version>7.2.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -16,7 +16,8 @@ import java.util.Set;
 public enum Release {
   V0_1_0("0.1.0"),
   V0_2_0("0.2.0"),
-  V0_3_0("0.3.0");
+  V0_3_0("0.3.0"),
+  V0_4_0("0.4.0");
 
   /** Names the folder into which this version is recorded; says whether it is. */
   public static final String RECORD = "compatibility.record";
@@ -44,13 +45,19 @@ public enum Release {
 
   /** Returns a file that was recorded with this release. */
   public String text(String file) throws IOException {
-    String path = "/compatibility/" + version + "/" + file;
-    try (InputStream stream = Release.class.getResourceAsStream(path)) {
-      if (stream == null) {
-        throw new FileNotFoundException(path);
-      }
+    try (InputStream stream = open(file)) {
       return new String(stream.readAllBytes(), UTF_8);
     }
+  }
+
+  /** Opens a file that was recorded with this release. */
+  public InputStream open(String file) throws FileNotFoundException {
+    String path = "/compatibility/" + version + "/" + file;
+    InputStream stream = Release.class.getResourceAsStream(path);
+    if (stream == null) {
+      throw new FileNotFoundException(path);
+    }
+    return stream;
   }
 
   /** Returns where a file of this version is to be recorded. */

@@ -56,6 +56,15 @@ final class AdminRequests {
           "verb=standby&node=unknown",
           "verb=standby&node=node2&colour=red");
 
+  private static final List<String> CHANGES_OF_JOBS_AND_CLONES =
+      List.of(
+          "verb=trigger&resource=report",
+          "verb=resetCheckpoints&resource=report",
+          "verb=disable&resource=report",
+          "verb=resetCheckpoints&resource=report&author=ann",
+          "verb=restart&resource=tenant:1",
+          "verb=switchover&resource=store");
+
   private AdminRequests() {}
 
   /** Sends them to a cluster whose two nodes have the ledger and the search, and one the till. */
@@ -72,7 +81,17 @@ final class AdminRequests {
     for (String query : PREVIEWS) {
       answers.ask("GET", ENDPOINT + "?" + query);
     }
-    for (String query : CHANGES) {
+    post(answers, CHANGES);
+  }
+
+  /** Sends those that need the job report, the shards tenant and two replicas of the store. */
+  static void sendForJobsAndClones(HttpAnswers answers) throws IOException, InterruptedException {
+    post(answers, CHANGES_OF_JOBS_AND_CLONES);
+  }
+
+  private static void post(HttpAnswers answers, List<String> queries)
+      throws IOException, InterruptedException {
+    for (String query : queries) {
       Map<String, String> body =
           new HashMap<>(Splitter.on('&').withKeyValueSeparator('=').split(query));
       body.put("wait", "30s");

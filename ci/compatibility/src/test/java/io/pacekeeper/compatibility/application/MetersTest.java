@@ -12,6 +12,7 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.compatibility.Release;
+import io.pacekeeper.jobs.Job;
 import io.pacekeeper.micrometer.PacekeeperMetrics;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
@@ -52,6 +53,7 @@ class MetersTest {
             .shutdownHook(false)
             .resource(Resource.of("store", Store::new).promotable(clone -> clone.max(1)).build())
             .resource(Resource.whileOpen("broken", MetersTest::fail).build())
+            .resource(Job.fixedDelay("report", Duration.ofHours(1), run -> {}).build())
             .build();
     new PacekeeperMetrics(node).bindTo(registry);
     node.join();
@@ -80,6 +82,7 @@ class MetersTest {
         .untilAsserted(
             () ->
                 assertThat(meters())
+                    .anyMatch(line -> line.startsWith("pacekeeper.job."))
                     .anyMatch(line -> line.contains("operation=promote"))
                     .anyMatch(line -> line.contains("operation=stop")));
     Files.write(Release.recorded(FILE), meters());
@@ -102,7 +105,7 @@ class MetersTest {
     throw new IOException(activation.resource() + " never starts");
   }
 
-  private static final class Store implements ResourceAgent {
+  static final class Store implements ResourceAgent {
     @Override
     public void start(Activation activation) {
       activation.promotionScore(1);

@@ -11,7 +11,10 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.LocalStatus;
 import io.pacekeeper.api.LossPolicy;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.Role;
 import io.pacekeeper.compatibility.Release;
+import io.pacekeeper.jobs.Job;
+import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.IOException;
@@ -85,6 +88,9 @@ class SpringApplicationTest {
         await().atMost(TIMEOUT).until(() -> node.isActive("search") && node.isActive("ledger"));
         try (HaNode node2 = secondNode(server.connectString())) {
           AdminRequests.send(answers, node2);
+          addAJobAndClones(node, node2);
+          useThePageForTheJob(answers);
+          AdminRequests.sendForJobsAndClones(answers);
         }
         routes.addAll(answers.lines());
       }
@@ -126,6 +132,8 @@ class SpringApplicationTest {
             "pacekeeper.user=shop",
             "pacekeeper.password=" + PASSWORD,
             "pacekeeper.companion=off",
+            "pacekeeper.peer-port=0",
+            "pacekeeper.peer-bind-address=127.0.0.1",
             "pacekeeper.startup-delay=0s",
             "management.endpoints.web.exposure.include=health,pacekeeper,pacekeeperadmin",
             "management.endpoint.health.show-details=always",
@@ -155,6 +163,36 @@ class SpringApplicationTest {
                 .ticket("site", LossPolicy.STOP)
                 .build())
         .join();
+  }
+
+  private static void addAJobAndClones(HaNode node1, HaNode node2) {
+    for (HaNode node : List.of(node1, node2)) {
+      node.add(Job.fixedDelay("report", Duration.ofHours(1), run -> {}).build());
+      node.add(Resource.whileOpen("tenant", shard -> () -> {}).shards(2).build());
+      node.add(
+          Resource.of("store", MetersTest.Store::new).promotable(clone -> clone.max(2)).build());
+    }
+    await()
+        .atMost(TIMEOUT)
+        .ignoreExceptions()
+        .until(
+            () ->
+                node1.locateAll("tenant").size() == 2
+                    && node1.locateAll("store").size() == 2
+                    && node1.locateAll("store").stream()
+                        .anyMatch(one -> one.role() == Role.PROMOTED)
+                    && node1.locate("report").isPresent()
+                    && JobStatus.of(node1.admin().checkpoints("report").get(0).values())
+                        .map(JobStatus::lastSuccess)
+                        .isPresent());
+  }
+
+  private static void useThePageForTheJob(HttpAnswers answers) throws Exception {
+    answers.ask("POST", PAGE + "/login", Map.of("user", "shop", "password", PASSWORD));
+    answers.ask("GET", PAGE + "/jobs");
+    for (String verb : List.of("trigger", "restart")) {
+      answers.ask("POST", PAGE + "/preview", Map.of("verb", verb, "resource", "report"));
+    }
   }
 
   private static void putBeforeTheDefaults(

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -58,6 +59,46 @@ class ClusterRecordingTest {
     public static void main(String[] args) {
       try (HaNode node = Shop.pod(args[0], Shop.CHROOT, args[1]).join()) {
         node.whenClosed().toCompletableFuture().join();
+      }
+    }
+  }
+
+  /** A node that runs a clone, and then dies in the start of a service. */
+  static final class Crashing {
+    private Crashing() {}
+
+    public static void main(String[] args) {
+      Resource fatal =
+          Resource.whileOpen(
+                  "fatal",
+                  activation -> {
+                    Runtime.getRuntime().halt(1);
+                    return () -> {};
+                  })
+              .after("cache")
+              .build();
+      try (HaNode node = withACache(args[0], args[1]).resource(fatal).join()) {
+        node.whenClosed().toCompletableFuture().join();
+      }
+    }
+  }
+
+  /** A node that ends while its agent is in maintenance. */
+  static final class Host {
+    private Host() {}
+
+    public static void main(String[] args) throws InterruptedException {
+      Path folder = Path.of(args[2]);
+      OcfAgent printer =
+          OcfAgent.of("ocf:shop:Printer").parameter("state", folder.resolve("printer").toString());
+      try (HaNode node =
+          withACache(args[0], args[1])
+              .companion(Companion.PREFERRED)
+              .agentFolder(folder.resolve("agents"))
+              .resource(Resource.of("printer", printer).build())
+              .join()) {
+        assertThat(node.awaitActive("printer", TIMEOUT)).isTrue();
+        node.admin().resourceMaintenance("printer").applyAndWait(TIMEOUT);
       }
     }
   }
@@ -141,6 +182,96 @@ class ClusterRecordingTest {
     }
   }
 
+  @Test
+  void recordsTheDocumentsOfAClusterOfPeers() throws Exception {
+    try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
+      zooKeeper.start();
+      String servers = zooKeeper.connectString();
+      Office office = new Office();
+      try (HaNode node1 = office.peer(servers, Shop.CHROOT, "node1").join();
+          HaNode node2 = office.peer(servers, Shop.CHROOT, "node2").join()) {
+        Office.awaitFirstRuns(node1);
+        await()
+            .atMost(TIMEOUT)
+            .until(
+                () -> node1.localStatus().survivesOutage() && node2.localStatus().survivesOutage());
+        administerTheOffice(new Pk(servers, Shop.CHROOT));
+        List<String> documents = documentsAtRest(servers);
+        assertThat(String.join("\n", documents))
+            .contains("/checkpoints/", "\"witnesses\":", "\"sharded\":", "\"longStop\":");
+        Files.write(Release.recorded(StoredOfficeTest.FILE), documents);
+        try (StoredCluster cluster = new StoredCluster(servers, documents)) {
+          for (StoredOfficeTest.Listing listing : StoredOfficeTest.Listing.values()) {
+            Files.writeString(
+                Release.recorded(listing.file()), listing.of(cluster).toPrettyString() + "\n");
+          }
+        }
+      }
+    }
+  }
+
+  private static void administerTheOffice(Pk pk) throws ReflectiveOperationException {
+    for (String command :
+        List.of(
+            "resource move tenant:1 node2 --sticky",
+            "job pause nightly",
+            "resource meta front resource-stickiness=9",
+            "resource ban front node1",
+            "resource disable front --owner ann",
+            "constraint order stop importer then stop report symmetrical=false id=stops",
+            "constraint order set importer report sequential=false require-all=false set front setoptions id=either",
+            "constraint colocation add export with importer 5 node-attribute=rack influence=false id=rack",
+            "constraint location importer rule id=dated score=5 time-zone=Europe/Berlin date gt 2020-01-01",
+            "constraint location report rule id=weighed score-attribute=weight defined weight",
+            "constraint location add unprobed nightly node2 -INFINITY resource-discovery=never")) {
+      pk.run(command.split(" "));
+    }
+  }
+
+  /** Much of this ends by itself, so only the documents are recorded, and not what pk shows. */
+  @Test
+  void recordsTheDocumentsOfATroubledCluster() throws Exception {
+    try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
+      zooKeeper.start();
+      String servers = zooKeeper.connectString();
+      Pk pk = new Pk(servers, Shop.CHROOT);
+      CountDownLatch recorded = new CountDownLatch(1);
+      Resource slow =
+          Resource.whileOpen("slow", activation -> recorded::await).stopTimeout(TIMEOUT).build();
+      try (HaNode node1 = withACache(servers, "node1").resource(slow).join()) {
+        pk.run("property", "set", "no-quorum-policy=ignore");
+        assertThat(runJvm(Crashing.class, servers, "node3")).isOne();
+        await().atMost(TIMEOUT).until(() -> pk.run("fence", "history").contains("node3"));
+        try (HaNode node3 = withACache(servers, "node3").join()) {
+          assertThat(runJvm(Host.class, servers, "node2")).isZero();
+          var unused = node1.admin().restart("slow").applyAsync();
+          List<String> documents = documentsAtRest(servers);
+          recorded.countDown();
+          assertThat(String.join("\n", documents))
+              .contains(
+                  "\"crashes\":", "\"spared\":", "\"kept\":", "\"agentValues\":", "\"transient\":");
+          Files.write(Release.recorded(TroubledStoredClusterTest.FILE), documents);
+        } finally {
+          recorded.countDown();
+        }
+      }
+    }
+  }
+
+  private static ZooKeeperNode.Builder withACache(String servers, String name) {
+    return Shop.plainNode(servers, Shop.CHROOT, name)
+        .resource(Shop.service("cache").cloned(clone -> clone.interleave(true)).build());
+  }
+
+  private int runJvm(Class<?> main, String servers, String node) throws Exception {
+    Process jvm = startJvm(main, servers, node);
+    try {
+      return jvm.onExit().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).exitValue();
+    } finally {
+      jvm.destroyForcibly();
+    }
+  }
+
   private static long caches(HaNode node) {
     return node.status().resources().stream()
         .filter(resource -> resource.id().equals("cache"))
@@ -180,15 +311,18 @@ class ClusterRecordingTest {
   }
 
   private Process startJvm(Class<?> main, String servers, String node) throws IOException {
-    return new ProcessBuilder(
+    ProcessBuilder jvm =
+        new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx256m",
             "-cp",
             System.getProperty("java.class.path"),
             main.getName(),
             servers,
-            node)
-        .redirectErrorStream(true)
+            node,
+            folder.toString());
+    jvm.environment().put("OCF_ROOT", Path.of("src/test/ocf").toAbsolutePath().toString());
+    return jvm.redirectErrorStream(true)
         .redirectOutput(folder.resolve(node + ".log").toFile())
         .start();
   }

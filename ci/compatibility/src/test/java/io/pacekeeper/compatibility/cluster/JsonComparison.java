@@ -8,9 +8,9 @@ import java.util.Set;
 
 /** Finds what a program that reads the JSON of a release would miss in the JSON of today. */
 final class JsonComparison {
-  /** Differ between any two runs. */
+  /** Differ between any two runs, or with the date: a job that waits becomes overdue. */
   private static final Set<String> CHANGING =
-      Set.of(".lastUpdated", ".version", ".nodes.session", ".nodes.local");
+      Set.of(".lastUpdated", ".version", ".nodes.session", ".nodes.local", ".jobs.state");
 
   /** Sentences for people: they may be reworded, and have to be there. */
   private static final Set<String> WORDED =

@@ -98,7 +98,7 @@ public final class Shop {
         .resource(service("broken").build());
   }
 
-  private static ZooKeeperNode.Builder plainNode(String zooKeeper, String chroot, String name) {
+  static ZooKeeperNode.Builder plainNode(String zooKeeper, String chroot, String name) {
     return ZooKeeperNode.builder(zooKeeper)
         .chroot(chroot)
         .cluster(CLUSTER)
@@ -143,7 +143,7 @@ public final class Shop {
         .resource(service("old").managed(false).priority(2).build());
   }
 
-  private static Resource.Builder service(String name) {
+  static Resource.Builder service(String name) {
     return Resource.of(name, () -> new Service(name))
         .monitor(SECOND, Duration.ofSeconds(5))
         .utilization("memory", 1);

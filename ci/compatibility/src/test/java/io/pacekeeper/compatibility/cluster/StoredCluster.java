@@ -3,6 +3,7 @@ package io.pacekeeper.compatibility.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Iterables;
 import io.pacekeeper.compatibility.Release;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.store.json.DocumentFormat;
@@ -104,6 +105,10 @@ final class StoredCluster implements AutoCloseable {
     return Shop.pod(servers, chroot, name);
   }
 
+  ZooKeeperNode.Builder peer(Office office, String name) {
+    return office.peer(servers, chroot, name);
+  }
+
   ZooKeeperClusterClient client() {
     return ZooKeeperClusterClient.builder(servers)
         .chroot(chroot)
@@ -121,7 +126,12 @@ final class StoredCluster implements AutoCloseable {
         Arrays.stream(shown.command.split(" "))
             .map(word -> word.replace("INPUT", input.toString()))
             .toArray(String[]::new);
-    return JSON.readTree(pk().run(shown.status, words).replace(servers, "zookeeper:2181"));
+    return show(shown.status, words);
+  }
+
+  /** Does the same for any command, which has to end with that status. */
+  JsonNode show(int status, String... words) throws IOException, ReflectiveOperationException {
+    return JSON.readTree(pk().run(status, words).replace(servers, "zookeeper:2181"));
   }
 
   /**
@@ -131,7 +141,7 @@ final class StoredCluster implements AutoCloseable {
   List<String> lostFields() throws IOException {
     Map<String, JsonNode> today = new HashMap<>();
     try (ZooKeeperClusterClient client = client()) {
-      for (Stored stored : client.documents()) {
+      for (Stored stored : Iterables.concat(client.documents(), client.store().readCheckpoints())) {
         if (stored.document() == null) {
           continue; // It cannot be read, and is reported as lost below.
         }
