@@ -53,7 +53,11 @@ final class NodeLifecycle
       node.addListener(context::publishEvent);
     }
     WebAddress.of(context.getEnvironment()).ifPresent(url -> node.attribute("web-address", url));
-    node.start();
+    if (context.containsLocalBean(TestNode.BEAN)) {
+      context.getBean(TestNode.BEAN, TestNode.class).takeTurn(node);
+    } else {
+      node.start();
+    }
     running = true;
   }
 

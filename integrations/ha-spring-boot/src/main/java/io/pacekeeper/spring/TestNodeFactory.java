@@ -56,6 +56,7 @@ final class TestNodeFactory implements ContextCustomizerFactory {
           .getEnvironment()
           .getPropertySources()
           .addFirst(new MapPropertySource(PacekeeperProperties.OF_A_TEST, settings));
+      context.getBeanFactory().registerSingleton(TestNode.BEAN, new TestNode());
       context.addBeanFactoryPostProcessor(Customizer::requireNodeOfTheStarter);
     }
 

@@ -1,0 +1,213 @@
+package io.pacekeeper.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.jdbc.FencedJdbc;
+import io.pacekeeper.jobs.Job;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.test.context.TestContextManager;
+import org.springframework.test.context.TestPropertySource;
+
+/**
+ * The contexts of a user's tests share a database. Spring 7 pauses those in its cache, and Spring 6
+ * does not. Spring 7's extension needs JUnit 6, so this does what the extension does.
+ */
+@Isolated
+class TestContextsTest {
+  private static final Duration WAIT = Duration.ofSeconds(30);
+  private static final String DATABASE = "jdbc:h2:mem:contexts";
+
+  private final List<Run> runs = new CopyOnWriteArrayList<>();
+  private Connection database;
+
+  @Configuration(proxyBeanMethods = false)
+  @ImportAutoConfiguration(PacekeeperAutoConfiguration.class)
+  static class Shop {
+    @Bean
+    Resource ledger() {
+      return Resource.whileOpen("ledger", TestContextsTest::claim).build();
+    }
+
+    @Bean
+    Resource tenants() {
+      return Resource.whileOpen("tenant", TestContextsTest::claim).shards(2).build();
+    }
+
+    @Bean
+    Resource report() {
+      return Job.fixedDelay("report", Duration.ofHours(1), run -> {}).build();
+    }
+  }
+
+  @SpringBootTest(classes = Shop.class, webEnvironment = SpringBootTest.WebEnvironment.NONE)
+  @AutoConfigureTestNode
+  abstract static class OfAUser {
+    @Autowired HaNode node;
+  }
+
+  static class Plain extends OfAUser {}
+
+  static class AlsoPlain extends OfAUser {}
+
+  @TestPropertySource(properties = "discount=10")
+  static class Cheap extends OfAUser {}
+
+  @TestPropertySource(properties = "pacekeeper.cluster=outlet")
+  static class Outlet extends OfAUser {}
+
+  @BeforeEach
+  void createTheTable() throws SQLException {
+    database = DriverManager.getConnection(DATABASE);
+    try (Statement statement = database.createStatement()) {
+      statement.execute(FencedJdbc.ddl());
+    }
+  }
+
+  @AfterEach
+  void closeAll() throws SQLException {
+    runs.forEach(Run::closeContext);
+    database.close();
+  }
+
+  @Test
+  void onlyTheContextInUseRunsAndItCanWrite() throws Exception {
+    for (OfAUser test :
+        List.of(new Plain(), new Cheap(), new Plain(), new Outlet(), new Plain(), new Cheap())) {
+      Run run = begin(test);
+      run.write();
+      assertThat(runs)
+          .map(other -> other.test.node)
+          .filteredOn(node -> node.isActive("ledger") || node.isActive("report"))
+          .containsOnly(test.node);
+      run.end();
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void classesThatShareAContextKeepItsServices() throws Exception {
+    Run first = begin(new Plain());
+    long token = first.write();
+    first.end();
+
+    assertThat(begin(new AlsoPlain()).write()).isEqualTo(token);
+  }
+
+  @Test
+  @Tag("slow")
+  void aNewContextCanWriteAfterADirtyOneWhoseNodeHasJoinedOften() throws Exception {
+    Run first = begin(new Plain());
+    for (int i = 0; i < 5; i++) {
+      first.write();
+      assertThat(first.test.node.leave()).succeedsWithin(WAIT);
+      first.test.node.start();
+    }
+    long token = first.write();
+    first.closeContext();
+
+    assertThat(first.write()).isGreaterThan(token);
+  }
+
+  @Test
+  @Tag("slow")
+  void aContextCanWriteAfterTheTestsOfAnEarlierJvm() throws Exception {
+    long term = Duration.between(Instant.parse("2026-01-01T00:00:00Z"), Instant.now()).toSeconds();
+    FencedJdbc.of("ledger", term << 32).claim(database);
+
+    assertThat(begin(new Plain()).write()).isGreaterThan(term << 32);
+  }
+
+  @Test
+  @Tag("slow")
+  void aNestedClassWithItsOwnContextTakesTurnsWithTheOuterOne() throws Exception {
+    Run outer = begin(new Plain());
+    outer.write();
+    Run nested = begin(new Cheap());
+    long token = nested.write();
+    outer.spring.prepareTestInstance(outer.test);
+
+    assertThat(nested.write()).isEqualTo(token);
+    nested.end();
+    assertThat(begin(new AlsoPlain()).write()).isGreaterThan(token);
+  }
+
+  @Test
+  @Tag("slow")
+  void aTestOnAnotherThreadStopsNoServiceOfThisOne() throws Exception {
+    Run run = begin(new Plain());
+    run.write();
+    Activation ledger = run.test.node.activation("ledger").orElseThrow();
+
+    FutureTask<Long> parallel = new FutureTask<>(() -> begin(new Cheap()).write());
+    new Thread(parallel).start();
+    assertThat(parallel).succeedsWithin(WAIT.multipliedBy(2));
+    run.beginMethod();
+
+    assertThat(ledger.isValid()).isTrue();
+  }
+
+  private static AutoCloseable claim(Activation activation) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(DATABASE)) {
+      FencedJdbc.of(activation).claim(connection);
+    }
+    return () -> {};
+  }
+
+  private Run begin(OfAUser test) throws Exception {
+    Run run = new Run(test, new TestContextManager(test.getClass()));
+    runs.add(run);
+    run.spring.beforeTestClass();
+    return run;
+  }
+
+  /** A test class that has begun. */
+  private record Run(OfAUser test, TestContextManager spring) {
+    void beginMethod() throws Exception {
+      spring.prepareTestInstance(test);
+      spring.beforeTestMethod(test, Object.class.getMethod("toString"));
+    }
+
+    /** Runs a test in which the ledger writes, and returns its token. No start may have failed. */
+    long write() throws Exception {
+      beginMethod();
+      assertThat(test.node.awaitActive("ledger", WAIT)).as("the ledger starts").isTrue();
+      await()
+          .atMost(WAIT)
+          .until(() -> test.node.locateAll("tenant").size() == 2 && test.node.isActive("report"));
+      assertThat(test.node.status().failures()).isEmpty();
+      Activation ledger = test.node.activation("ledger").orElseThrow();
+      claim(ledger).close();
+      return ledger.fencingToken();
+    }
+
+    void end() throws Exception {
+      spring.afterTestClass();
+    }
+
+    void closeContext() {
+      spring.getTestContext().markApplicationContextDirty(null);
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package io.pacekeeper.spring;
+
+import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.zookeeper.ZooKeeperNode;
+import io.pacekeeper.zookeeper.standalone.TermFloor;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The node of one test context. Such contexts have a cluster each, but often share a database or a
+ * broker. So they take turns: one joins with the largest fencing tokens, after those that no test
+ * uses have left.
+ */
+final class TestNode implements NodeCustomizer {
+  static final String BEAN = "pacekeeperTestNode";
+
+  /** Terms are at least the seconds since then, because a database may outlast the JVM. */
+  private static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
+
+  private static final AtomicLong HIGHEST_TERM = new AtomicLong();
+  private static final Map<HaNode, TestNode> OPEN = new ConcurrentHashMap<>();
+
+  /** Guards the users of all nodes, and lets one node at a time take its turn. */
+  private static final Object LOCK = new Object();
+
+  /** The test classes that run with this node, each with the thread on which it began. */
+  private final Map<Class<?>, Thread> users = new HashMap<>();
+
+  /** Whether its last user has ended. A node that waits for its first one is not idle. */
+  private boolean idle;
+
+  /** The thread that has last started another node since this one joined, or null. */
+  private @Nullable Thread overtakenBy;
+
+  private ZooKeeperNode.@Nullable Builder builder;
+
+  @Override
+  public void customize(ZooKeeperNode.Builder given) {
+    builder = given;
+    // A test may cause further elections.
+    given.listener(
+        event -> {
+          if (event instanceof ClusterEvent.DcElected elected) {
+            HIGHEST_TERM.accumulateAndGet(elected.term(), Math::max);
+          }
+        });
+  }
+
+  /** Starts the node of this context, which Spring has created or resumed. */
+  void takeTurn(HaNode node) {
+    ZooKeeperNode.Builder built = builder;
+    if (built == null) {
+      node.start(); // It is a mock, or belongs to a parent context.
+      return;
+    }
+    synchronized (LOCK) {
+      if (OPEN.put(node, this) == null) {
+        var unused = node.whenClosed().whenComplete((nothing, failure) -> OPEN.remove(node));
+      }
+      OPEN.forEach(
+          (other, state) -> {
+            state.overtakenBy = Thread.currentThread();
+            if (state.idle || state == this) {
+              // It ends within the node's timeouts. The failure of another is not that of this
+              // test.
+              other.leave().exceptionally(failure -> null).toCompletableFuture().join();
+            }
+          });
+      long seconds = Duration.between(EPOCH, Instant.now()).toSeconds();
+      long term = HIGHEST_TERM.updateAndGet(highest -> Math.max(Math.max(highest, seconds), 1) + 1);
+      TermFloor.startAbove(term - 1, node, built);
+      overtakenBy = null;
+    }
+  }
+
+  /** Notes that a test class uses a node, and gives that its turn if another has had one since. */
+  static void use(HaNode node, Class<?> test) {
+    synchronized (LOCK) {
+      TestNode state = OPEN.get(node);
+      if (state == null) {
+        return;
+      }
+      // Nested classes take turns on one thread. Tests on other threads keep their services.
+      if (state.overtakenBy != null
+          && state.users.values().stream().allMatch(state.overtakenBy::equals)) {
+        state.takeTurn(node);
+      }
+      state.users.putIfAbsent(test, Thread.currentThread());
+      state.idle = false;
+    }
+  }
+
+  static boolean isUsedBy(Class<?> test) {
+    synchronized (LOCK) {
+      return OPEN.values().stream().anyMatch(state -> state.users.containsKey(test));
+    }
+  }
+
+  /** Notes that a test class has ended. Its node runs on, because the next may use it, too. */
+  static void release(Class<?> test) {
+    synchronized (LOCK) {
+      for (TestNode state : OPEN.values()) {
+        if (state.users.remove(test) != null) {
+          state.idle = state.users.isEmpty();
+        }
+      }
+    }
+  }
+}
