@@ -6,17 +6,21 @@ import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 
 /**
- * Runs the services of a {@code @SpringBootTest} in a cluster of one node, without a ZooKeeper to
- * install. Each application context gets an empty cluster, which is deleted when it closes.
+ * Runs the services of a {@code @SpringBootTest}, or of a slice such as {@code @WebMvcTest}, in a
+ * cluster of one node, without a ZooKeeper to install. Each application context gets an empty
+ * cluster, which is deleted when it closes. Contexts take turns, so that the one in use has the
+ * largest fencing tokens.
  *
  * <p>The node never reaches the application's real cluster: the properties for servers,
- * credentials, the client, the companion and {@code await-setup} do not count. The annotation has
- * no effect outside of a test class.
+ * credentials, the client, the companion and {@code await-setup} do not count. That holds only if
+ * the annotation is on a test class.
  */
 @Documented
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
+@ImportAutoConfiguration
 public @interface AutoConfigureTestNode {}
