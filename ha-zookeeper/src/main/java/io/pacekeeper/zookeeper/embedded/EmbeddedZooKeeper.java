@@ -1,6 +1,7 @@
 package io.pacekeeper.zookeeper.embedded;
 
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.zookeeper.standalone.ServerClasses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -62,6 +63,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
     try {
       Files.createDirectories(directory);
       requireFree();
+      ServerClasses.initialize();
       ZooKeeperServerEmbedded starting =
           ZooKeeperServerEmbedded.builder()
               .baseDir(directory)

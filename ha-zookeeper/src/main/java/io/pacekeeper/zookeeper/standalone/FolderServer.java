@@ -67,6 +67,7 @@ final class FolderServer extends ZooKeeperServer implements AutoCloseable {
    */
   static FolderServer start(Path data, int port, Runnable onFailure)
       throws IOException, InterruptedException {
+    ServerClasses.initialize();
     FileTxnLog.setPreallocSize(LOG_STEP_BYTES);
     FolderServer server =
         new FolderServer(new FileTxnSnapLog(data.toFile(), data.toFile()), onFailure);
