@@ -12,6 +12,9 @@ import java.util.concurrent.TimeUnit;
 
 /** A JVM that a test starts and that must end by itself. */
 public final class ChildJvm {
+  public static final String JAVA =
+      Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
   /** The result of the JVM. */
   public record Ended(int status, String output) {}
 
@@ -20,31 +23,38 @@ public final class ChildJvm {
   /** Runs a main class, and writes its output to a file in the folder. */
   public static Ended run(Path folder, Class<?> main, String... arguments)
       throws IOException, InterruptedException {
-    Path output = folder.resolve(main.getSimpleName() + ".out");
-    int status = run(ProcessBuilder.Redirect.to(output.toFile()), main, arguments);
+    return run(folder.resolve(main.getSimpleName() + ".out"), command(main, arguments));
+  }
+
+  /** Runs a command, and writes its output to a file. */
+  public static Ended run(Path output, ProcessBuilder command)
+      throws IOException, InterruptedException {
+    int status = statusOf(command.redirectOutput(output.toFile()));
     return new Ended(status, Files.readString(output, StandardCharsets.UTF_8));
   }
 
   /** Runs a main class whose output nobody reads. */
   public static int runUnread(Class<?> main, String... arguments)
       throws IOException, InterruptedException {
-    return run(ProcessBuilder.Redirect.PIPE, main, arguments);
+    return statusOf(command(main, arguments));
   }
 
-  private static int run(ProcessBuilder.Redirect output, Class<?> main, String... arguments)
-      throws IOException, InterruptedException {
+  private static ProcessBuilder command(Class<?> main, String... arguments) {
     List<String> command =
         new ArrayList<>(
             List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                JAVA,
                 "-Xmx128m",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
                 main.getName()));
     command.addAll(List.of(arguments));
-    Process process =
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output).start();
+    return new ProcessBuilder(command);
+  }
+
+  private static int statusOf(ProcessBuilder command) throws IOException, InterruptedException {
+    Process process = command.redirectErrorStream(true).start();
     boolean ended = process.waitFor(60, TimeUnit.SECONDS);
     process.destroyForcibly();
     assertThat(ended).as("the JVM ended by itself").isTrue();

@@ -44,6 +44,7 @@ class ThreadsTest {
       EventDispatcher      -events                 FullHeapTest             everyThreadGoesOnOrEndsTheNode
       OperationThreads     -operation-             FullHeapTest             everyThreadGoesOnOrEndsTheNode
       LeaseGuard           -halt                   ThreadFailureTest        theJvmIsHaltedWithoutAThreadThatSaysWhy
+      JvmHalter            ha-slow-halt            SlowHaltTest             aHaltNeedsNoFurtherThread
       DecisionThread       -decisions              ThreadFailureTest        aDcWithoutAThreadForItsDecisionsStillDecides
       -                    -planning               DecisionThreadTest       aPlanWhoseThreadIsMissingOrDies
       WarmupThread         -warmup                 ThreadFailureTest        aNodeRunsItsServicesWithoutAWarmUp
