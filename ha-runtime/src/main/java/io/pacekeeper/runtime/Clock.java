@@ -15,6 +15,11 @@ public interface Clock {
     return now().nanos();
   }
 
+  /** Returns whether the monotonic time can stand still while the JVM is paused. */
+  default boolean skipsPauses() {
+    return false;
+  }
+
   /** Returns the system clock. */
   static Clock system() {
     return new Clock() {

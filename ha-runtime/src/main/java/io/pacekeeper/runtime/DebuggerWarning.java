@@ -20,7 +20,7 @@ final class DebuggerWarning {
     try {
       List<String> options = ManagementFactory.getRuntimeMXBean().getInputArguments();
       String warning = of(options, settings.options().lease().length());
-      if (warning != null) {
+      if (warning != null && !settings.clock().skipsPauses()) {
         LOG.warn("cluster={} node={} {}", settings.cluster(), settings.node(), warning);
       }
     } catch (LinkageError e) {

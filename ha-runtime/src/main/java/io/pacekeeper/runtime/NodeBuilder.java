@@ -413,7 +413,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
     return self();
   }
 
-  /** Sets the clock, for tests. */
+  /** Sets the clock of the lease and of all timeouts of operations. */
   protected B clock(Clock value) {
     clock = Objects.requireNonNull(value, "clock");
     return self();

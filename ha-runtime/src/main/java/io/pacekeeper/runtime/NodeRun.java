@@ -131,7 +131,11 @@ final class NodeRun {
             companion.outerGuard(),
             companion.isRequired());
     this.threads =
-        new OperationThreads(cluster, 2 * settings.options().operationThreads(), KEEP_IDLE_THREADS);
+        new OperationThreads(
+            cluster,
+            2 * settings.options().operationThreads(),
+            KEEP_IDLE_THREADS,
+            settings.clock()::nanoTime);
     this.runner =
         new ThreadedOperationRunner(
             settings.log(), guard, threads, callbacks.active(), callbacks.observers());
@@ -319,10 +323,10 @@ final class NodeRun {
    * halts the JVM if resources are still active.
    */
   void awaitEnded(Duration timeout) {
-    long until = System.nanoTime() + timeout.toNanos();
+    long until = settings.clock().nanoTime() + timeout.toNanos();
     CompletableFuture<Object> over = CompletableFuture.anyOf(ended, exiting);
     try {
-      while (System.nanoTime() - until < 0) {
+      while (settings.clock().nanoTime() - until < 0) {
         if (isOver(over)) {
           return;
         }

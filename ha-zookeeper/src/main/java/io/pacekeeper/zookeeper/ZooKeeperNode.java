@@ -64,14 +64,12 @@ public final class ZooKeeperNode {
    * <p>While the node is started, it runs a server in this JVM that only this host can reach. Its
    * start throws a {@link io.pacekeeper.api.HaException} if another node uses the folder. The
    * cluster is called {@code standalone} and the node {@code local}, unless you name them. It has
-   * no companion.
+   * no companion, and while it is the only member, a pause of the JVM stops nothing.
    *
    * @param folder keeps the cluster's state across restarts; created if necessary
    */
   public static Builder standalone(Path folder) {
-    // The address is a placeholder until the server has started.
-    Builder builder = new Builder("localhost:1");
-    builder.standalone = new StandaloneStore(folder);
+    Builder builder = new Builder(new StandaloneStore(folder));
     return builder.cluster("standalone").node("local").startupDelay(Duration.ZERO).warmup(false);
   }
 
@@ -85,6 +83,12 @@ public final class ZooKeeperNode {
     private Builder(String connectString) {
       // The cluster's name is a placeholder until the node is built.
       this.options = ZooKeeperOptions.of(connectString, "unnamed");
+    }
+
+    private Builder(StandaloneStore store) {
+      this("localhost:1"); // A placeholder until the server has started.
+      standalone = store;
+      clock(store.clock());
     }
 
     /** Sets the parent path of all clusters. Default {@code /pacekeeper}. */

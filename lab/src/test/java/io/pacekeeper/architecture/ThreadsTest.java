@@ -72,6 +72,7 @@ class ThreadsTest {
       ConnectionTrial      ha-zookeeper-trial      OutageReportTest         aTrialWhoseThreadHasDied
       ZooKeeperLayer       ha-zookeeper-proof      ThreadFailureTest        aProofWithoutAThread
       StandaloneStore      ha-standalone           StandaloneTest           aServerThatCannotStart
+      AwakeClock           ha-standalone-clock     AwakeClockTest           itsThreadSurvivesAnError
       -                    SendThread              DeadClientTest           aStandbyStillTakesOver
       -                    EventThread             DeadClientTest           aStandbyStillTakesOver
       AdaptedResources     pacekeeper-adapters     LifecycleAdapterTest     aBeanThatOtherCodeStarts

@@ -12,6 +12,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,7 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
   private final int limit;
   private final long keepIdleNanos;
   private final Consumer<? super Thread> starter;
+  private final LongSupplier nanoTime;
   private final ReentrantLock lock = new ReentrantLock();
 
   /** The waiting tasks. Guarded by the lock, like all fields below. */
@@ -52,11 +54,26 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
   private boolean closed;
 
   public OperationThreads(String cluster, int limit, Duration keepIdle) {
-    this(cluster, limit, keepIdle, Thread::start);
+    this(cluster, limit, keepIdle, Thread::start, System::nanoTime);
+  }
+
+  /** Creates a pool whose timer goes by the node's monotonic clock. */
+  public OperationThreads(String cluster, int limit, Duration keepIdle, LongSupplier nanoTime) {
+    this(cluster, limit, keepIdle, Thread::start, nanoTime);
   }
 
   /** Creates a pool whose threads start in another way, for tests in which that fails. */
   OperationThreads(String cluster, int limit, Duration keepIdle, Consumer<? super Thread> starter) {
+    this(cluster, limit, keepIdle, starter, System::nanoTime);
+  }
+
+  private OperationThreads(
+      String cluster,
+      int limit,
+      Duration keepIdle,
+      Consumer<? super Thread> starter,
+      LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.cluster = cluster;
     this.limit = limit;
     this.keepIdleNanos = keepIdle.toNanos();
@@ -138,7 +155,7 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
     try {
       SystemTimer own = timer;
       if (own == null) {
-        own = new SystemTimer(cluster, Duration.ofNanos(keepIdleNanos), starter);
+        own = new SystemTimer(cluster, Duration.ofNanos(keepIdleNanos), starter, nanoTime);
         timer = own;
         if (closed) {
           own.close();

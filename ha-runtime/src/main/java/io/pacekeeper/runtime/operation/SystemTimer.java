@@ -15,6 +15,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * The timer of a node's services in real time. One thread waits for all tasks, while there are any.
@@ -24,7 +25,8 @@ public final class SystemTimer implements ServiceTimer, AutoCloseable {
   private final String name;
   private final long keepIdleNanos;
   private final Consumer<? super Thread> starter;
-  private final long origin = System.nanoTime();
+  private final LongSupplier clock;
+  private final long origin;
 
   // Guarded by this.
   private final NavigableSet<Task> waiting =
@@ -61,6 +63,13 @@ public final class SystemTimer implements ServiceTimer, AutoCloseable {
    * @param starter starts its threads
    */
   public SystemTimer(String cluster, Duration keepIdle, Consumer<? super Thread> starter) {
+    this(cluster, keepIdle, starter, System::nanoTime);
+  }
+
+  SystemTimer(
+      String cluster, Duration keepIdle, Consumer<? super Thread> starter, LongSupplier clock) {
+    this.clock = clock;
+    this.origin = clock.getAsLong();
     this.threads = new OperationThreads(cluster + "-timed", Integer.MAX_VALUE, keepIdle, starter);
     this.name = "ha-" + cluster + "-service-timer";
     this.keepIdleNanos = keepIdle.toNanos();
@@ -78,7 +87,7 @@ public final class SystemTimer implements ServiceTimer, AutoCloseable {
 
   @Override
   public long nanoTime() {
-    return System.nanoTime() - origin;
+    return clock.getAsLong() - origin;
   }
 
   @Override
@@ -129,7 +138,14 @@ public final class SystemTimer implements ServiceTimer, AutoCloseable {
   public boolean await(CompletionStage<?> stage, Duration timeout) throws InterruptedException {
     CountDownLatch done = new CountDownLatch(1);
     stage.whenComplete((value, failure) -> done.countDown());
-    return done.await(nanos(timeout), TimeUnit.NANOSECONDS);
+    long until = nanoTime() + nanos(timeout);
+    while (!done.await(until - nanoTime(), TimeUnit.NANOSECONDS)) {
+      // The node's clock may have stood still.
+      if (nanoTime() >= until) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Cancels the tasks that are not due yet. */

@@ -21,11 +21,13 @@ public final class StandaloneFolder implements AutoCloseable {
   private final Path path;
   private final FileChannel inJvm;
   private final FileChannel onHost;
+  private volatile String lastIncarnation;
 
   private StandaloneFolder(Path path, FileChannel inJvm, FileChannel onHost) {
     this.path = path;
     this.inJvm = inJvm;
     this.onHost = onHost;
+    this.lastIncarnation = read(path, INCARNATION);
   }
 
   /** Creates the folder if necessary, and locks it. */
@@ -95,12 +97,18 @@ public final class StandaloneFolder implements AutoCloseable {
     Files.writeString(path.resolve(PID), ProcessHandle.current().pid() + "\n");
   }
 
+  /** Returns whether it is still the folder that was announced: a lock goes with its file. */
+  boolean isHeld() {
+    return number(path, PID) == ProcessHandle.current().pid();
+  }
+
   /** Returns the last incarnation that has joined while its JVM had the lock, or an empty text. */
   String lastIncarnation() {
-    return read(path, INCARNATION);
+    return lastIncarnation;
   }
 
   void noteIncarnation(String incarnation) {
+    lastIncarnation = incarnation;
     try {
       Files.writeString(path.resolve(INCARNATION), incarnation + "\n");
     } catch (IOException e) {

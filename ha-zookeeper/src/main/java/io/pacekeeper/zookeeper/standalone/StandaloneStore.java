@@ -10,6 +10,7 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.runtime.Clock;
 import io.pacekeeper.runtime.ClusterLayer;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.store.BlockingLayer;
@@ -40,6 +41,7 @@ public final class StandaloneStore {
 
   private final Path path;
   private final Set<StandaloneLayer> layers = ConcurrentHashMap.newKeySet();
+  private final AwakeClock clock = new AwakeClock(System::nanoTime);
   private @Nullable Running running;
 
   /** A server that runs for one node. */
@@ -52,6 +54,11 @@ public final class StandaloneStore {
           "the standalone folder has no name: give one such as .pacekeeper");
     }
     this.path = folder.toAbsolutePath();
+  }
+
+  /** Returns the clock for the node, which leaves out pauses of the JVM while it is alone. */
+  public Clock clock() {
+    return clock;
   }
 
   /** Returns a layer that is not started. The servers in the options do not count. */
@@ -67,6 +74,12 @@ public final class StandaloneStore {
         || !current.node().equals(node)
         || !current.options().cluster().equals(options.cluster())) {
       current = start(options, node, lease);
+      try {
+        clock.watch(new FolderRivals(current));
+      } catch (OutOfMemoryError e) {
+        stop(current.server(), current.folder());
+        throw e;
+      }
       running = current;
     }
     layers.add(layer);
@@ -77,6 +90,7 @@ public final class StandaloneStore {
     Running current = running;
     if (layers.remove(layer) && layers.isEmpty() && current != null) {
       running = null;
+      clock.unwatch();
       stop(current.server(), current.folder());
     }
   }
