@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Real JVMs of earlier releases are upgraded one by one. The application changes, too: its second
@@ -37,7 +39,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 class RollingUpgradeTest {
   private static final String RELEASED_COMMIT = "12b1cc4";
   private static final int RELEASED_FEATURE_SET = 7;
-  private static final String LATEST_COMMIT = "e3706f9";
+  private static final String BEFORE_PEERS = "e3706f9";
+  private static final String LATEST_COMMIT = "8228cdbd";
   private static final String TODAY = System.getProperty("java.class.path");
 
   private static final Duration OFTEN = Duration.ofMillis(500);
@@ -90,10 +93,12 @@ class RollingUpgradeTest {
     }
   }
 
-  @Test
-  void theLatestReleaseKeepsItsServicesAndTokensAndItsDcStartsANewService() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {BEFORE_PEERS, LATEST_COMMIT})
+  void aLaterReleaseKeepsItsServicesAndTokensAndItsDcStartsANewService(String commit)
+      throws Exception {
     System.out.println("the logs are in " + folder);
-    released = ReleasedLibrary.classPath(LATEST_COMMIT);
+    released = ReleasedLibrary.classPath(commit);
     try (EvidenceCluster started = EvidenceCluster.withoutNodes(folder, SHAPE)) {
       cluster = started;
       for (String node : List.of("node1", "node2", "node3")) {
@@ -123,8 +128,8 @@ class RollingUpgradeTest {
   }
 
   @Test
-  void nodesWithAPeerPortListNoWitnessesUntilTheLatestReleaseHasLeft() throws Exception {
-    released = ReleasedLibrary.classPath(LATEST_COMMIT);
+  void nodesWithAPeerPortListNoWitnessesUntilTheReleaseBeforePeersHasLeft() throws Exception {
+    released = ReleasedLibrary.classPath(BEFORE_PEERS);
     try (EvidenceCluster started = EvidenceCluster.withoutNodes(folder, SHAPE)) {
       cluster = started;
       // A limit within max-lease and a DC with a peer port, so that only the feature set is in the
