@@ -76,6 +76,7 @@ class ThreadsTest {
       -                    SendThread              DeadClientTest           aStandbyStillTakesOver
       -                    EventThread             DeadClientTest           aStandbyStillTakesOver
       AdaptedResources     pacekeeper-adapters     LifecycleAdapterTest     aBeanThatOtherCodeStarts
+      GatedPart            pacekeeper-adapter      KafkaAdapterTest         aStopWithoutAThread
       WorkerLife           pacekeeper-keep-alive   WorkerTest               itOutlivesItsMainMethod
       """;
 

@@ -163,6 +163,27 @@ class KafkaAdapterTest {
   }
 
   @Test
+  void aStopWithoutAThreadOfItsOwnStillStops() throws Exception {
+    start(Orders.class);
+    ResourceAgent agent = contexts.agent();
+    agent.start(null);
+    var noThreads =
+        new InheritableThreadLocal<Boolean>() {
+          @Override
+          protected Boolean childValue(Boolean unused) {
+            throw new OutOfMemoryError("unable to create native thread");
+          }
+        };
+    noThreads.set(true);
+    try {
+      agent.stop();
+    } finally {
+      noThreads.remove();
+    }
+    assertThat(ledger.open).hasValue(0);
+  }
+
+  @Test
   void aStopAlsoWaitsIfTheContainerHasGivenUpBefore() throws Exception {
     var registry = start(Orders.class).getBean(KafkaListenerEndpointRegistry.class);
     ResourceAgent agent = busy();

@@ -109,9 +109,13 @@ abstract class GatedPart extends Part {
   }
 
   static void onNewThread(Runnable task) {
-    Thread thread = new Thread(task, "pacekeeper-adapter");
-    thread.setDaemon(true);
-    thread.start();
+    try {
+      Thread thread = new Thread(task, "pacekeeper-adapter");
+      thread.setDaemon(true);
+      thread.start();
+    } catch (OutOfMemoryError noThread) {
+      task.run();
+    }
   }
 
   private void rethrowFailure() {
