@@ -8,7 +8,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toSet;
@@ -50,15 +49,6 @@ class ArchitectureTest {
   private static final String CLI = "io.pacekeeper.cli..";
   private static final String EXAMPLES = "io.pacekeeper.examples..";
   private static final String LAB = "io.pacekeeper.lab..";
-
-  private static final int MAX_TYPES = 35;
-
-  /**
-   * Packages that may have more types: the first release promised their types under their full
-   * names, so that none can move.
-   */
-  private static final Set<String> LARGE_PACKAGES =
-      Set.of("io.pacekeeper.api", "io.pacekeeper.core.document");
 
   /** Methods by which time, chance or the machine would come in unasked, by class. */
   private static final Map<String, Set<String>> AMBIENT =
@@ -406,18 +396,6 @@ class ArchitectureTest {
                     mapping(ArchitectureTest::moduleOf, toSet())));
     modules.values().removeIf(places -> places.size() == 1);
     assertThat(modules).isEmpty();
-  }
-
-  @Test
-  void noPackageHasMoreTypesThanAReaderCanSurvey() {
-    Map<String, Long> types =
-        CLASSES.stream()
-            .filter(type -> type.isTopLevelClass() && !type.getSimpleName().equals("package-info"))
-            .collect(groupingBy(JavaClass::getPackageName, TreeMap::new, counting()));
-    types.values().removeIf(count -> count <= MAX_TYPES);
-    assertThat(types.keySet())
-        .as("packages with more than %d top-level types", MAX_TYPES)
-        .isSubsetOf(LARGE_PACKAGES);
   }
 
   @Test

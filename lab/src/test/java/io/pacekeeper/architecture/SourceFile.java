@@ -73,17 +73,8 @@ record SourceFile(String module, CompilationUnitTree unit, DocTrees docs) {
     return unit.getPackageName().toString();
   }
 
-  String fileName() {
-    return Path.of(unit.getSourceFile().getName()).getFileName().toString();
-  }
-
   List<String> imports() {
     return unit.getImports().stream().map(one -> one.getQualifiedIdentifier().toString()).toList();
-  }
-
-  /** Returns how many lines the file has. */
-  long lines() {
-    return text().lines().count();
   }
 
   String text() {

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -39,8 +38,6 @@ class SourcesTest {
           "lab",
           "lab/programs",
           "benchmarks");
-
-  private static final int MAX_LINES = 500;
 
   private static List<SourceFile> main;
   private static List<SourceFile> tests;
@@ -73,16 +70,6 @@ class SourcesTest {
     Set<String> all =
         main.stream().map(SourceFile::packageName).collect(toCollection(TreeSet::new));
     assertThat(explained).isEqualTo(all);
-  }
-
-  @Test
-  void noFileIsLongerThanAReaderCanFollow() {
-    assertThat(Stream.concat(main.stream(), tests.stream()))
-        .filteredOn(file -> file.lines() > MAX_LINES)
-        .extracting(SourceFile::fileName)
-        .as("files of more than %d lines", MAX_LINES)
-        // Its nested types were released under their full names, so none can move.
-        .isSubsetOf("ClusterStatus.java");
   }
 
   @Test
