@@ -579,6 +579,7 @@
                 <sourceFileInclude>io/pacekeeper/zookeeper/embedded/*.java</sourceFileInclude>
               </sourceFileIncludes>
               <sourceFileExcludes>
+                <sourceFileExclude>io/pacekeeper/api/Comparison.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/fencing/FenceCall.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/process/*.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/core/policy/rule/Comparisons.java</sourceFileExclude>

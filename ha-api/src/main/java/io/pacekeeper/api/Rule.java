@@ -25,7 +25,7 @@ public record Rule(Join join, List<Expression> expressions) {
     OR
   }
 
-  /** A comparison operator. Values are compared as numbers if both are numbers. */
+  /** A comparison operator. Values are compared as numbers if both are decimal numbers. */
   public enum Operator {
     /** Equal to the value. */
     EQ,
@@ -67,30 +67,7 @@ public record Rule(Join join, List<Expression> expressions) {
     }
 
     boolean matches(Map<String, String> attributes) {
-      String actual = attributes.get(attribute);
-      if (operator == Operator.DEFINED || operator == Operator.NOT_DEFINED) {
-        return (operator == Operator.DEFINED) == (actual != null);
-      }
-      if (actual == null || value == null) {
-        return operator == Operator.NE;
-      }
-      int order = compare(actual, value);
-      return switch (operator) {
-        case EQ -> order == 0;
-        case NE -> order != 0;
-        case LT -> order < 0;
-        case LTE -> order <= 0;
-        case GT -> order > 0;
-        default -> order >= 0;
-      };
-    }
-
-    private static int compare(String a, String b) {
-      try {
-        return Double.compare(Double.parseDouble(a), Double.parseDouble(b));
-      } catch (NumberFormatException notBothNumbers) {
-        return a.compareTo(b);
-      }
+      return Comparison.NUMBER_OR_TEXT.holds(attributes.get(attribute), operator, value);
     }
 
     @Override

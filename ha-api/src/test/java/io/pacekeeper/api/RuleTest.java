@@ -46,6 +46,26 @@ class RuleTest {
     assertThat(Rule.parse("ssd " + operator + " yes").matches(NODE)).isFalse();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "1f, 1d",
+    "1D, 1",
+    "0x1p3, 8",
+    "12e3456, 98e7654",
+    "9007199254740993, 9007199254740992",
+    "West, west"
+  })
+  void valuesThatOnlyLookAlikeDiffer(String actual, String value) {
+    assertThat(Rule.parse("zone eq " + value).matches(Map.of("zone", actual))).isFalse();
+    assertThat(Rule.parse("zone ne " + value).matches(Map.of("zone", actual))).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"10", "010", "+10", "10.", "10.00", "1e1", ".1E2", " 10 "})
+  void aNumberMayBeWrittenInAnyDecimalForm(String ten) {
+    assertThat(Rule.parse("disk eq 10").matches(Map.of("disk", ten))).isTrue();
+  }
+
   @Test
   void aMissingAttributeIsDifferentFromEverything() {
     assertThat(Rule.parse("ssd ne yes").matches(NODE)).isTrue();

@@ -19,7 +19,9 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
+import io.pacekeeper.api.Comparison;
 import io.pacekeeper.api.Explanation;
+import io.pacekeeper.api.Rule;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.store.json.StatusJson;
@@ -110,7 +112,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void thePolicyEngineNeedsTwoTypesOfTheApiAndAnAnnotation() {
+  void thePolicyEngineNeedsOnlyAFewTypesOfTheApi() {
     classes()
         .that()
         .resideInAPackage(POLICY)
@@ -119,7 +121,11 @@ class ArchitectureTest {
             JavaClass.Predicates.resideInAnyPackage(POLICY, "java..", "org.jspecify..")
                 .or(
                     JavaClass.Predicates.belongToAnyOf(
-                        Score.class, Explanation.class, ToolApi.class)))
+                        Score.class,
+                        Explanation.class,
+                        Comparison.class,
+                        Rule.Operator.class,
+                        ToolApi.class)))
         .because("it is useful alone, as a scheduler for Pacemaker's clusters")
         .check(CLASSES);
   }

@@ -59,6 +59,7 @@ class PublicTypesTest {
   /** Other modules or packages need them, but applications do not. */
   private static final Set<String> INTERNAL_TYPES =
       Set.of(
+          "io.pacekeeper.api.Comparison",
           "io.pacekeeper.api.fencing.FenceCall",
           "io.pacekeeper.core.policy.rule.Comparisons",
           "io.pacekeeper.jobs.JobMethod");

@@ -1,52 +1,39 @@
 package io.pacekeeper.core.policy.rule;
 
+import io.pacekeeper.api.Comparison;
+import io.pacekeeper.api.Rule.Operator;
 import io.pacekeeper.api.ToolApi;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The Comparisons are how an attribute of a node is held against a value. */
+/** Finds the operands, the operator and the {@link Comparison} of an expression of Pacemaker. */
 @ToolApi
 public final class Comparisons {
-  private static final int MAX_VERSION_PARTS = 64;
+  private static final Map<String, Operator> OPERATORS = byWord(Stream.of(Operator.values()));
+  private static final Map<String, Comparison> TYPES =
+      byWord(
+          Stream.of(Comparison.STRING, Comparison.INTEGER, Comparison.NUMBER, Comparison.VERSION));
 
   private Comparisons() {}
 
   static boolean holds(
       AttributeExpression expression, Map<String, String> node, RuleContext context) {
     String name = expanded(expression.attribute(), context.matches());
-    String type = type(expression);
-    if (name.equals("#role") || type == null || misconfigured(expression)) {
+    Operator operator = OPERATORS.get(lower(expression.operation()));
+    if (name.equals("#role") || operator == null || misconfigured(expression, operator)) {
       return false;
     }
     String left = node.get(name);
-    String operation = lower(expression.operation());
-    if (operation.equals("defined")) {
-      return left != null;
-    }
-    if (operation.equals("not_defined")) {
-      return left == null;
-    }
     String right = value(expression, context.values());
-    boolean ordered =
-        switch (operation) {
-          case "lt", "lte", "gt", "gte" -> true;
-          default -> false;
-        };
-    if (ordered && (left == null || right == null)) {
-      return false;
-    }
-    int order = compare(left, right, type.isEmpty() ? byDefault(left, right, ordered) : type);
-    return switch (operation) {
-      case "eq" -> order == 0;
-      case "ne" -> order != 0;
-      case "lt" -> order < 0;
-      case "lte" -> order <= 0;
-      case "gt" -> order > 0;
-      case "gte" -> order >= 0;
-      default -> false;
-    };
+    Comparison type =
+        expression.type() == null
+            ? byDefault(left, operator, right)
+            : TYPES.get(lower(expression.type()));
+    return type != null && type.holds(left, operator, right);
   }
 
   /** Replaces {@code %0} to {@code %9} by what a pattern matched. */
@@ -77,22 +64,9 @@ public final class Comparisons {
     };
   }
 
-  /** Returns how values are compared; empty: that depends on them; null: there is no such way. */
-  private static @Nullable String type(AttributeExpression expression) {
-    if (expression.type() == null) {
-      return "";
-    }
-    String type = lower(expression.type());
-    return switch (type) {
-      case "string", "integer", "number", "version" -> type;
-      default -> null;
-    };
-  }
-
   /** A value is needed unless it is asked whether there is any. */
-  private static boolean misconfigured(AttributeExpression expression) {
-    String operation = lower(expression.operation());
-    boolean unary = operation.equals("defined") || operation.equals("not_defined");
+  private static boolean misconfigured(AttributeExpression expression, Operator operator) {
+    boolean unary = operator == Operator.DEFINED || operator == Operator.NOT_DEFINED;
     return unary == (expression.value() != null)
         || switch (lower(expression.valueSource())) {
           case "", "literal", "param", "meta" -> false;
@@ -100,71 +74,21 @@ public final class Comparisons {
         };
   }
 
-  private static String byDefault(@Nullable String left, @Nullable String right, boolean ordered) {
-    if (!ordered) {
-      return "string";
+  private static Comparison byDefault(
+      @Nullable String left, Operator operator, @Nullable String right) {
+    if (operator == Operator.EQ || operator == Operator.NE) {
+      return Comparison.STRING;
     }
     return (left != null && left.indexOf('.') >= 0) || (right != null && right.indexOf('.') >= 0)
-        ? "number"
-        : "integer";
-  }
-
-  private static int compare(@Nullable String left, @Nullable String right, String type) {
-    if (left == null || right == null) {
-      return left == null ? (right == null ? 0 : -1) : 1;
-    }
-    return switch (type) {
-      case "integer" -> {
-        Long a = Words.leadingInteger(left);
-        Long b = Words.leadingInteger(right);
-        yield a == null || b == null ? text(left, right) : a.compareTo(b);
-      }
-      case "number" -> {
-        Double a = leadingDouble(left);
-        Double b = leadingDouble(right);
-        yield a == null || b == null ? text(left, right) : a.compareTo(b);
-      }
-      case "version" -> version(left, right);
-      default -> text(left, right);
-    };
-  }
-
-  private static int text(String left, String right) {
-    return left.toLowerCase(Locale.ROOT).compareTo(right.toLowerCase(Locale.ROOT));
-  }
-
-  /** Compares numbers with dots between them; what is not a number counts as 0. */
-  private static int version(String left, String right) {
-    String[] a = left.split("\\.", MAX_VERSION_PARTS);
-    String[] b = right.split("\\.", MAX_VERSION_PARTS);
-    for (int i = 0; i < Math.max(a.length, b.length); i++) {
-      Long x = i < a.length ? Words.leadingInteger(a[i]) : null;
-      Long y = i < b.length ? Words.leadingInteger(b[i]) : null;
-      int order = Long.compare(x == null ? 0 : x, y == null ? 0 : y);
-      if (order != 0) {
-        return order;
-      }
-    }
-    return 0;
-  }
-
-  private static @Nullable Double leadingDouble(String text) {
-    String trimmed = text.strip();
-    for (int end = Math.min(trimmed.length(), MAX_VERSION_PARTS); end > 0; end--) {
-      char last = trimmed.charAt(end - 1);
-      if (!Character.isDigit(last) && last != '.') {
-        continue;
-      }
-      try {
-        return Double.parseDouble(trimmed.substring(0, end));
-      } catch (NumberFormatException e) {
-        // a shorter beginning may be a number
-      }
-    }
-    return null;
+        ? Comparison.NUMBER
+        : Comparison.INTEGER;
   }
 
   private static String lower(@Nullable String text) {
     return text == null ? "" : text.toLowerCase(Locale.ROOT);
+  }
+
+  private static <T extends Enum<T>> Map<String, T> byWord(Stream<T> all) {
+    return all.collect(Collectors.toUnmodifiableMap(one -> lower(one.name()), one -> one));
   }
 }

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.policy.rule;
 
+import io.pacekeeper.api.Comparison;
 import io.pacekeeper.api.Score;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -82,29 +83,7 @@ public final class Words {
 
   /** Returns the whole number with which a text begins; null: with none. */
   public static @Nullable Long leadingInteger(@Nullable String text) {
-    if (text == null) {
-      return null;
-    }
-    int at = 0;
-    while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
-      at++;
-    }
-    int start = at;
-    if (at < text.length() && (text.charAt(at) == '-' || text.charAt(at) == '+')) {
-      at++;
-    }
-    int digits = at;
-    while (at < text.length() && text.charAt(at) >= '0' && text.charAt(at) <= '9') {
-      at++;
-    }
-    if (at == digits) {
-      return null;
-    }
-    try {
-      return Long.parseLong(text.substring(start, at));
-    } catch (NumberFormatException e) {
-      return text.charAt(start) == '-' ? Long.MIN_VALUE : Long.MAX_VALUE;
-    }
+    return text == null ? null : Comparison.leadingInteger(text);
   }
 
   /** Returns the whole number with which a text begins, or another where it begins with none. */
