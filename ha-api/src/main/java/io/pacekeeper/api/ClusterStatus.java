@@ -4,8 +4,11 @@ import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.api.status.Warning;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -111,7 +114,7 @@ public record ClusterStatus(
         failures,
         fencing,
         warnings,
-        StatusParts.onceEach(resources, stopAllResources));
+        onceEach(resources, stopAllResources));
   }
 
   /**
@@ -462,7 +465,7 @@ public record ClusterStatus(
     fencing = List.copyOf(fencing);
     warnings = List.copyOf(warnings);
     instances = List.copyOf(instances);
-    warningDetails = StatusParts.withKinds(warnings, warningDetails);
+    warningDetails = withKinds(warnings, warningDetails);
   }
 
   /** Returns the health of the cluster. */
@@ -488,17 +491,17 @@ public record ClusterStatus(
 
   /** Returns this status with another time, so that two statuses can be compared. */
   public ClusterStatus at(Instant moment) {
-    return StatusParts.copy(this, moment, warningDetails);
+    return copy(moment, warningDetails);
   }
 
   /** Returns this status with other warnings. Those that it has already keep their kinds. */
   public ClusterStatus withWarnings(List<String> others) {
-    return withWarningDetails(StatusParts.withKinds(others, warningDetails));
+    return withWarningDetails(withKinds(others, warningDetails));
   }
 
   /** Returns this status with other warnings, which have kinds. */
   public ClusterStatus withWarningDetails(List<Warning> others) {
-    return StatusParts.copy(this, lastUpdated, others);
+    return copy(lastUpdated, others);
   }
 
   /**
@@ -518,5 +521,59 @@ public record ClusterStatus(
   /** Returns the status as text, similar to {@code pcs status}, with times in this zone. */
   public String toText(ZoneId zone) {
     return new StatusText(this, zone).text();
+  }
+
+  /** Returns a status with another time and other warnings. */
+  private ClusterStatus copy(Instant moment, List<Warning> details) {
+    return new ClusterStatus(
+        stack,
+        dc,
+        moment,
+        lastChange,
+        resourcesConfigured,
+        maintenanceMode,
+        maintenanceClaims,
+        stopAllResources,
+        nodes,
+        resources,
+        failures,
+        fencing,
+        details.stream().map(Warning::text).toList(),
+        instances,
+        details);
+  }
+
+  /** Counts resources of which nothing more is known than their status. */
+  private static List<InstanceCount> onceEach(List<ResourceStatus> resources, boolean stopAll) {
+    List<InstanceCount> counts = new ArrayList<>();
+    for (ResourceStatus resource : resources) {
+      boolean wanted =
+          resource.application() != null
+              && resource.targetRole() != TargetRole.STOPPED
+              && resource.idleBecause() == null
+              && !stopAll;
+      int active = places(resource, Phase.STARTED);
+      int changing = places(resource, Phase.STARTING) + places(resource, Phase.STOPPING);
+      counts.add(
+          new InstanceCount(resource.id(), false, false, wanted ? 1 : 0, active, changing, null));
+    }
+    return counts;
+  }
+
+  /** Returns warnings with the kinds that are known of their texts. */
+  private static List<Warning> withKinds(List<String> texts, List<Warning> known) {
+    Map<String, Warning> byText = new HashMap<>();
+    known.forEach(warning -> byText.put(warning.text(), warning));
+    return texts.stream()
+        .map(text -> byText.getOrDefault(text, new Warning(Warning.Kind.OTHER, null, text)))
+        .toList();
+  }
+
+  private static int places(ResourceStatus resource, Phase phase) {
+    return (int)
+        resource.active().stream()
+            .filter(Activity::confirmed)
+            .filter(one -> one.phase() == phase)
+            .count();
   }
 }
