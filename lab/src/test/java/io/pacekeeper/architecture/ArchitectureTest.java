@@ -344,7 +344,7 @@ class ArchitectureTest {
         .layer("membership")
         .definedBy(CONTROLLER + ".membership..")
         .layer("dc")
-        .definedBy(CONTROLLER + ".dc..", CONTROLLER + ".roster..")
+        .definedBy(CONTROLLER + ".dc..", CONTROLLER + ".roster..", CONTROLLER + ".history..")
         .layer("engine")
         .definedBy(CONTROLLER + ".engine..")
         .whereLayer("inputs and effects")

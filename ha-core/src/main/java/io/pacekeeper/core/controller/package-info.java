@@ -10,7 +10,9 @@
  *   <li>{@code state}: what all parts share
  *   <li>{@code resources}: operations of the resources on this node
  *   <li>{@code membership}: how this node joins, keeps its lease and leaves
- *   <li>{@code dc}: the election and the duties of the DC, which use {@code state} alone
+ *   <li>{@code history}: what the DC writes into the history
+ *   <li>{@code dc}: the election and the duties of the DC, which use neither {@code resources} nor
+ *       {@code membership}
  *   <li>{@code engine}: the controller, put together from its parts
  * </ul>
  */

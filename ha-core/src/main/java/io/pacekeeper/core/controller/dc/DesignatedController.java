@@ -10,6 +10,8 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.TimingOptions;
+import io.pacekeeper.core.controller.history.HistoryWriter;
+import io.pacekeeper.core.controller.history.TransitionNotes;
 import io.pacekeeper.core.controller.roster.NodeForgetting;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.DecisionRequests;
@@ -285,7 +287,7 @@ public final class DesignatedController {
       return;
     }
     announcer.announce(nodes, now);
-    history.look(nodes);
+    history.look(Maps.transformValues(nodes, NodeTracker.Entry::facts));
     usedPlans.announce();
     FencingCoordinator.Outcome revoked = revocations.revoke(nodes, now);
     // One after the other: a lease that ends adds to the same document as what a device says.

@@ -9,6 +9,7 @@ import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.cib.SchedulerInput;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.history.HistoryWriter;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.Notices;
 import io.pacekeeper.core.controller.state.Outbox;

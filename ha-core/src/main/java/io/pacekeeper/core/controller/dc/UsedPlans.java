@@ -1,6 +1,8 @@
 package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.history.HistoryWriter;
+import io.pacekeeper.core.controller.history.TransitionNotes;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;

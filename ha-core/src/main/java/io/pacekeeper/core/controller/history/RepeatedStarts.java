@@ -1,8 +1,7 @@
-package io.pacekeeper.core.controller.dc;
+package io.pacekeeper.core.controller.history;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Operation;
-import io.pacekeeper.core.controller.dc.HistoryWriter.Note;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.HistoryDocument.Kind;
 import io.pacekeeper.core.document.OrderNumber;

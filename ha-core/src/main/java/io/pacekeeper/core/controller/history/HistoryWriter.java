@@ -1,10 +1,11 @@
-package io.pacekeeper.core.controller.dc;
+package io.pacekeeper.core.controller.history;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.dc.TransitionNotes.Attempt;
+import io.pacekeeper.core.controller.history.TransitionNotes.Attempt;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.Outbox;
@@ -21,7 +22,6 @@ import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * decision: after a failed write the next transaction goes without it, and if too many entries
  * wait, the oldest are dropped.
  */
-final class HistoryWriter {
+public final class HistoryWriter {
   /** How long entries wait for a transaction that they can be added to. */
   private static final long TIMEOUT = Duration.ofSeconds(1).toNanos();
 
@@ -78,39 +78,16 @@ final class HistoryWriter {
   private @Nullable Long waitingSince;
 
   /**
-   * An entry before it has a number.
-   *
-   * @param token the token of the order that it was, 0 for none
-   */
-  record Note(
-      Instant at,
-      Kind kind,
-      @Nullable String node,
-      @Nullable String resource,
-      long token,
-      String text,
-      boolean goodNews) {
-    Note(
-        Instant at,
-        Kind kind,
-        @Nullable String node,
-        @Nullable String resource,
-        long token,
-        String text) {
-      this(at, kind, node, resource, token, text, false);
-    }
-  }
-
-  /**
    * What is added to a transaction.
    *
    * @param step what is written, or null if nothing is
    * @param notes the things that it writes down, or that are so if the transaction is committed
    */
-  record Addition(Transaction.@Nullable Step step, List<Note> notes) {}
+  public record Addition(Transaction.@Nullable Step step, List<Note> notes) {}
 
   /** Creates the writer of a DC; its election is the first entry. */
-  HistoryWriter(NodeIdentity self, ClusterDocuments documents, Outbox out, TermDocument term) {
+  public HistoryWriter(
+      NodeIdentity self, ClusterDocuments documents, Outbox out, TermDocument term) {
     this.self = self;
     this.documents = documents;
     this.out = out;
@@ -122,9 +99,8 @@ final class HistoryWriter {
   }
 
   /** Takes in the reports and the membership of all nodes. */
-  void look(SortedMap<String, NodeTracker.Entry> nodes) {
-    unclean =
-        nodes.values().stream().anyMatch(node -> node.facts().membership() == Membership.UNCLEAN);
+  public void look(Map<String, NodeFacts> nodes) {
+    unclean = nodes.values().stream().anyMatch(node -> node.membership() == Membership.UNCLEAN);
     reasons.look(nodes);
     Stored config = documents.get(DocumentKey.CONFIG);
     if (config != null && config.document() != null && config.modified() != configured) {
@@ -170,7 +146,7 @@ final class HistoryWriter {
   }
 
   /** Adds an event that belongs in the history. */
-  void happened(ClusterEvent event) {
+  public void happened(ClusterEvent event) {
     add(notes(event));
   }
 
@@ -178,7 +154,7 @@ final class HistoryWriter {
    * Adds that the next transaction forgets these nodes. It then copies the logs of the very reports
    * that it deletes; an earlier copy may lack a node's last report.
    */
-  void proposeForgetting(SortedMap<String, String> texts) {
+  public void proposeForgetting(SortedMap<String, String> texts) {
     proposed =
         texts.entrySet().stream()
             .map(
@@ -187,18 +163,18 @@ final class HistoryWriter {
   }
 
   /** Adds that a node renews its lease again. */
-  void renewed(String node) {
+  public void renewed(String node) {
     String text = HistoryDocument.renewsAgain(node);
     add(List.of(new Note(documents.wall(), Kind.LEASE, node, null, 0, text, true)));
   }
 
   /** Adds a warning about the lease of a node. */
-  void lease(String node, String text) {
+  public void lease(String node, String text) {
     add(List.of(new Note(documents.wall(), Kind.LEASE, node, null, 0, text)));
   }
 
   /** Adds that the DC cannot decide, or can again. */
-  void decision(String text) {
+  public void decision(String text) {
     add(List.of(new Note(documents.wall(), Kind.TRANSITION, self.node(), null, 0, text)));
   }
 
@@ -233,7 +209,7 @@ final class HistoryWriter {
    *
    * @return the events that tell of resources that move then
    */
-  List<ClusterEvent> propose(
+  public List<ClusterEvent> propose(
       List<ClusterEvent> events, OrderNumber number, SortedMap<String, OrdersDocument> orders) {
     List<Note> notes = new ArrayList<>();
     events.forEach(event -> notes.addAll(notes(event)));
@@ -251,12 +227,12 @@ final class HistoryWriter {
   }
 
   /** Returns whether a transition only repeats failed starts. It is told if one succeeds. */
-  boolean onlyRepeats(OrderNumber number, SortedMap<String, OrdersDocument> orders) {
+  public boolean onlyRepeats(OrderNumber number, SortedMap<String, OrdersDocument> orders) {
     return repeats.areAll(number, orders);
   }
 
   /** Adds the orders of a node's succession plan, and returns the events that tell of the moves. */
-  List<ClusterEvent> planUsed(
+  public List<ClusterEvent> planUsed(
       String node, OrderNumber number, SortedMap<String, OrdersDocument> orders) {
     // The survivors may have reported the resources already.
     ReportDocument last = documents.get(DocumentKey.report(node), ReportDocument.class);
@@ -281,7 +257,7 @@ final class HistoryWriter {
    *
    * @param alone whether there is nothing else in it
    */
-  Addition addition(boolean alone) {
+  public Addition addition(boolean alone) {
     List<Note> then = proposed;
     proposed = List.of();
     if (failures > 0 && !alone) {
@@ -315,7 +291,7 @@ final class HistoryWriter {
   }
 
   /** Takes in whether a transaction was committed. */
-  void answered(Addition addition, boolean committed) {
+  public void answered(Addition addition, boolean committed) {
     if (committed && addition.step() == null) {
       add(addition.notes());
     } else if (committed) {
@@ -333,13 +309,13 @@ final class HistoryWriter {
   }
 
   /** Returns whether the history is to be written alone. */
-  boolean isDue(Moment now) {
+  public boolean isDue(Moment now) {
     long at = wakeAtNanos(now);
     return at != Long.MAX_VALUE && now.nanos() - at >= 0;
   }
 
   /** Returns when the history is to be written alone. */
-  long wakeAtNanos(Moment now) {
+  public long wakeAtNanos(Moment now) {
     if (waiting.isEmpty()) {
       waitingSince = null;
       return Long.MAX_VALUE;

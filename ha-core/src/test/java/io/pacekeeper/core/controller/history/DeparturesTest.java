@@ -1,4 +1,4 @@
-package io.pacekeeper.core.controller.dc;
+package io.pacekeeper.core.controller.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.pacekeeper.core.controller.dc;
+package io.pacekeeper.core.controller.history;
 
 import io.pacekeeper.api.ClusterEvent.MoveCause;
 import io.pacekeeper.api.Operation;
@@ -13,7 +13,6 @@ import io.pacekeeper.core.protocol.InstanceName;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,10 +40,8 @@ final class MoveReasons {
   }
 
   /** Takes in the state of all nodes. */
-  void look(SortedMap<String, NodeTracker.Entry> nodes) {
-    Map<String, NodeFacts> now = new HashMap<>();
-    nodes.forEach((node, entry) -> now.put(node, entry.facts()));
-    facts = now;
+  void look(Map<String, NodeFacts> nodes) {
+    facts = new HashMap<>(nodes);
   }
 
   /** Forgets the resources that are not among these. */

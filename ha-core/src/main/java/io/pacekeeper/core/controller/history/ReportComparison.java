@@ -1,7 +1,6 @@
-package io.pacekeeper.core.controller.dc;
+package io.pacekeeper.core.controller.history;
 
 import io.pacekeeper.api.Score;
-import io.pacekeeper.core.controller.dc.HistoryWriter.Note;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.HistoryDocument.Kind;
 import io.pacekeeper.core.document.ReportDocument;

@@ -1,8 +1,7 @@
-package io.pacekeeper.core.controller.dc;
+package io.pacekeeper.core.controller.history;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Operation;
-import io.pacekeeper.core.controller.dc.HistoryWriter.Note;
 import io.pacekeeper.core.document.HistoryDocument.Kind;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrderedAction;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Describes a transition for the history: the ordered actions, and each resource that moves. What
  * has failed on one node often fails on the next, so that is only an {@link Attempt} until it runs.
  */
-final class TransitionNotes {
+public final class TransitionNotes {
   /** How many resources are named if the same is done to many. */
   private static final int NAMED = 5;
 
@@ -96,7 +95,7 @@ final class TransitionNotes {
   }
 
   /** Returns the event that tells of a transition. */
-  static ClusterEvent event(
+  public static ClusterEvent event(
       OrderNumber number, SortedMap<String, OrdersDocument> orders, String remark) {
     int actions = 0;
     List<String> words = new ArrayList<>();
