@@ -21,9 +21,12 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
 import io.pacekeeper.api.Comparison;
 import io.pacekeeper.api.Explanation;
+import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.Rule;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.core.cib.AddedConstraint;
+import io.pacekeeper.core.cib.DefinitionChanges;
 import io.pacekeeper.store.json.StatusJson;
 import java.util.HashSet;
 import java.util.Map;
@@ -382,6 +385,32 @@ class ArchitectureTest {
         .should()
         .bePrivate()
         .because("this state decides whether a service counts as active")
+        .check(CLASSES);
+  }
+
+  /**
+   * The test kit's invariants walk them on their own, so that they can find a fault of the graph.
+   */
+  @Test
+  void onlyTheGraphReadsOrdersAndColocationsInTheCore() {
+    String constraints = ResourceConstraints.class.getName();
+    noClasses()
+        .that()
+        .resideInAPackage(CORE)
+        .and()
+        .resideOutsideOfPackage("..core.constraint")
+        .and()
+        // These only copy the lists, with a constraint more or less.
+        .doNotBelongToAnyOf(AddedConstraint.class, DefinitionChanges.class)
+        .should()
+        .accessTargetWhere(
+            describe(
+                "it lists orders or colocations",
+                access ->
+                    isMethod(access, constraints, "orders")
+                        || isMethod(access, constraints, "colocations")))
+        .because(
+            "the decision, the explanation and the status agree only if all ask ConstraintGraph")
         .check(CLASSES);
   }
 

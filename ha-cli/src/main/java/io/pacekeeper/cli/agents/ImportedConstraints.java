@@ -18,7 +18,7 @@ import io.pacekeeper.core.cib.GroupTickets;
 import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.constraint.DetailedColocation;
 import io.pacekeeper.core.constraint.ExtendedConstraint;
-import io.pacekeeper.core.constraint.ExtendedConstraints;
+import io.pacekeeper.core.constraint.HeldOrder;
 import io.pacekeeper.core.constraint.RuleLocation;
 import io.pacekeeper.core.constraint.RuleText;
 import io.pacekeeper.core.document.ResourceLocation;
@@ -178,7 +178,7 @@ final class ImportedConstraints {
             : order.sets();
     Map<String, WorkingResource> named = new HashMap<>();
     List<ResourceSetDefinition> resolved = sets.stream().map(set -> resolved(set, named)).toList();
-    for (ExtendedConstraints.HeldOrder held :
+    for (HeldOrder held :
         ResourceSets.orders(resolved, kind, Words.truth(order.symmetrical(), true))) {
       cib.attempt(
           "constraint " + order.id(),

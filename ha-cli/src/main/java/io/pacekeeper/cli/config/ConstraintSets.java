@@ -14,7 +14,7 @@ import io.pacekeeper.core.constraint.ActionOrder;
 import io.pacekeeper.core.constraint.ConstraintOptions;
 import io.pacekeeper.core.constraint.DetailedColocation;
 import io.pacekeeper.core.constraint.ExtendedConstraint;
-import io.pacekeeper.core.constraint.ExtendedConstraints;
+import io.pacekeeper.core.constraint.HeldOrder;
 import io.pacekeeper.core.policy.model.ResourceSetDefinition;
 import io.pacekeeper.core.status.ClusterView;
 import java.util.ArrayList;
@@ -138,8 +138,7 @@ final class ConstraintSets implements Callable<Integer> {
             options.flag("symmetrical", kind != OrderKind.SERIALIZE),
             role);
     List<Pair> pairs = new ArrayList<>();
-    for (ExtendedConstraints.HeldOrder held :
-        ResourceSets.orders(definitions, kind, terms.symmetrical())) {
+    for (HeldOrder held : ResourceSets.orders(definitions, kind, terms.symmetrical())) {
       ActionOrder order = held.order();
       if (role == Role.PROMOTED) {
         order =

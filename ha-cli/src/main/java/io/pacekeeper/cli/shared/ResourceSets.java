@@ -5,7 +5,7 @@ import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.constraint.ActionOrder;
 import io.pacekeeper.core.constraint.ConstraintOptions;
-import io.pacekeeper.core.constraint.ExtendedConstraints.HeldOrder;
+import io.pacekeeper.core.constraint.HeldOrder;
 import io.pacekeeper.core.policy.model.ResourceSetDefinition;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.pacekeeper.core.cib;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.core.constraint.ExtendedConstraints;
+import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.ResourceLocation;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param tickets the tickets that were granted at some time, by name
  * @param restless the resources whose running instances the DC keeps where they are
  * @param shards what places shards, besides their definitions
- * @param extended the constraints that definitions cannot hold
+ * @param graph the groups and constraints of these resources
  */
 public record Cib(
     ClusterOptions options,
@@ -33,7 +33,7 @@ public record Cib(
     SortedMap<String, TicketStatus> tickets,
     Set<String> restless,
     ShardPlacement shards,
-    ExtendedConstraints extended) {
+    ConstraintGraph graph) {
   public Cib {
     restless = ImmutableSortedSet.copyOf(restless);
     resources = ImmutableSortedMap.copyOfSorted(resources);
@@ -58,7 +58,7 @@ public record Cib(
         tickets,
         restless,
         ShardPlacement.NONE,
-        ExtendedConstraints.NONE);
+        ConstraintGraph.of(resources));
   }
 
   /** Creates one in which nothing is restless. */
@@ -103,39 +103,40 @@ public record Cib(
             return edited.build();
           });
     }
-    return withResources(constrained).withShards(shards.with(more));
+    return new Cib(
+        options, constrained, nodes, circles, tickets, restless, shards.with(more), graph);
   }
 
   /** Returns a copy in which something else places the shards. */
   public Cib withShards(ShardPlacement others) {
-    return new Cib(options, resources, nodes, circles, tickets, restless, others, extended);
+    return new Cib(options, resources, nodes, circles, tickets, restless, others, graph);
   }
 
   /** Returns a copy with other options. */
   public Cib withOptions(ClusterOptions others) {
-    return new Cib(others, resources, nodes, circles, tickets, restless, shards, extended);
+    return new Cib(others, resources, nodes, circles, tickets, restless, shards, graph);
   }
 
   /** Returns a copy with other definitions, which have the same order constraints. */
   public Cib withResources(SortedMap<String, ResourceDefinition> others) {
-    return new Cib(options, others, nodes, circles, tickets, restless, shards, extended);
+    return new Cib(options, others, nodes, circles, tickets, restless, shards, graph.over(others));
   }
 
   /** Returns a copy with other nodes. */
   public Cib withNodes(SortedMap<String, NodeState> others) {
-    return new Cib(options, resources, others, circles, tickets, restless, shards, extended);
+    return new Cib(options, resources, others, circles, tickets, restless, shards, graph);
   }
 
   /** Returns a copy with another status of a ticket. */
   public Cib withTicket(String name, TicketStatus status) {
     SortedMap<String, TicketStatus> all = new TreeMap<>(tickets);
     all.put(name, status);
-    return new Cib(options, resources, nodes, circles, all, restless, shards, extended);
+    return new Cib(options, resources, nodes, circles, all, restless, shards, graph);
   }
 
   /** Returns a copy with other restless resources. */
   public Cib withRestless(Set<String> others) {
-    return new Cib(options, resources, nodes, circles, tickets, others, shards, extended);
+    return new Cib(options, resources, nodes, circles, tickets, others, shards, graph);
   }
 
   /** Returns whether the cluster may start and stop a resource. */

@@ -2,7 +2,6 @@ package io.pacekeeper.core.cib;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
-import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
@@ -90,7 +89,7 @@ public final class CibAssembly {
         effective.tickets(),
         Set.of(),
         effective.shards().delayedBy(nodes.values(), effective.definitions().values(), now),
-        effective.extended());
+        effective.graph());
   }
 
   /** The INFINITY of a switchover must not outweigh the score of a replica that is behind. */
@@ -119,21 +118,16 @@ public final class CibAssembly {
   /** Until all members of its group have started, nobody knows whether an instance is behind. */
   private static boolean isReady(
       NodeState node, ResourceDefinition first, EffectiveResources effective) {
-    return effective.definitions().values().stream()
-        .filter(
-            one ->
-                groupOrId(one).equals(groupOrId(first)) && one.targetRole() != TargetRole.STOPPED)
+    Map<String, ResourceDefinition> definitions = effective.definitions();
+    return effective.graph().groups().around(first.id()).stream()
+        .map(definitions::get)
+        .filter(one -> one.targetRole() != TargetRole.STOPPED)
         .map(ResourceDefinition::id)
         .allMatch(
             id ->
                 !node.refusesPromotion(id)
                     && node.instances(id)
                         .anyMatch(state -> state.phase() == ResourceState.Phase.STARTED));
-  }
-
-  private static String groupOrId(ResourceDefinition definition) {
-    GroupMembership group = definition.group();
-    return group == null ? definition.id() : group.name();
   }
 
   private static NodeState state(String name, NodeFacts facts, KindsInForce kinds, Instant now) {

@@ -1,16 +1,15 @@
 package io.pacekeeper.core.cib;
 
 import io.pacekeeper.api.ClonePolicy;
-import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.constraint.Groups;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  * but a group is cloned as a whole.
  */
 final class ClonedGroups {
-  /** The order in which the members of a group start. */
-  static final Comparator<ResourceDefinition> BY_POSITION =
-      Comparator.comparingInt(ClonedGroups::position).thenComparing(ResourceDefinition::id);
 
   private ClonedGroups() {}
 
@@ -32,18 +28,13 @@ final class ClonedGroups {
    * @param warnings is added a sentence for each group of which the members said different things
    */
   static void unify(
-      SortedMap<String, ResourceDefinition> definitions, int featureSet, List<String> warnings) {
-    SortedMap<String, List<ResourceDefinition>> groups = new TreeMap<>();
-    for (ResourceDefinition definition : definitions.values()) {
-      GroupMembership group = definition.group();
-      if (group != null) {
-        groups.computeIfAbsent(group.name(), name -> new ArrayList<>()).add(definition);
-      }
-    }
+      Map<String, ResourceDefinition> definitions, int featureSet, List<String> warnings) {
+    SortedMap<String, List<String>> groups = new Groups(definitions).all();
     groups.forEach(
-        (name, members) -> {
+        (name, ids) -> {
+          List<ResourceDefinition> members =
+              new ArrayList<>(ids.stream().map(definitions::get).toList());
           if (members.stream().anyMatch(member -> member.cloning() != null)) {
-            members.sort(BY_POSITION);
             if (members.stream().map(ClonedGroups::kind).distinct().count() > 1) {
               leaveAlone(name, members, definitions, warnings);
             }
@@ -62,7 +53,7 @@ final class ClonedGroups {
   private static void leaveAlone(
       String group,
       List<ResourceDefinition> members,
-      SortedMap<String, ResourceDefinition> definitions,
+      Map<String, ResourceDefinition> definitions,
       List<String> warnings) {
     warnings.add(
         "only some members of group %s are promotable or globally unique, so all are left alone: clone them in the same way"
@@ -77,11 +68,6 @@ final class ClonedGroups {
         });
     members.forEach(member -> definitions.put(member.id(), member));
     members.removeIf(member -> member.group() == null);
-  }
-
-  private static int position(ResourceDefinition member) {
-    GroupMembership group = member.group();
-    return group == null ? 0 : group.position();
   }
 
   private static @Nullable ClonePolicy cloning(

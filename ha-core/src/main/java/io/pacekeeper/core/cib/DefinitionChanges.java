@@ -5,12 +5,14 @@ import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.MonitorDefinition;
+import io.pacekeeper.api.OrderConstraint;
 import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Changes the parts of a definition that overrides cannot, such as its agent and its group. */
@@ -32,11 +34,13 @@ public final class DefinitionChanges {
     return edited.build();
   }
 
-  /** Returns a copy with other order, colocation and ticket constraints. */
-  public static ResourceDefinition withConstraints(
-      ResourceDefinition definition, ResourceConstraints constraints) {
+  /** Returns a copy without some of its orders. */
+  static ResourceDefinition withoutOrders(
+      ResourceDefinition definition, Set<OrderConstraint> gone) {
     EditedDefinition edited = new EditedDefinition(definition);
-    edited.constraints = constraints;
+    ResourceConstraints all = definition.constraints();
+    List<OrderConstraint> kept = all.orders().stream().filter(one -> !gone.contains(one)).toList();
+    edited.constraints = new ResourceConstraints(all.colocations(), kept, all.tickets());
     return edited.build();
   }
 

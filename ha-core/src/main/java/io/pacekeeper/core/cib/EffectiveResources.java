@@ -1,19 +1,12 @@
 package io.pacekeeper.core.cib;
 
-import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.ListMultimap;
 import io.pacekeeper.api.LocationConstraint;
-import io.pacekeeper.api.OrderConstraint;
-import io.pacekeeper.api.OrderKind;
-import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.ResourceHandling;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.TargetRole;
-import io.pacekeeper.core.constraint.ActionOrder;
-import io.pacekeeper.core.constraint.ConstraintAssembly;
-import io.pacekeeper.core.constraint.ExtendedConstraints;
+import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -27,11 +20,9 @@ import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param crashes the starts during which JVMs have died
  * @param shards what administrators want of single shards
  * @param switchovers those constraints of the definitions that switchovers have made
- * @param extended the constraints that definitions cannot hold
+ * @param graph the groups and constraints
  */
 public record EffectiveResources(
     ClusterOptions options,
@@ -65,7 +56,7 @@ public record EffectiveResources(
     List<CrashedStart> crashes,
     ShardPlacement shards,
     List<ResourceLocation> switchovers,
-    ExtendedConstraints extended) {
+    ConstraintGraph graph) {
 
   public EffectiveResources {
     definitions = ImmutableSortedMap.copyOfSorted(definitions);
@@ -80,35 +71,6 @@ public record EffectiveResources(
         .filter(one -> one.cloning() != null && one.isGloballyUnique() && one.cloning().max() == 0)
         .map(ResourceDefinition::id)
         .toList();
-  }
-
-  /**
-   * Returns the definitions for a node that stops its resources by itself. An order between stops
-   * or demotions is there as the reverse of an order of starts, unless that contradicts others.
-   */
-  public Collection<ResourceDefinition> forStops() {
-    if (extended.waits().isEmpty()) {
-      return definitions.values();
-    }
-    ListMultimap<String, OrderConstraint> orders = ArrayListMultimap.create();
-    for (ExtendedConstraints.Wait wait : extended.waits()) {
-      if (!ActionOrder.activates(wait.firstAction()) && !ActionOrder.activates(wait.thenAction())) {
-        orders.put(
-            wait.first(), new OrderConstraint(wait.then(), OrderKind.OPTIONAL, true, Role.STARTED));
-      }
-    }
-    NavigableMap<String, ResourceDefinition> all = new TreeMap<>();
-    definitions.forEach(
-        (id, one) -> {
-          orders.putAll(
-              id,
-              one.constraints().orders().stream().filter(OrderConstraint::symmetrical).toList());
-          all.put(
-              id,
-              DefinitionChanges.withConstraints(
-                  one, new ResourceConstraints(List.of(), orders.get(id))));
-        });
-    return StartOrder.of(all).definitions().values();
   }
 
   /** Returns the resources that the applications declared, without overrides. */
@@ -159,7 +121,7 @@ public record EffectiveResources(
         List.of(),
         ShardPlacement.NONE,
         List.of(),
-        ExtendedConstraints.NONE);
+        ConstraintGraph.of(definitions));
   }
 
   private static EffectiveResources assemble(
@@ -214,12 +176,11 @@ public record EffectiveResources(
       definitions.replaceAll((id, definition) -> withoutFullPolicy(definition, config, warnings));
     }
     InstanceLimit.apply(definitions, warnings);
-    ConstraintCheck.of(definitions.values()).addTo(warnings);
     StartOrder order = StartOrder.of(definitions);
+    ConstraintGraph graph = ConstraintGraph.of(order.definitions(), config.overrides(), now);
+    warnings.addAll(graph.warnings());
     warnings.addAll(order.warnings());
-    ConstraintAssembly assembly = new ConstraintAssembly(order.definitions(), groups::members, now);
-    ExtendedConstraints extended = assembly.assemble(config.overrides(), warnings);
-    nextEnd = Claim.earlier(nextEnd, assembly.nextChange());
+    nextEnd = Claim.earlier(nextEnd, graph.nextChange());
     return new EffectiveResources(
         options(config, directives, now, warnings),
         order.definitions(),
@@ -233,7 +194,7 @@ public record EffectiveResources(
         groups.placing(directives.locations()).stream()
             .filter(one -> one.holds(now) && one.location().role() == Role.PROMOTED)
             .toList(),
-        extended);
+        graph);
   }
 
   /** A node without support for clones could not carry out orders for them. */

@@ -1,10 +1,10 @@
 package io.pacekeeper.core.cib;
 
-import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.constraint.Groups;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
@@ -48,20 +48,9 @@ public final class GroupSettings {
     for (Application application : config.applications().values()) {
       application.resources().forEach(declared::putIfAbsent);
     }
-    declared.values().stream()
-        .filter(one -> one.group() != null)
-        .sorted(ClonedGroups.BY_POSITION)
-        .forEach(
-            member -> {
-              GroupMembership group = member.group();
-              if (group != null && !declared.containsKey(group.name())) {
-                result.groups.put(member.id(), group.name());
-                result
-                    .members
-                    .computeIfAbsent(group.name(), name -> new ArrayList<>())
-                    .add(member.id());
-              }
-            });
+    result.members.putAll(new Groups(declared).all());
+    result.members.keySet().removeAll(declared.keySet());
+    result.members.forEach((group, ids) -> ids.forEach(id -> result.groups.put(id, group)));
     return result;
   }
 

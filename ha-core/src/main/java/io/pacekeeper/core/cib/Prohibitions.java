@@ -1,6 +1,5 @@
 package io.pacekeeper.core.cib;
 
-import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
@@ -8,14 +7,12 @@ import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Rule;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TicketConstraint;
-import io.pacekeeper.core.constraint.ExtendedConstraints;
+import io.pacekeeper.core.constraint.RuleLocations;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -65,23 +62,21 @@ public final class Prohibitions {
     Map<String, String> attributes = new HashMap<>(settings.attributesWith(member));
     attributes.put(NODE_NAME, node);
     Map<String, TicketStatus> tickets = effective.tickets();
-    Map<String, List<ResourceDefinition>> groups = new HashMap<>();
     for (ResourceDefinition definition : effective.definitions().values()) {
       result.add(definition, bySettings(definition));
       result.add(definition, byConstraints(definition, tickets, attributes));
-      GroupMembership group = definition.group();
-      if (group != null) {
-        groups.computeIfAbsent(group.name(), name -> new ArrayList<>()).add(definition);
-      }
     }
-    for (ExtendedConstraints.Preference one : effective.extended().on(node, attributes)) {
+    for (RuleLocations.Preference one : effective.graph().locations().on(node, attributes)) {
       if (one.location().score() == -Score.INFINITY) {
         result.add(
             Objects.requireNonNull(effective.definitions().get(one.resource())),
             one.location().role() == Role.PROMOTED ? PROMOTION : RUNNING);
       }
     }
-    groups.values().forEach(members -> result.addGroup(members, tickets, attributes));
+    Map<String, ResourceDefinition> definitions = effective.definitions();
+    for (List<String> ids : effective.graph().groups().all().values()) {
+      result.addGroup(ids.stream().map(definitions::get).toList(), tickets, attributes);
+    }
     return result;
   }
 
@@ -93,7 +88,6 @@ public final class Prohibitions {
       List<ResourceDefinition> members,
       Map<String, TicketStatus> tickets,
       Map<String, String> attributes) {
-    members.sort(Comparator.comparingInt(one -> Objects.requireNonNull(one.group()).position()));
     Set<Operation> inherited = EnumSet.noneOf(Operation.class);
     for (ResourceDefinition member : members) {
       add(member, inherited);

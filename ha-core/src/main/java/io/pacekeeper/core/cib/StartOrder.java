@@ -4,8 +4,8 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.OrderConstraint;
 import io.pacekeeper.api.OrderKind;
-import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.constraint.ConstraintGraph;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -57,8 +57,8 @@ public record StartOrder(
 
   /** The search for contradictions, from the strongest orders to the weakest. */
   private static final class Search {
-    private final SortedMap<String, ResourceDefinition> definitions = new TreeMap<>();
-    private final SortedMap<String, List<ResourceDefinition>> groups = new TreeMap<>();
+    private final Map<String, ResourceDefinition> definitions = new TreeMap<>();
+    private final ConstraintGraph declared;
     private final OrderGraph graph;
     private final Map<String, Set<OrderConstraint>> leftOut = new HashMap<>();
     private final SortedMap<String, String> circles = new TreeMap<>();
@@ -66,21 +66,16 @@ public record StartOrder(
 
     Search(SortedMap<String, ResourceDefinition> definitions) {
       this.definitions.putAll(definitions);
-      for (ResourceDefinition definition : definitions.values()) {
-        GroupMembership group = definition.group();
-        if (group != null) {
-          groups.computeIfAbsent(group.name(), name -> new ArrayList<>()).add(definition);
-        }
-      }
-      groups.values().forEach(members -> members.sort(ClonedGroups.BY_POSITION));
+      declared = ConstraintGraph.of(definitions);
       graph = groupOrders();
     }
 
     private OrderGraph groupOrders() {
       OrderGraph orders = new OrderGraph();
-      for (List<ResourceDefinition> members : groups.values()) {
-        for (int i = 1; i < members.size() && members.get(0).cloning() == null; i++) {
-          orders.add(members.get(i - 1).id(), members.get(i).id());
+      for (List<String> members : declared.groups().all().values()) {
+        boolean plain = declared.groups().unit(members.get(0)).size() == 1;
+        for (int i = 1; plain && i < members.size(); i++) {
+          orders.add(members.get(i - 1), members.get(i));
         }
       }
       return orders;
@@ -90,8 +85,8 @@ public record StartOrder(
     boolean hasCircle() {
       OrderGraph all = groupOrders();
       for (ResourceDefinition definition : definitions.values()) {
-        for (OrderConstraint order : definition.constraints().orders()) {
-          firsts(definition, order).forEach(first -> all.add(first, unit(definition)));
+        for (OrderConstraint order : declared.ordersOf(definition.id())) {
+          firsts(order).forEach(first -> all.add(first, unit(definition)));
         }
       }
       return !all.circles().isEmpty();
@@ -105,25 +100,21 @@ public record StartOrder(
           : "group " + group.name();
     }
 
-    /** Returns what an order has to wait for; a cloned group does not wait for itself. */
-    private Set<String> firsts(ResourceDefinition definition, OrderConstraint order) {
-      ResourceDefinition single = definitions.get(order.first());
-      Set<String> firsts = new LinkedHashSet<>();
-      (single == null ? groups.getOrDefault(order.first(), List.of()) : List.of(single))
-          .forEach(first -> firsts.add(unit(first)));
-      if (definition.cloning() != null) {
-        firsts.remove(unit(definition));
-      }
-      return firsts;
+    /** Returns what an order has to wait for. */
+    private List<String> firsts(OrderConstraint order) {
+      return declared.groups().named(order.first()).stream()
+          .map(definitions::get)
+          .map(Search::unit)
+          .toList();
     }
 
     /** Adds the orders of a kind, but for those that contradict what was added before. */
     void take(OrderKind kind) {
       OrderGraph stronger = kind == OrderKind.MANDATORY ? groupOrders() : graph;
       for (ResourceDefinition definition : definitions.values()) {
-        for (OrderConstraint order : definition.constraints().orders()) {
+        for (OrderConstraint order : declared.ordersOf(definition.id())) {
           if (order.kind() == kind) {
-            Set<String> firsts = firsts(definition, order);
+            List<String> firsts = firsts(order);
             String opposite = opposite(definition, firsts, stronger);
             if (opposite == null) {
               firsts.forEach(first -> graph.add(first, unit(definition)));
@@ -136,7 +127,7 @@ public record StartOrder(
     }
 
     private static @Nullable String opposite(
-        ResourceDefinition definition, Set<String> firsts, OrderGraph stronger) {
+        ResourceDefinition definition, List<String> firsts, OrderGraph stronger) {
       for (String first : firsts) {
         List<String> way = stronger.way(unit(definition), first);
         if (!way.isEmpty()) {
@@ -179,19 +170,10 @@ public record StartOrder(
     SortedMap<String, ResourceDefinition> remaining() {
       SortedMap<String, ResourceDefinition> remaining = new TreeMap<>(definitions);
       leftOut.forEach(
-          (id, orders) -> remaining.computeIfPresent(id, (same, one) -> without(one, orders)));
+          (id, orders) ->
+              remaining.computeIfPresent(
+                  id, (same, one) -> DefinitionChanges.withoutOrders(one, orders)));
       return remaining;
-    }
-
-    private static ResourceDefinition without(
-        ResourceDefinition definition, Set<OrderConstraint> orders) {
-      EditedDefinition edited = new EditedDefinition(definition);
-      List<OrderConstraint> kept = new ArrayList<>(definition.constraints().orders());
-      kept.removeAll(orders);
-      edited.constraints =
-          new ResourceConstraints(
-              definition.constraints().colocations(), kept, definition.constraints().tickets());
-      return edited.build();
     }
   }
 }

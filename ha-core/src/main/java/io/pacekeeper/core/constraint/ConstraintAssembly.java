@@ -3,64 +3,134 @@ package io.pacekeeper.core.constraint;
 import static io.pacekeeper.core.constraint.ConstraintOptions.lower;
 
 import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Lists;
+import io.pacekeeper.api.ColocationConstraint;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.OrderConstraint;
-import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
-import io.pacekeeper.core.constraint.ExtendedConstraints.HeldLocation;
-import io.pacekeeper.core.constraint.ExtendedConstraints.HeldOrder;
-import io.pacekeeper.core.constraint.ExtendedConstraints.Wait;
+import io.pacekeeper.core.constraint.Edge.Act;
+import io.pacekeeper.core.constraint.Edge.Colocation;
+import io.pacekeeper.core.constraint.Edge.Origin;
+import io.pacekeeper.core.constraint.Edge.Wait;
+import io.pacekeeper.core.constraint.RuleLocations.HeldLocation;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
-/** Puts the extended constraints in force. What cannot hold is left out, with a warning. */
-public final class ConstraintAssembly {
-  private record Act(String resource, Operation action) {}
-
-  private final Map<String, ResourceDefinition> definitions;
-  private final Function<String, List<String>> groups;
-  private final RuleDates dates;
-  private final List<HeldOrder> orders = new ArrayList<>();
-  private final List<Wait> waits = new ArrayList<>();
-  private final Map<String, List<DetailedColocation>> colocations = new HashMap<>();
+/** Builds the parts of a {@link ConstraintGraph}. What cannot hold is left out, with a warning. */
+final class ConstraintAssembly {
+  final Map<String, ResourceDefinition> definitions;
+  final Map<String, ? extends Map<String, String>> overrides;
+  final Instant now;
+  final Groups groups;
+  final RuleDates dates;
+  final RuleLocations rules;
+  final List<Edge> edges = new ArrayList<>();
+  final ListMultimap<String, OrderConstraint> orders = ArrayListMultimap.create();
+  final ListMultimap<String, DetailedColocation> colocations = ArrayListMultimap.create();
+  final List<HeldOrder> extendedOrders = new ArrayList<>();
+  final Set<String> attributes = new HashSet<>();
+  final List<String> warnings = new ArrayList<>();
   private final List<HeldLocation> locations = new ArrayList<>();
+
+  /** The further options of colocations, by the resource whose definition has the basic ones. */
+  private final ListMultimap<String, DetailedColocation> details = ArrayListMultimap.create();
 
   /** The actions that come after each one. */
   private final ListMultimap<Act, Act> later = ArrayListMultimap.create();
 
-  /**
-   * Creates one without constraints.
-   *
-   * @param groups gives the members of a group in their order, and none for any other name
-   */
-  public ConstraintAssembly(
-      Map<String, ResourceDefinition> definitions,
-      Function<String, List<String>> groups,
+  ConstraintAssembly(
+      Map<String, ResourceDefinition> given,
+      Map<String, ? extends Map<String, String>> overrides,
       Instant now) {
-    this.definitions = definitions;
-    this.groups = groups;
+    this.definitions = ImmutableSortedMap.copyOf(given);
+    this.overrides = overrides;
+    this.now = now;
+    this.groups = new Groups(definitions);
     this.dates = new RuleDates(now);
+    definitions.values().forEach(this::addOrders);
+    groups.all().forEach(this::addGroup);
+    addExtended();
+    definitions.values().forEach(this::addColocations);
+    this.rules = new RuleLocations(locations);
   }
 
-  /** Returns the constraints among the overrides of all resources and groups. */
-  public ExtendedConstraints assemble(
-      Map<String, ? extends Map<String, String>> overrides, List<String> warnings) {
+  private void addGroup(String name, List<String> members) {
+    if (definitions.containsKey(name)) {
+      warnings.add(
+          "%s is the name of a group and of a resource: constraints that name it mean the resource; rename one"
+              .formatted(name));
+    }
+    for (int i = 1; i < members.size(); i++) {
+      ActionOrder order = ActionOrder.of(new OrderConstraint(members.get(i - 1)));
+      edges.addAll(waits(List.of(members.get(i)), order, Origin.GROUP));
+    }
+  }
+
+  private void addOrders(ResourceDefinition one) {
+    for (OrderConstraint order : one.constraints().orders()) {
+      if (holds(one, "starts after", order.first(), order.firstRole())) {
+        orders.put(one.id(), order);
+        edges.addAll(waits(groups.unit(one.id()), ActionOrder.of(order), Origin.DEFINITION));
+      }
+    }
+  }
+
+  private void addColocations(ResourceDefinition one) {
+    for (ColocationConstraint basic : one.constraints().colocations()) {
+      List<DetailedColocation> left = details.get(one.id());
+      boolean detailed = !left.isEmpty() && left.get(0).basic().equals(basic);
+      DetailedColocation source = detailed ? left.remove(0) : new DetailedColocation(basic);
+      Origin origin = detailed ? Origin.ADMINISTRATOR : Origin.DEFINITION;
+      if (holds(one, "is colocated with", basic.with(), basic.withRole())) {
+        colocations.put(one.id(), source);
+        for (String with : members(basic.with())) {
+          Act first = Act.reaching(with, basic.withRole() == Role.PROMOTED);
+          for (String id : groups.unit(one.id())) {
+            Act then = Act.reaching(id, basic.role() == Role.PROMOTED);
+            edges.add(new Colocation(first, then, origin, source));
+          }
+        }
+      }
+    }
+  }
+
+  /** Returns whether a constraint of a definition counts, and warns of what is wrong with it. */
+  private boolean holds(ResourceDefinition one, String how, String other, Role role) {
+    ResourceDefinition single = definitions.get(other);
+    if (role != Role.STARTED && single != null && !single.isPromotable()) {
+      warnings.add(
+          "resource %s is tied to %s being %s, but that is not promotable: make it so, or name no role"
+              .formatted(one.id(), other, lower(role)));
+    }
+    GroupMembership group = one.group();
+    if (members(other).isEmpty()) {
+      warnings.add(
+          "resource %s %s %s, which no application declares; the constraint is ignored"
+              .formatted(one.id(), how, other));
+      return false;
+    } else if (group != null && one.cloning() != null && members(other).contains(one.id())) {
+      warnings.add(
+          "resource %s %s %s, but both are in the cloned group %s; the constraint is ignored"
+              .formatted(one.id(), how, other, group.name()));
+      return false;
+    }
+    return true;
+  }
+
+  private void addExtended() {
     // In the order of their names, as they are in the definitions.
     Map<String, Map<String, String>> byName = new TreeMap<>();
     overrides.forEach(
@@ -77,20 +147,14 @@ public final class ConstraintAssembly {
                 (holder, value) -> {
                   String id = name.substring(ExtendedConstraint.PREFIX.length());
                   try {
-                    add(id, holder, ExtendedConstraint.parse(value), warnings);
+                    add(id, holder, ExtendedConstraint.parse(value));
                   } catch (IllegalArgumentException e) {
                     warnings.add("constraint %s is ignored: %s".formatted(id, e.getMessage()));
                   }
                 }));
-    return new ExtendedConstraints(orders, waits, colocations, locations);
   }
 
-  /** Returns when the constraints have to be assembled again, or null for never. */
-  public @Nullable Instant nextChange() {
-    return dates.nextChange();
-  }
-
-  private void add(String id, String holder, ExtendedConstraint constraint, List<String> warnings) {
+  private void add(String id, String holder, ExtendedConstraint constraint) {
     if (constraint instanceof ActionOrder order) {
       List<String> declared =
           order.others().stream().filter(one -> !members(one).isEmpty()).toList();
@@ -109,7 +173,8 @@ public final class ConstraintAssembly {
     } else if (constraint instanceof DetailedColocation colocation) {
       String first = definitions.containsKey(holder) ? holder : members(holder).get(0);
       if (definition(first).constraints().colocations().contains(colocation.basic())) {
-        colocations.computeIfAbsent(first, any -> new ArrayList<>()).add(colocation);
+        details.put(first, colocation);
+        attributes.add(colocation.attribute());
       }
     }
   }
@@ -124,95 +189,81 @@ public final class ConstraintAssembly {
       }
     }
     if (later.isEmpty()) {
-      definitions.values().forEach(this::addDeclared);
+      definitions.keySet().forEach(this::linkOwnActions);
+      Iterables.filter(edges, Wait.class).forEach(this::link);
     }
-    List<Wait> added = waits(holder, order);
+    List<Wait> added = waits(members(holder), order, Origin.ADMINISTRATOR);
     added.forEach(this::link);
     for (Wait wait : added) {
-      if (leads(then(wait), first(wait))) {
-        added.forEach(one -> later.remove(first(one), then(one)));
+      if (leads(later, wait.then(), wait.first())) {
+        added.forEach(one -> later.remove(one.first(), one.then()));
         throw new IllegalArgumentException(
             "'%s %s then %s %s' contradicts a group or other orders, so remove one or give it symmetrical=false"
                 .formatted(
-                    lower(wait.firstAction()),
-                    wait.first(),
-                    lower(wait.thenAction()),
-                    wait.then()));
+                    lower(wait.first().action()),
+                    wait.first().resource(),
+                    lower(wait.then().action()),
+                    wait.then().resource()));
       }
     }
-    orders.add(new HeldOrder(holder, order));
-    waits.addAll(added);
+    extendedOrders.add(new HeldOrder(holder, order));
+    edges.addAll(added);
   }
 
-  private void addDeclared(ResourceDefinition definition) {
-    String id = definition.id();
+  private void linkOwnActions(String id) {
     later.put(new Act(id, Operation.START), new Act(id, Operation.PROMOTE));
     later.put(new Act(id, Operation.DEMOTE), new Act(id, Operation.STOP));
     // A move or a restart could close a circle, too.
     later.put(new Act(id, Operation.STOP), new Act(id, Operation.START));
-    GroupMembership group = definition.group();
-    List<String> members = group == null ? List.of() : groups.apply(group.name());
-    int position = members.indexOf(id);
-    if (position > 0) {
-      String before = members.get(position - 1);
-      later.put(new Act(before, Operation.START), new Act(id, Operation.START));
-      later.put(new Act(id, Operation.STOP), new Act(before, Operation.STOP));
-    }
-    for (OrderConstraint order : definition.constraints().orders()) {
-      waits(id, ActionOrder.of(order)).forEach(this::link);
-    }
   }
 
-  private List<Wait> waits(String holder, ActionOrder order) {
-    List<List<String>> firsts = order.others().stream().map(this::members).toList();
-    List<List<String>> alternatives = firsts.size() > 1 ? firsts : List.of();
-    // As in Pacemaker, an order of any kind needs one of its alternatives.
-    boolean needed =
-        (order.kind() == OrderKind.MANDATORY || !alternatives.isEmpty())
-            && ActionOrder.activates(order.first())
-            && ActionOrder.activates(order.then());
+  private List<Wait> waits(List<String> holders, ActionOrder order, Origin origin) {
+    List<List<Act>> firsts =
+        order.others().stream()
+            .map(
+                name -> acts(origin == Origin.GROUP ? List.of(name) : members(name), order.first()))
+            .toList();
     List<Wait> all = new ArrayList<>();
-    for (String first : Iterables.concat(firsts)) {
-      for (String then : members(holder)) {
-        all.add(new Wait(first, order.first(), then, order.then(), alternatives, needed, order));
+    for (Act first : Iterables.concat(firsts)) {
+      for (Act then : acts(holders, order.then())) {
+        all.add(
+            new Wait(first, then, firsts.size() > 1 ? firsts : List.of(), origin, order, false));
         if (order.symmetrical()) {
-          all.add(
-              new Wait(
-                  then,
-                  ActionOrder.opposite(order.then()),
-                  first,
-                  ActionOrder.opposite(order.first()),
-                  List.of(),
-                  false,
-                  order));
+          all.add(new Wait(then.opposite(), first.opposite(), List.of(), origin, order, true));
         }
       }
     }
     return all;
   }
 
+  private static List<Act> acts(List<String> ids, Operation action) {
+    return ids.stream().map(id -> new Act(id, action)).toList();
+  }
+
   private void link(Wait wait) {
-    later.put(first(wait), then(wait));
+    later.put(wait.first(), wait.then());
   }
 
-  private static Act first(Wait wait) {
-    return new Act(wait.first(), wait.firstAction());
+  private static <T> boolean leads(ListMultimap<T, T> steps, T from, T to) {
+    return ConstraintGraph.reach(List.of(from), at -> steps.get(at).stream()).contains(to);
   }
 
-  private static Act then(Wait wait) {
-    return new Act(wait.then(), wait.thenAction());
-  }
-
-  private boolean leads(Act from, Act to) {
-    Set<Act> seen = new HashSet<>();
-    Deque<Act> open = new ArrayDeque<>(List.of(from));
-    while (!open.isEmpty()) {
-      Act at = open.remove();
-      if (seen.add(at)) {
-        open.addAll(later.get(at));
+  /**
+   * Returns the resources that stop after each one, if a demotion and its stop are one step.
+   * Extended orders can then form a circle, and the one that would close it is left out.
+   */
+  ListMultimap<String, String> laterStops() {
+    ListMultimap<String, String> stops = ArrayListMultimap.create();
+    List<Wait> waits = Lists.newArrayList(Iterables.filter(edges, Wait.class));
+    waits.sort(Comparator.comparing(Wait::origin).thenComparing(wait -> wait.first().resource()));
+    for (Wait wait : waits) {
+      String first = wait.first().resource();
+      String then = wait.then().resource();
+      if (wait.ends() && !(wait.origin() == Origin.ADMINISTRATOR && leads(stops, then, first))) {
+        stops.put(first, then);
       }
     }
-    return seen.contains(to);
+    return stops;
   }
 
   private static boolean changesRole(Operation action) {
@@ -235,9 +286,6 @@ public final class ConstraintAssembly {
 
   /** Returns the resources that a name means. A member of a cloned group stands for all of it. */
   private List<String> members(String name) {
-    ResourceDefinition single = definitions.get(name);
-    GroupMembership group = single == null || single.cloning() == null ? null : single.group();
-    List<String> members = groups.apply(group == null ? name : group.name());
-    return single != null && members.isEmpty() ? List.of(name) : members;
+    return definitions.containsKey(name) ? groups.unit(name) : groups.named(name);
   }
 }

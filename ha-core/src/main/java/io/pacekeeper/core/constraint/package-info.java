@@ -1,4 +1,4 @@
-/** The constraints that only administrators can make: their text, and what they mean. */
+/** The graph of all constraints in force, and the forms that only administrators can make. */
 @NullMarked
 @ToolApi
 package io.pacekeeper.core.constraint;

@@ -3,9 +3,10 @@ package io.pacekeeper.core.release;
 import com.google.common.collect.Maps;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.constraint.ConstraintGraph;
+import io.pacekeeper.core.constraint.Groups;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,16 +27,10 @@ record Release(String application, Application declared) {
     return Maps.filterKeys(declared.properties(), name -> !FencingChoice.decides(name));
   }
 
-  /** Returns the members of each group. */
+  /** Returns the members of each group, in their order. */
   Map<String, List<ResourceDefinition>> groups() {
-    Map<String, List<ResourceDefinition>> groups = new HashMap<>();
-    for (ResourceDefinition service : services().values()) {
-      GroupMembership group = service.group();
-      if (group != null) {
-        groups.computeIfAbsent(group.name(), name -> new ArrayList<>()).add(service);
-      }
-    }
-    return groups;
+    return Maps.transformValues(
+        new Groups(services()).all(), ids -> ids.stream().map(services()::get).toList());
   }
 
   /** Returns the services in sets that no group, order or colocation ties to each other. */
@@ -56,19 +51,11 @@ record Release(String application, Application declared) {
 
   /** Returns the group of a service, and the services and groups that its constraints name. */
   static List<String> namedBy(ResourceDefinition service) {
-    List<String> names = needs(service);
+    List<String> names = ConstraintGraph.namedBy(service);
     GroupMembership group = service.group();
     if (group != null) {
       names.add(group.name());
     }
-    return names;
-  }
-
-  /** Returns the services and groups that the constraints of a service name. */
-  static List<String> needs(ResourceDefinition service) {
-    List<String> names = new ArrayList<>();
-    service.constraints().orders().forEach(order -> names.add(order.first()));
-    service.constraints().colocations().forEach(colocation -> names.add(colocation.with()));
     return names;
   }
 }

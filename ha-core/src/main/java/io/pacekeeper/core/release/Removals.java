@@ -3,6 +3,7 @@ package io.pacekeeper.core.release;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.DefinitionChanges;
+import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
 import java.util.HashSet;
@@ -27,7 +28,7 @@ final class Removals {
     this.documents = documents;
     this.active = active;
     this.overdue = overdue;
-    chosen.services().values().forEach(service -> needed.addAll(Release.needs(service)));
+    chosen.services().values().forEach(service -> needed.addAll(ConstraintGraph.namedBy(service)));
   }
 
   /** Returns the next declarations of an application, with what is left of the former ones. */

@@ -6,16 +6,15 @@ import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Table;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.document.ConfigDocument;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -162,11 +161,7 @@ final class Selection {
   /** Members at the end of a plain group keep none of the others from a node. */
   private static boolean onlyAppends(
       List<ResourceDefinition> members, Set<String> others, Predicate<String> mayJoin) {
-    List<String> ids =
-        members.stream()
-            .sorted(Comparator.comparingInt(one -> Objects.requireNonNull(one.group()).position()))
-            .map(ResourceDefinition::id)
-            .toList();
+    List<String> ids = members.stream().map(ResourceDefinition::id).toList();
     return ids.size() > others.size()
         && others.containsAll(ids.subList(0, others.size()))
         && ids.stream().skip(others.size()).allMatch(mayJoin)
@@ -191,7 +186,7 @@ final class Selection {
       if (has(service.id())
           || known.contains(service.id())
           || (group != null && (known.contains(group.name()) || hasGroup(group.name())))
-          || Release.needs(service).stream().anyMatch(name -> owns(application, name))) {
+          || ConstraintGraph.namedBy(service).stream().anyMatch(name -> owns(application, name))) {
         return false;
       }
     }

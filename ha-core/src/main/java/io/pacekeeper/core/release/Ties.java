@@ -3,9 +3,7 @@ package io.pacekeeper.core.release;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import io.pacekeeper.api.ResourceDefinition;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.LinkedHashSet;
+import io.pacekeeper.core.constraint.ConstraintGraph;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -27,11 +25,6 @@ final class Ties {
 
   /** Returns these names, and all that are tied to them, also through others. */
   Set<String> from(Set<String> names) {
-    Set<String> found = new LinkedHashSet<>(names);
-    Deque<String> open = new ArrayDeque<>(names);
-    while (!open.isEmpty()) {
-      neighbours.get(open.remove()).stream().filter(found::add).forEach(open::add);
-    }
-    return found;
+    return ConstraintGraph.reach(names, name -> neighbours.get(name).stream());
   }
 }

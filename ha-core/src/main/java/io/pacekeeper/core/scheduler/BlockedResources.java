@@ -1,20 +1,14 @@
 package io.pacekeeper.core.scheduler;
 
-import io.pacekeeper.api.ColocationConstraint;
-import io.pacekeeper.api.Operation;
-import io.pacekeeper.api.OrderConstraint;
-import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.api.Role;
-import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.cib.Tickets;
-import io.pacekeeper.core.constraint.ExtendedConstraints.Wait;
+import io.pacekeeper.core.constraint.Edge.Act;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.ResourceStatus.Hold;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
-import java.util.BitSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,11 +24,8 @@ final class BlockedResources {
   private final ResourceStatus[] statuses;
   private final Set<Integer> blocked;
 
-  /** The resources that must run nowhere, blocked or not. */
-  private final BitSet toStop = new BitSet();
-
-  /** The resources that must be promoted nowhere. */
-  private final BitSet toDemote = new BitSet();
+  /** The roles that resources must have nowhere, blocked or not. */
+  private Set<Act> ending = Set.of();
 
   private BlockedResources(
       DecisionIndex decisionIndex, ResourceStatus[] statuses, Set<Integer> blocked) {
@@ -60,8 +51,8 @@ final class BlockedResources {
 
   private void hold(int r, Hold hold) {
     ResourceStatus status = statuses[r];
-    boolean demoted = toDemote.get(r) && status.active().stream().anyMatch(Place::isPromoted);
-    if (!toStop.get(r) && !demoted) {
+    boolean demoted = ends(r, true) && status.active().stream().anyMatch(Place::isPromoted);
+    if (!ends(r, false) && !demoted) {
       int node = status.active().isEmpty() ? hold.node() : status.currentNode();
       statuses[r] = status.with(new Hold(node, hold.reason(), hold.remedy(), true));
     }
@@ -79,57 +70,27 @@ final class BlockedResources {
     return switch (step.operation()) {
       case DEMOTE -> false;
       // After a failed demotion only a stop ends the role.
-      case STOP -> !toStop.get(step.resource()) && (place == null || !place.isFailed());
+      case STOP -> !ends(step.resource(), false) && (place == null || !place.isFailed());
       default -> true;
     };
   }
 
   private void findDemands() {
-    int found;
-    do {
-      found = toStop.cardinality() + toDemote.cardinality();
-      for (int r = 0; r < statuses.length; r++) {
-        findDemands(r);
+    List<Act> demands = new ArrayList<>();
+    for (ResourceDefinition one : decisionIndex.resources) {
+      if (one.targetRole() == TargetRole.STOPPED) {
+        demands.add(Act.reaching(one.id(), false));
       }
-    } while (found < toStop.cardinality() + toDemote.cardinality());
-  }
-
-  private void findDemands(int r) {
-    ResourceDefinition definition = decisionIndex.resources.get(r);
-    List<Integer> group = decisionIndex.groupOf(r);
-    // The tickets and constraints of a member of a cloned group hold for the whole clone.
-    List<Integer> unit = group != null && definition.cloning() != null ? group : List.of(r);
-    boolean stops =
-        definition.targetRole() == TargetRole.STOPPED
-            || decisionIndex.options.stopAllResources()
-            || (group != null && ends(group.subList(0, group.indexOf(r)), Role.STARTED));
-    boolean demotes = false;
-    for (int member : unit) {
-      ResourceDefinition one = decisionIndex.resources.get(member);
-      stops |= Tickets.missing(one, decisionIndex.tickets) != null;
-      demotes |= one.targetRole() == TargetRole.UNPROMOTED || lacksTicket(one);
-      for (OrderConstraint order : one.constraints().orders()) {
-        stops |=
-            order.kind() == OrderKind.MANDATORY
-                && order.symmetrical()
-                && ends(decisionIndex.members(order.first()), order.firstRole());
-      }
-      for (ColocationConstraint colocation : one.constraints().colocations()) {
-        if (colocation.score() >= Score.INFINITY
-            && ends(decisionIndex.members(colocation.with()), colocation.withRole())) {
-          stops |= colocation.role() != Role.PROMOTED;
-          demotes = true;
-        }
+      if (one.targetRole() == TargetRole.UNPROMOTED || lacksTicket(one)) {
+        boolean mayRun = Tickets.missing(one, decisionIndex.tickets) == null;
+        decisionIndex
+            .graph
+            .groups()
+            .unit(one.id())
+            .forEach(id -> demands.add(Act.reaching(id, mayRun)));
       }
     }
-    for (Wait wait : decisionIndex.extended.waits()) {
-      if (wait.binds() && wait.then().equals(definition.id())) {
-        Role role = wait.firstAction() == Operation.PROMOTE ? Role.PROMOTED : Role.STARTED;
-        stops |= wait.failsWithout(one -> ends(decisionIndex.members(one), role));
-      }
-    }
-    toStop.set(r, stops);
-    toDemote.set(r, stops || demotes);
+    ending = decisionIndex.graph.stopsWith(demands, this::stays);
   }
 
   private boolean lacksTicket(ResourceDefinition definition) {
@@ -137,11 +98,14 @@ final class BlockedResources {
         .anyMatch(needed -> decisionIndex.tickets.get(needed.ticket()) != TicketStatus.GRANTED);
   }
 
-  /** Returns whether one of these resources loses a role. One that is left alone keeps it. */
-  private boolean ends(List<Integer> resources, Role role) {
-    BitSet ending = role == Role.PROMOTED ? toDemote : toStop;
-    return resources.stream()
-        .anyMatch(
-            r -> ending.get(r) && (statuses[r].hold() == null || statuses[r].active().isEmpty()));
+  /** What is left alone keeps its role. */
+  private boolean stays(String id) {
+    ResourceStatus status = statuses[decisionIndex.resource(id)];
+    return status.hold() != null && !status.active().isEmpty();
+  }
+
+  private boolean ends(int r, boolean promoted) {
+    return decisionIndex.options.stopAllResources()
+        || ending.contains(Act.reaching(decisionIndex.graphId(r), promoted));
   }
 }

@@ -14,7 +14,8 @@ import io.pacekeeper.core.cib.MultiplyActive;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.cib.ShardPlacement;
-import io.pacekeeper.core.constraint.ExtendedConstraints;
+import io.pacekeeper.core.constraint.ConstraintGraph;
+import io.pacekeeper.core.constraint.RuleLocations;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.ResourceState.Phase;
@@ -53,10 +54,10 @@ final class DecisionIndex {
 
   final SortedMap<String, TicketStatus> tickets;
   final ShardPlacement shards;
-  final ExtendedConstraints extended;
+  final ConstraintGraph graph;
 
   /** The source of each location that stands for an extended one on a single node. */
-  final IdentityHashMap<LocationConstraint, ExtendedConstraints.Preference> preferences =
+  final IdentityHashMap<LocationConstraint, RuleLocations.Preference> preferences =
       new IdentityHashMap<>();
 
   /** Why nothing may start if too few nodes are online, and otherwise null. */
@@ -83,7 +84,7 @@ final class DecisionIndex {
     this.circles = cib.circles();
     this.tickets = cib.tickets();
     this.shards = cib.shards();
-    this.extended = cib.extended();
+    this.graph = cib.graph();
     this.lackOfMembers = cib.lackOfMembers();
     this.activeTwice = MultiplyActive.with(MultipleActive.BLOCK, cib);
     this.nodes = nodes;
@@ -103,7 +104,10 @@ final class DecisionIndex {
         IntStream.range(0, nodes.size())
             .filter(n -> isUp(n) && code[n].cardinality() < declared.size())
             .toArray();
-    addGroups();
+    graph
+        .groups()
+        .all()
+        .forEach((name, ids) -> groups.put(name, ids.stream().map(this::resource).toList()));
   }
 
   static DecisionIndex of(Cib cib) {
@@ -115,12 +119,12 @@ final class DecisionIndex {
   }
 
   private void addPreferences() {
-    if (extended.locations().isEmpty()) {
+    if (graph.locations().isEmpty()) {
       return;
     }
     ListMultimap<String, LocationConstraint> more = ArrayListMultimap.create();
     for (NodeState node : nodes) {
-      for (ExtendedConstraints.Preference one : extended.on(node.name(), node.attributes())) {
+      for (RuleLocations.Preference one : graph.locations().on(node.name(), node.attributes())) {
         more.put(one.resource(), one.location());
         preferences.put(one.location(), one);
       }
@@ -163,23 +167,6 @@ final class DecisionIndex {
       }
     }
     return numbers;
-  }
-
-  private void addGroups() {
-    for (int r = 0; r < declared; r++) {
-      GroupMembership group = resources.get(r).group();
-      if (group != null) {
-        groups.computeIfAbsent(group.name(), name -> new ArrayList<>()).add(r);
-      }
-    }
-    for (List<Integer> members : groups.values()) {
-      members.sort(Comparator.<Integer>comparingInt(this::position).thenComparingInt(r -> r));
-    }
-  }
-
-  private int position(int resource) {
-    GroupMembership group = resources.get(resource).group();
-    return group == null ? 0 : group.position();
   }
 
   /** Returns whether a node has the code of a resource. */
@@ -263,6 +250,11 @@ final class DecisionIndex {
   /** Returns the number of a declared resource, or -1 if the id is unknown. */
   int resource(String id) {
     return resourceNumbers.getOrDefault(id, -1);
+  }
+
+  /** Returns the id of a resource in the graph. An orphan has none, though it may share one. */
+  String graphId(int resource) {
+    return isOrphan(resource) ? "" : resources.get(resource).id();
   }
 
   /** Returns the number of the resource with this name in the engine, or -1. */
@@ -385,14 +377,11 @@ final class DecisionIndex {
     return cloneId(group == null ? id : groupId(group.name()));
   }
 
-  /** Returns the engine's name of a resource or group, or null if it is unknown. */
-  @Nullable String engineRef(String name) {
+  /** Returns the engine's name of a resource or group that the graph knows. */
+  String engineRef(String name) {
     int resource = resource(name);
     if (resource >= 0) {
       return engineTop(resource);
-    }
-    if (!groups.containsKey(name)) {
-      return null;
     }
     return cloning(name) == null ? groupId(name) : cloneId(groupId(name));
   }

@@ -14,8 +14,9 @@ import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.TicketConstraint;
 import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.cib.NodeHealth;
+import io.pacekeeper.core.constraint.ActionOrder;
 import io.pacekeeper.core.constraint.DetailedColocation;
-import io.pacekeeper.core.constraint.ExtendedConstraints;
+import io.pacekeeper.core.constraint.HeldOrder;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.HealthOptions;
 import io.pacekeeper.core.document.HealthStrategy;
@@ -29,7 +30,6 @@ import io.pacekeeper.core.policy.model.ConstraintDefinition;
 import io.pacekeeper.core.policy.model.GroupDefinition;
 import io.pacekeeper.core.policy.model.LocationDefinition;
 import io.pacekeeper.core.policy.model.NodeDefinition;
-import io.pacekeeper.core.policy.model.OrderDefinition;
 import io.pacekeeper.core.policy.model.PolicyInput;
 import io.pacekeeper.core.policy.model.PrimitiveDefinition;
 import io.pacekeeper.core.policy.model.TicketDefinition;
@@ -40,10 +40,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -307,7 +305,9 @@ final class EngineInput {
         addLocation(r, location);
       }
       addLocation("location", r, decisionIndex.withoutCode(r), -Score.INFINITY, Role.STARTED);
-      if (!definition.constraints().colocations().isEmpty()) {
+      String id = decisionIndex.graphId(r);
+      List<DetailedColocation> colocations = decisionIndex.graph.colocationsOf(id);
+      if (!colocations.isEmpty()) {
         addBansOfEarlierMembers(r);
       }
       if (decisionIndex.lackOfMembers != null) {
@@ -320,23 +320,17 @@ final class EngineInput {
         // A group is promoted as a whole, so the target role of one member holds for all.
         banPromotion(UNPROMOTED, r);
       }
-      for (DetailedColocation colocation : decisionIndex.extended.colocationsOf(definition)) {
+      for (DetailedColocation colocation : colocations) {
         addColocation(r, colocation);
       }
       // Of several orders after the same resource the engine takes the first: the strongest.
-      List<OrderConstraint> orders = new ArrayList<>(definition.constraints().orders());
+      List<OrderConstraint> orders = new ArrayList<>(decisionIndex.graph.ordersOf(id));
       orders.sort(Comparator.comparing(OrderConstraint::kind));
       for (OrderConstraint order : orders) {
-        addOrder(r, order);
+        addOrder(new HeldOrder(id, ActionOrder.of(order)));
       }
     }
-    UnaryOperator<String> names =
-        name -> Objects.requireNonNullElse(decisionIndex.engineRef(name), name);
-    for (ExtendedConstraints.HeldOrder held : decisionIndex.extended.orders()) {
-      if (!history.hasMet(held.order(), decisionIndex) && !history.stuck().staysWithout(held)) {
-        constraints.add(held.order().forEngine(nextId("order"), held.holder(), names));
-      }
-    }
+    decisionIndex.graph.extendedOrders().forEach(this::addOrder);
     for (EnginePins.Ban ban : pins.bans()) {
       addLocation(PINNED, ban.resource(), ban.nodes(), -Score.INFINITY, ban.role());
     }
@@ -441,44 +435,22 @@ final class EngineInput {
     String with = decisionIndex.engineRef(colocation.with());
     boolean counts = history.supposed().hasSay(r, colocation);
     // The colocation of a member also places the rest of its group, so it cannot be left out.
-    if (with != null
-        && !with.equals(decisionIndex.engineTop(r))
-        && !history.stuck().staysWithout(r, colocation.with())
+    if (!history.stuck().staysWithout(r, colocation.with())
         && (counts || decisionIndex.groupOf(r) != null)) {
       constraints.add(
           detailed.forEngine(nextId("colocation"), decisionIndex.engineTop(r), with, counts));
     }
   }
 
-  private void addOrder(int r, OrderConstraint order) {
-    String first = decisionIndex.engineRef(order.first());
-    if (first != null
-        && !first.equals(decisionIndex.engineTop(r))
-        && !history.stuck().staysWithout(r, order.first())) {
+  private void addOrder(HeldOrder held) {
+    if (!history.hasMet(held.order(), decisionIndex) && !history.stuck().staysWithout(held)) {
       constraints.add(
-          new OrderDefinition(
-              nextId("order"),
-              first,
-              decisionIndex.engineTop(r),
-              order.firstRole() == Role.PROMOTED ? "promote" : "start",
-              "start",
-              null,
-              null,
-              capitalized(order.kind().name()),
-              null,
-              Boolean.toString(order.symmetrical()),
-              null,
-              List.of(),
-              List.of()));
+          held.order().forEngine(nextId("order"), held.holder(), decisionIndex::engineRef));
     }
   }
 
   private static String word(Role role) {
-    return capitalized(role.name());
-  }
-
-  private static String capitalized(String word) {
-    return word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT);
+    return role.name().charAt(0) + role.name().substring(1).toLowerCase(Locale.ROOT);
   }
 
   /** Adds the options about capacity and health that differ from their defaults. */

@@ -103,7 +103,7 @@ final class EnginePins {
     List<Ban> bans = new ArrayList<>();
     for (int r = 0; !pins.fixed().isEmpty() && r < decisionIndex.resources.size(); r++) {
       for (DetailedColocation detailed :
-          decisionIndex.extended.colocationsOf(decisionIndex.resources.get(r))) {
+          decisionIndex.graph.colocationsOf(decisionIndex.graphId(r))) {
         ColocationConstraint apart = detailed.basic();
         if (apart.score() > -Score.INFINITY) {
           continue;

@@ -4,11 +4,10 @@ import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.Explanation.NodeCase;
 import io.pacekeeper.api.Operation;
-import io.pacekeeper.api.OrderConstraint;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
-import io.pacekeeper.core.constraint.ActionOrder;
-import io.pacekeeper.core.constraint.ExtendedConstraints.Wait;
+import io.pacekeeper.core.constraint.Edge.Act;
+import io.pacekeeper.core.constraint.Edge.Origin;
 import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.policy.explain.Cause;
@@ -21,7 +20,6 @@ import io.pacekeeper.core.scheduler.ResourceStatus.Hold;
 import io.pacekeeper.core.scheduler.ResourceStatus.Lock;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -317,16 +315,13 @@ final class Explainer {
     if (decisionIndex.lackOfMembers != null) {
       return " once min-members nodes are online";
     }
-    for (String needed : startsAfter()) {
-      for (int first : decisionIndex.members(needed)) {
-        List<Place> places = history.of(first).active();
-        String id = decisionIndex.resources.get(first).id();
-        if (places.stream().anyMatch(Place::isStarting)) {
-          return " once " + id + " has started";
-        }
-        if (places.stream().anyMatch(Place::isFailed)) {
-          return " once " + id + " has recovered";
-        }
+    for (String id : startsAfter()) {
+      List<Place> places = history.of(decisionIndex.resource(id)).active();
+      if (places.stream().anyMatch(Place::isStarting)) {
+        return " once " + id + " has started";
+      }
+      if (places.stream().anyMatch(Place::isFailed)) {
+        return " once " + id + " has recovered";
       }
     }
     return "";
@@ -334,19 +329,16 @@ final class Explainer {
 
   /** Returns what it starts after, without the alternatives to something that is there. */
   private List<String> startsAfter() {
-    List<String> names = new ArrayList<>();
-    for (OrderConstraint order : decisionIndex.resources.get(resource).constraints().orders()) {
-      names.add(order.first());
-    }
-    for (Wait wait : decisionIndex.extended.waits()) {
-      if (decisionIndex.resource(wait.then()) == resource
-          && wait.thenAction() == Operation.START
-          && ActionOrder.activates(wait.firstAction())
-          && wait.alternatives().stream().noneMatch(all -> all.stream().allMatch(this::runs))) {
-        names.add(wait.first());
-      }
-    }
-    return names;
+    return decisionIndex
+        .graph
+        .waitsOf(Act.reaching(decisionIndex.graphId(resource), false))
+        // A shard waits only for the members with its own number.
+        .filter(wait -> wait.activates() && !(shard && wait.origin() == Origin.GROUP))
+        .filter(
+            wait ->
+                wait.alternatives().isEmpty() || wait.failsWithout(one -> !runs(one.resource())))
+        .map(wait -> wait.first().resource())
+        .toList();
   }
 
   private boolean runs(String id) {

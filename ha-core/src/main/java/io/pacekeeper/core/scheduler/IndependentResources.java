@@ -12,10 +12,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Places resources without the policy engine if they are tied to no other resource, have not
@@ -64,25 +62,14 @@ final class IndependentResources {
   }
 
   private void choose() {
-    Set<String> tied = new HashSet<>(decisionIndex.extended.ordered());
-    for (ResourceDefinition one : decisionIndex.resources) {
-      if (hasTies(one)) {
-        one.constraints().orders().forEach(order -> tied.add(order.first()));
-        one.constraints().colocations().forEach(colocation -> tied.add(colocation.with()));
-      }
-    }
     for (int r = 0; r < places.length && !decisionIndex.isOrphan(r); r++) {
       ResourceDefinition one = decisionIndex.resources.get(r);
-      if (ShortcutTerms.allow(one) && !tied.contains(one.id()) && needsNoStop(r)) {
+      if (ShortcutTerms.allow(one) && !decisionIndex.graph.isTied(one.id()) && needsNoStop(r)) {
         chosen.set(r);
         turns.add(r);
       }
     }
     turns.sort(Comparator.comparingInt(r -> -priority(r)));
-  }
-
-  private static boolean hasTies(ResourceDefinition one) {
-    return !one.constraints().orders().isEmpty() || !one.constraints().colocations().isEmpty();
   }
 
   /**

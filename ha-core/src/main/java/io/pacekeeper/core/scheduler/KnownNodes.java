@@ -1,11 +1,9 @@
 package io.pacekeeper.core.scheduler;
 
-import com.google.common.collect.Iterables;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.NodeHealth;
 import io.pacekeeper.core.cib.NodeState.Membership;
-import io.pacekeeper.core.constraint.DetailedColocation;
 import io.pacekeeper.core.document.HealthStrategy;
 import io.pacekeeper.core.document.PlacementOptions;
 import io.pacekeeper.core.document.PromotionState;
@@ -168,10 +166,10 @@ final class KnownNodes {
    */
   private Map<String, String> attributes(Map<String, String> all) {
     Map<String, String> needed = new HashMap<>(health(decisionIndex.options.placement(), all));
-    for (DetailedColocation one : Iterables.concat(decisionIndex.extended.colocations().values())) {
-      String value = all.get(one.attribute());
+    for (String attribute : decisionIndex.graph.colocationAttributes()) {
+      String value = all.get(attribute);
       if (value != null) {
-        needed.put(one.attribute(), value);
+        needed.put(attribute, value);
       }
     }
     return needed;

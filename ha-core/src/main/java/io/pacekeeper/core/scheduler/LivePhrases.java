@@ -3,7 +3,7 @@ package io.pacekeeper.core.scheduler;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
-import io.pacekeeper.core.constraint.ExtendedConstraints;
+import io.pacekeeper.core.constraint.RuleLocations;
 import io.pacekeeper.core.document.CrashedStart;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceLocation;
@@ -82,7 +82,7 @@ final class LivePhrases implements Phrases {
       boolean orphan = decisionIndex.isOrphan(number(resource));
       return new Cause("no code for it", orphan ? null : "deploy its code on " + node.name());
     }
-    ExtendedConstraints.Preference preference = decisionIndex.preferences.get(location);
+    RuleLocations.Preference preference = decisionIndex.preferences.get(location);
     if (preference != null) {
       return new Cause(preference.describe(), "pk constraint remove " + preference.source().id());
     }

@@ -1,11 +1,7 @@
 package io.pacekeeper.core.scheduler;
 
-import com.google.common.collect.ListMultimap;
-import com.google.common.collect.Multimaps;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.Operation;
-import io.pacekeeper.api.OrderConstraint;
-import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
@@ -13,7 +9,10 @@ import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.constraint.ActionOrder;
-import io.pacekeeper.core.constraint.ExtendedConstraints.Wait;
+import io.pacekeeper.core.constraint.ConstraintGraph;
+import io.pacekeeper.core.constraint.Edge.Act;
+import io.pacekeeper.core.constraint.Edge.Origin;
+import io.pacekeeper.core.constraint.Edge.Wait;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState;
@@ -43,9 +42,6 @@ final class PendingStepFilter {
   private final DecisionIndex decisionIndex;
   private final History history;
 
-  /** The resources whose actions must not run at the same time as those of a resource. */
-  private final Map<Integer, Set<Integer>> serialized = new HashMap<>();
-
   /** The nodes on which a resource is to be started. */
   private final Map<Integer, Set<Integer>> starts = new HashMap<>();
 
@@ -55,32 +51,9 @@ final class PendingStepFilter {
   /** The number of instances to promote. */
   private final Map<Integer, Integer> promotions = new HashMap<>();
 
-  /** The extended orders, by the resource that acts second. */
-  private final ListMultimap<Integer, Wait> waits;
-
-  /** Those of the kind serialize, by the resource that acts first. */
-  private final ListMultimap<Integer, Wait> turns;
-
   PendingStepFilter(DecisionIndex decisionIndex, History history) {
-    this.turns =
-        Multimaps.index(
-            decisionIndex.extended.waits().stream().filter(Wait::serializes).toList(),
-            wait -> decisionIndex.resource(wait.first()));
-    this.waits =
-        Multimaps.index(
-            decisionIndex.extended.waits(), wait -> decisionIndex.resource(wait.then()));
     this.decisionIndex = decisionIndex;
     this.history = history;
-    for (int r = 0; r < decisionIndex.resources.size(); r++) {
-      for (OrderConstraint order : decisionIndex.resources.get(r).constraints().orders()) {
-        if (order.kind() == OrderKind.SERIALIZE) {
-          for (int first : decisionIndex.members(order.first())) {
-            serialized.computeIfAbsent(r, one -> new HashSet<>()).add(first);
-            serialized.computeIfAbsent(first, one -> new HashSet<>()).add(r);
-          }
-        }
-      }
-    }
   }
 
   /** Returns the steps of a decision that may begin, with those that follow them. */
@@ -172,21 +145,8 @@ final class PendingStepFilter {
 
   private boolean waits(Step step) {
     int r = step.resource();
-    for (int other : serialized.getOrDefault(r, Set.of())) {
-      if (history.of(other).active().stream().anyMatch(PendingStepFilter::isUnderWay)
-          || history.of(other).isUnsure()) {
-        return true;
-      }
-    }
-    for (Wait wait : waits.get(r)) {
-      if (wait.thenAction() == step.operation() && isOpen(wait, step)) {
-        return true;
-      }
-    }
-    for (Wait turn : turns.get(r)) {
-      if (turn.firstAction() == step.operation() && hasBegun(turn.thenAction(), turn.then())) {
-        return true;
-      }
+    if (decisionIndex.graph.isTied(decisionIndex.graphId(r)) && waitsForOrder(step)) {
+      return true;
     }
     Place own = history.place(r, step.name(), step.node());
     if ((own != null && isUnsure(r, own)) || history.blocked().holds(step, own)) {
@@ -201,6 +161,27 @@ final class PendingStepFilter {
               || (decisionIndex.resources.get(r).isGloballyUnique() && waitsForMember(step));
       default -> false;
     };
+  }
+
+  private boolean waitsForOrder(Step step) {
+    ConstraintGraph graph = decisionIndex.graph;
+    Act act = new Act(decisionIndex.graphId(step.resource()), step.operation());
+    // The members of a group wait instance by instance, see startWaits.
+    return graph.waitsOf(act).anyMatch(wait -> wait.origin() != Origin.GROUP && isOpen(wait, step))
+        || graph
+            .ties(act.resource(), Wait.class)
+            .anyMatch(wait -> wait.serializes() && isOthersTurn(wait, act));
+  }
+
+  /**
+   * An extended order serializes the two actions that it names, and any other order all actions.
+   */
+  private boolean isOthersTurn(Wait wait, Act own) {
+    if (wait.origin() == Origin.ADMINISTRATOR) {
+      return wait.first().equals(own) && hasBegun(wait.then().action(), wait.then().resource());
+    }
+    ResourceStatus other = history.of(decisionIndex.resource(wait.other(own.resource())));
+    return other.isUnsure() || other.active().stream().anyMatch(PendingStepFilter::isUnderWay);
   }
 
   /** Returns whether an action of a resource is, or may be, under way. */
@@ -222,18 +203,18 @@ final class PendingStepFilter {
                 });
   }
 
-  /** Returns whether the action that an extended order puts first is still to come. */
+  /** Returns whether the action that an order puts first is still to come. */
   private boolean isOpen(Wait wait, Step step) {
-    int first = decisionIndex.resource(wait.first());
-    if (!ActionOrder.activates(wait.firstAction())) {
+    int first = decisionIndex.resource(wait.first().resource());
+    if (!wait.first().activates()) {
       // On a living node it is a step of each decision until it is done. On a lost one it is none.
       ResourceStatus status = history.of(first);
       return ActionOrder.activates(step.operation())
           && (status.isUnsure()
               || status.unclean().stream()
-                  .anyMatch(place -> wait.firstAction() == Operation.STOP || place.promoted()));
+                  .anyMatch(place -> wait.first().action() == Operation.STOP || place.promoted()));
     }
-    Role role = wait.firstAction() == Operation.PROMOTE ? Role.PROMOTED : Role.STARTED;
+    Role role = wait.first().action() == Operation.PROMOTE ? Role.PROMOTED : Role.STARTED;
     ClonePolicy cloning = decisionIndex.resources.get(step.resource()).cloning();
     boolean here = cloning != null && cloning.interleave();
     if (!ActionOrder.activates(step.operation())) {
@@ -245,16 +226,12 @@ final class PendingStepFilter {
                       && (role == Role.PROMOTED
                           ? place.promotion().stage() == Stage.PROMOTING
                           : place.phase() == Phase.STARTING));
-    } else if (wait.alternatives().isEmpty()) {
-      return isAwaited(first, role, here, step.node()) || (wait.needed() && isMissing(first, role));
     }
-    return wait.alternatives().stream()
-        .allMatch(
-            all ->
-                all.stream()
-                    .map(decisionIndex::resource)
-                    .anyMatch(
-                        one -> isAwaited(one, role, here, step.node()) || isMissing(one, role)));
+    return wait.failsWithout(
+        act -> {
+          int one = decisionIndex.resource(act.resource());
+          return isAwaited(one, role, here, step.node()) || (wait.needed() && isMissing(one, role));
+        });
   }
 
   /**
@@ -382,19 +359,7 @@ final class PendingStepFilter {
       }
     }
     ClonePolicy cloning = definition.cloning();
-    if (cloning != null && cloning.ordered() && isAwaited(r, Role.STARTED, false, node)) {
-      return true;
-    }
-    for (OrderConstraint order : definition.constraints().orders()) {
-      boolean here = cloning != null && cloning.interleave();
-      for (int first : decisionIndex.members(order.first())) {
-        if (isAwaited(first, order.firstRole(), here, node)
-            || (order.kind() == OrderKind.MANDATORY && isMissing(first, order.firstRole()))) {
-          return true;
-        }
-      }
-    }
-    return false;
+    return cloning != null && cloning.ordered() && isAwaited(r, Role.STARTED, false, node);
   }
 
   /**

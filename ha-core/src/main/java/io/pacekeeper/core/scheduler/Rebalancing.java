@@ -1,6 +1,5 @@
 package io.pacekeeper.core.scheduler;
 
-import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
@@ -8,6 +7,8 @@ import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.Overrides;
+import io.pacekeeper.core.constraint.ConstraintGraph;
+import io.pacekeeper.core.constraint.Edge.Colocation;
 import io.pacekeeper.core.document.PlacementStrategy;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.protocol.InstanceName;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,9 +127,7 @@ public final class Rebalancing {
     }
     Set<String> tied = withFollowers(id);
     Decision scores =
-        tied.size() == 1
-                && definition.constraints().colocations().isEmpty()
-                && !isAvoided(definition)
+        definition.group() == null && cib.graph().ties(id, Colocation.class).findAny().isEmpty()
             ? fromNothing
             : withoutStickiness(tied);
     ToIntFunction<String> score =
@@ -155,20 +155,7 @@ public final class Rebalancing {
 
   /** The scores of a later member only repeat where the first one was placed. */
   private boolean followsItsGroup(ResourceDefinition member) {
-    GroupMembership own = member.group();
-    if (own == null) {
-      return false;
-    }
-    for (ResourceDefinition other : cib.resources().values()) {
-      GroupMembership group = other.group();
-      if (group != null && group.name().equals(own.name())) {
-        int order = Integer.compare(group.position(), own.position());
-        if (order < 0 || (order == 0 && other.id().compareTo(member.id()) < 0)) {
-          return true;
-        }
-      }
-    }
-    return false;
+    return !cib.graph().groups().around(member.id()).get(0).equals(member.id());
   }
 
   private boolean mayMove(String id) {
@@ -220,28 +207,16 @@ public final class Rebalancing {
 
   /** Returns a resource with its group and all that want to be with any of these. */
   private Set<String> withFollowers(String id) {
-    Set<String> tied = new HashSet<>(Set.of(id));
-    boolean more = true;
-    while (more) {
-      more = false;
-      for (ResourceDefinition other : cib.resources().values()) {
-        GroupMembership group = other.group();
-        if (tied.contains(other.id())
-            || (group != null && tied.contains(group.name()))
-            || other.constraints().colocations().stream()
-                .anyMatch(one -> one.score() > 0 && tied.contains(one.with()))) {
-          more |= tied.add(other.id());
-          more |= group != null && tied.add(group.name());
-        }
-      }
-    }
-    return tied;
-  }
-
-  private boolean isAvoided(ResourceDefinition definition) {
-    return cib.resources().values().stream()
-        .flatMap(other -> other.constraints().colocations().stream())
-        .anyMatch(one -> one.with().equals(definition.id()));
+    ConstraintGraph graph = cib.graph();
+    return ConstraintGraph.reach(
+        List.of(id),
+        one ->
+            Stream.concat(
+                graph.groups().around(one).stream(),
+                graph
+                    .followers(one, Colocation.class)
+                    .filter(Colocation::attracts)
+                    .map(edge -> edge.other(one))));
   }
 
   /** Decides without capacities, too: whether a resource fits is found out by trying the move. */

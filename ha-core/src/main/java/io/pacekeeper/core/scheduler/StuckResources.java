@@ -1,24 +1,16 @@
 package io.pacekeeper.core.scheduler;
 
-import io.pacekeeper.api.ColocationConstraint;
-import io.pacekeeper.api.GroupMembership;
-import io.pacekeeper.api.OrderConstraint;
-import io.pacekeeper.api.OrderKind;
-import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.api.Role;
-import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TargetRole;
-import io.pacekeeper.core.constraint.ExtendedConstraints.HeldOrder;
-import io.pacekeeper.core.constraint.ExtendedConstraints.Wait;
+import io.pacekeeper.core.constraint.Edge;
+import io.pacekeeper.core.constraint.Edge.Act;
+import io.pacekeeper.core.constraint.HeldOrder;
 import io.pacekeeper.core.scheduler.ResourceStatus.Hold;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Leaves resources alone that cannot start in any order, because they start after each other. If
@@ -55,10 +47,14 @@ final class StuckResources {
    * constraint, or it would stop everything that needs the active one.
    */
   boolean staysWithout(int r, String needed) {
-    return staying.get(r) && decisionIndex.members(needed).stream().anyMatch(missing::get);
+    return !staying.isEmpty()
+        && decisionIndex.graph.groups().unit(decisionIndex.graphId(r)).stream()
+            .map(decisionIndex::resource)
+            .anyMatch(staying::get)
+        && decisionIndex.members(needed).stream().anyMatch(missing::get);
   }
 
-  /** The same for an extended order. */
+  /** The same for an order. */
   boolean staysWithout(HeldOrder held) {
     return decisionIndex.members(held.holder()).stream()
         .anyMatch(r -> held.order().others().stream().allMatch(one -> staysWithout(r, one)));
@@ -78,18 +74,10 @@ final class StuckResources {
             open.add(r);
           }
         });
-    Map<Integer, List<Integer>> dependents = dependents();
     while (!open.isEmpty()) {
       int needed = open.remove();
       String id = decisionIndex.resources.get(needed).id();
-      for (Wait wait : decisionIndex.extended.waits()) {
-        if (wait.binds()
-            && wait.first().equals(id)
-            && wait.failsWithout(one -> missing.get(decisionIndex.resource(one)))) {
-          add(List.of(needed), decisionIndex.resource(wait.then()), dependents);
-        }
-      }
-      for (int r : dependents.getOrDefault(needed, List.of())) {
+      for (int r : dependents(id)) {
         boolean inactive = statuses[r].active().isEmpty();
         if (!missing.get(r) && (inactive || isToStay(r))) {
           hold(r, "needs " + id + ", which is left alone", "see why " + id + " does not run");
@@ -122,34 +110,27 @@ final class StuckResources {
     }
   }
 
-  /** Returns which resources can run only if another one does. */
-  private Map<Integer, List<Integer>> dependents() {
-    Map<Integer, List<Integer>> dependents = new HashMap<>();
-    for (int r = 0; r < decisionIndex.resources.size(); r++) {
-      ResourceDefinition definition = decisionIndex.resources.get(r);
-      for (OrderConstraint order : definition.constraints().orders()) {
-        if (order.kind() == OrderKind.MANDATORY) {
-          add(decisionIndex.members(order.first()), r, dependents);
-        }
-      }
-      for (ColocationConstraint colocation : definition.constraints().colocations()) {
-        boolean binds =
-            colocation.role() != Role.PROMOTED
-                || statuses[r].active().stream().anyMatch(Place::isPromoted);
-        if (colocation.score() >= Score.INFINITY && binds) {
-          add(decisionIndex.members(colocation.with()), r, dependents);
-        }
-      }
-      GroupMembership group = definition.group();
-      List<Integer> members = group == null ? null : decisionIndex.groupOf(r);
-      if (members != null) {
-        add(members.subList(0, members.indexOf(r)), r, dependents);
-      }
-    }
-    return dependents;
+  /** Returns the resources that cannot run as they do, now that another one is missing. */
+  private List<Integer> dependents(String id) {
+    Stream<String> constrained =
+        decisionIndex
+            .graph
+            .followers(id, Edge.class)
+            .filter(edge -> edge.needed() && edge.failsWithout(one -> missing.get(number(one))))
+            .filter(
+                edge ->
+                    !edge.then().promotes()
+                        || (edge.binds()
+                            && statuses[number(edge.then())].active().stream()
+                                .anyMatch(Place::isPromoted)))
+            .map(edge -> edge.then().resource());
+    return Stream.concat(constrained, decisionIndex.graph.groups().after(id).stream())
+        .map(decisionIndex::resource)
+        .sorted()
+        .toList();
   }
 
-  private static void add(List<Integer> needed, int r, Map<Integer, List<Integer>> dependents) {
-    needed.forEach(each -> dependents.computeIfAbsent(each, n -> new ArrayList<>()).add(r));
+  private int number(Act act) {
+    return decisionIndex.resource(act.resource());
   }
 }

@@ -1,8 +1,9 @@
 package io.pacekeeper.core.scheduler;
 
-import com.google.common.collect.ArrayListMultimap;
-import com.google.common.collect.ListMultimap;
 import io.pacekeeper.api.ColocationConstraint;
+import io.pacekeeper.core.constraint.Edge.Act;
+import io.pacekeeper.core.constraint.Edge.Colocation;
+import io.pacekeeper.core.constraint.Edge.Origin;
 import io.pacekeeper.core.scheduler.ResourceStatus.Hold;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -35,15 +36,12 @@ final class SupposedPlaces {
     this.statuses = statuses;
     this.unprobedOn = unprobedOn;
     this.orderedOn = orderedOn;
-    if (!unprobedOn.isEmpty()) {
-      ListMultimap<Integer, Integer> partners = partners();
-      unprobedOn.forEach(
-          (r, nodes) -> {
-            if (heldOn(r) != Decision.NOWHERE && !orderedOn.containsKey(r)) {
-              guesses.put(r, guess(r, nodes, partners.get(r)));
-            }
-          });
-    }
+    unprobedOn.forEach(
+        (r, nodes) -> {
+          if (heldOn(r) != Decision.NOWHERE && !orderedOn.containsKey(r)) {
+            guesses.put(r, guess(r, nodes, partners(r)));
+          }
+        });
   }
 
   /** Returns the node on which a resource is supposed to be, or {@link Decision#NOWHERE}. */
@@ -60,12 +58,19 @@ final class SupposedPlaces {
    */
   boolean hasSay(int r, ColocationConstraint colocation) {
     Integer node = guesses.get(r);
+    List<Integer> with = decisionIndex.members(colocation.with());
     return node == null
         || (colocation.score() > 0
             && unprobedOn.getOrDefault(r, new BitSet()).get(node)
-            && activeOn(decisionIndex.members(colocation.with())).get(node)
-            && decisionIndex.resources.get(r).constraints().orders().stream()
-                .anyMatch(order -> order.first().equals(colocation.with())));
+            && activeOn(with).get(node)
+            && decisionIndex
+                .graph
+                .waitsOf(Act.reaching(decisionIndex.graphId(r), false))
+                .anyMatch(
+                    wait ->
+                        wait.activates()
+                            && wait.origin() != Origin.GROUP
+                            && with.contains(decisionIndex.resource(wait.first().resource()))));
   }
 
   private int heldOn(int r) {
@@ -96,20 +101,14 @@ final class SupposedPlaces {
     return nodes;
   }
 
-  /** Returns which resources are to be on the same node, in both directions. */
-  private ListMultimap<Integer, Integer> partners() {
-    ListMultimap<Integer, Integer> partners = ArrayListMultimap.create();
-    for (int r = 0; r < statuses.length; r++) {
-      for (ColocationConstraint colocation :
-          decisionIndex.resources.get(r).constraints().colocations()) {
-        if (colocation.score() > 0) {
-          for (int other : decisionIndex.members(colocation.with())) {
-            partners.put(r, other);
-            partners.put(other, r);
-          }
-        }
-      }
-    }
-    return partners;
+  /** Returns the resources that are to be on the same node, whichever has the colocation. */
+  private List<Integer> partners(int r) {
+    String id = decisionIndex.graphId(r);
+    return decisionIndex
+        .graph
+        .ties(id, Colocation.class)
+        .filter(Colocation::attracts)
+        .map(edge -> decisionIndex.resource(edge.other(id)))
+        .toList();
   }
 }

@@ -98,7 +98,7 @@ public final class WantedInstances {
     ResourceDefinition definition = effective.definitions().get(id);
     if (definition == null
         || Tickets.missing(definition, effective.tickets()) != null
-        || effective.extended().pauses(id, true)) {
+        || effective.graph().locations().pauses(id, true)) {
       return null;
     }
     ClonePolicy cloning = definition.cloning();

@@ -328,7 +328,7 @@ class EffectiveResourcesTest {
             .definition();
 
     assertThat(of(FeatureSet.CLONED_GROUPS, member("a", 1, 0), tied).warnings())
-        .containsExactly(
+        .containsExactlyInAnyOrder(
             "resource b is colocated with books, but both are in the cloned group books;"
                 + " the constraint is ignored",
             "resource b starts after a, but both are in the cloned group books;"

@@ -33,7 +33,7 @@ import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.cib.ShardPlacement;
 import io.pacekeeper.core.cib.StartOrder;
-import io.pacekeeper.core.constraint.ConstraintAssembly;
+import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.Failure;
@@ -277,8 +277,7 @@ public final class Scenario {
         tickets,
         Set.of(),
         ShardPlacement.NONE,
-        new ConstraintAssembly(starts.definitions(), group -> List.of(), NOW)
-            .assemble(extended, new ArrayList<>()));
+        ConstraintGraph.of(starts.definitions(), extended, NOW));
   }
 
   private PlacementOptions placement() {

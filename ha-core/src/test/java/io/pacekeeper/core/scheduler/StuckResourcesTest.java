@@ -119,4 +119,22 @@ class StuckResourcesTest {
     assertThat(actions("resource app\nconstraint app order x,z", "resource z\nstate z n1 started"))
         .containsExactly("START app n1");
   }
+
+  @Test
+  void aClonedGroupKeepsRunningIfALaterMemberNeedsTheCircle() {
+    assertThat(
+            actions(
+                "resource a cloned group=g:1\nstate a n1 started",
+                "resource b cloned group=g:2\nafter b x"))
+        .isEmpty();
+  }
+
+  @Test
+  void aOneWayOrderOfAnAdministratorPassesTheGuardOn() {
+    assertThat(
+            actions(
+                "resource app\nconstraint app order x,y symmetrical=false",
+                "resource web\nafter web app\nstate web n1 started"))
+        .isEmpty();
+  }
 }

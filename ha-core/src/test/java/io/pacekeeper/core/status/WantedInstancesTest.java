@@ -335,4 +335,12 @@ class WantedInstancesTest {
         .extracting(InstanceCount::wanted)
         .containsExactly(3);
   }
+
+  @Test
+  void ofTwoMembersWithOnePositionTheFirstByNameDoesNotNeedTheOther() {
+    declare(
+        resource("cart").group("shop", 1).prefersWhere("defined #uname", -Score.INFINITY),
+        resource("ledger").group("shop", 1).targetRole(TargetRole.STOPPED));
+    expect(Health.FAILED, "cart is not active: see pk resource explain");
+  }
 }

@@ -3,13 +3,16 @@ package io.pacekeeper.core.controller.dc;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Lists;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.NodeState.Membership;
-import io.pacekeeper.core.controller.dc.Prerequisites.Need;
+import io.pacekeeper.core.constraint.ConstraintGraph;
+import io.pacekeeper.core.constraint.Edge.Act;
+import io.pacekeeper.core.constraint.Edge.Wait;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.PromotionState.Stage;
@@ -54,7 +57,7 @@ final class DelayedActions {
   private final SortedMap<String, NodeTracker.Entry> nodes;
   private final OrderNumber number;
   private final EffectiveResources effective;
-  private final Prerequisites prerequisites;
+  private final ConstraintGraph graph;
   private final List<ResourceAction> actions = new ArrayList<>();
   private final ListMultimap<String, Place> places = ArrayListMultimap.create();
 
@@ -76,8 +79,7 @@ final class DelayedActions {
     this.nodes = nodes;
     this.number = number;
     this.effective = effective;
-    this.prerequisites =
-        new Prerequisites(effective.definitions().values(), effective.extended().waits());
+    this.graph = effective.graph();
   }
 
   /**
@@ -96,20 +98,18 @@ final class DelayedActions {
   }
 
   private OrderPlanner plan(OrderNumber freshFrom) {
-    if (prerequisites.isEmpty() || transition.actions().isEmpty()) {
+    if (transition.actions().isEmpty() || !graph.hasNeeds()) {
       return planner();
     }
     read();
     for (ResourceAction action : actions) {
       if (!freshFrom.equals(OrderNumber.NONE)) {
-        prerequisites
-            .of(action.operation(), action.resource())
-            .forEach(anyOf -> awaitReport(action, anyOf, freshFrom));
+        graph.needs(act(action)).forEach(anyOf -> awaitReport(action, anyOf, freshFrom));
       }
     }
-    Set<Need> relied = prerequisites.outlasting(unreported());
+    Set<Act> later = graph.endingAfter(ids(unreported()));
     actions.stream()
-        .filter(action -> undoes(action, relied))
+        .filter(action -> later.contains(act(action)))
         .forEach(action -> delayed.add(action.id()));
     OrderPlanner hasty = planner();
     // Any other new action could be a reason for another restart.
@@ -121,7 +121,7 @@ final class DelayedActions {
     List<String> behindHalt = behindHalt();
     List<String> dependents = unstoppable(hasty);
     dependents.addAll(behindHalt);
-    Set<Need> causes = prerequisites.restarting(dependents);
+    Set<Act> causes = graph.restarting(ids(dependents));
     List<Integer> early =
         actions.stream()
             .filter(action -> hasty.includes(action) && restarts(action, causes))
@@ -187,8 +187,8 @@ final class DelayedActions {
    */
   private boolean hasLostNothing(ResourceAction stop) {
     return Stream.concat(
-            prerequisites.of(Operation.START, stop.resource()).stream(),
-            prerequisites.restarting(List.of(stop.resource())).stream().map(need -> List.of(need)))
+            graph.needs(act(stop).opposite()),
+            graph.restarting(ids(List.of(stop.resource()))).stream().map(need -> List.of(need)))
         .allMatch(
             anyOf ->
                 anyOf.stream()
@@ -199,9 +199,8 @@ final class DelayedActions {
     return onlyPlace(resource).anyMatch(place -> place.node().equals(node));
   }
 
-  private boolean isKept(Need need) {
-    return onlyPlace(need.resource())
-        .anyMatch(place -> place.has(need.operation()) && stays(place));
+  private boolean isKept(Act need) {
+    return onlyPlace(need.resource()).anyMatch(place -> place.has(need.action()) && stays(place));
   }
 
   /** Returns where a resource is, unless it is a clone or may be in several places. */
@@ -213,16 +212,16 @@ final class DelayedActions {
         : Stream.empty();
   }
 
-  private List<Place> holders(Need need, String node) {
+  private List<Place> holders(Act need, String node) {
     List<Place> all =
-        places.get(need.resource()).stream().filter(one -> one.has(need.operation())).toList();
+        places.get(need.resource()).stream().filter(one -> one.has(need.action())).toList();
     // An instance of a clone may need the one on its own node.
     List<Place> local = all.stream().filter(one -> one.node().equals(node)).toList();
     return local.isEmpty() ? all : local;
   }
 
   /** Delays an action if only stale reports say that what it needs is there. */
-  private void awaitReport(ResourceAction action, List<Need> anyOf, OrderNumber freshFrom) {
+  private void awaitReport(ResourceAction action, List<Act> anyOf, OrderNumber freshFrom) {
     List<Place> holders =
         anyOf.stream().flatMap(need -> holders(need, action.node()).stream()).toList();
     if (holders.isEmpty() || holders.stream().anyMatch(one -> isFresh(one, freshFrom))) {
@@ -252,7 +251,11 @@ final class DelayedActions {
     }
     for (Place place : places.values()) {
       if (isChanging(place.state())) {
-        prerequisites.serializedWith(place.name()).stream()
+        String id = InstanceName.resource(place.name());
+        graph
+            .ties(id, Wait.class)
+            .filter(Wait::serializes)
+            .map(wait -> wait.other(id))
             .filter(places::containsKey)
             .forEach(names::add);
       }
@@ -290,27 +293,26 @@ final class DelayedActions {
   private List<String> behindHalt() {
     return places.values().stream()
         .filter(place -> place.state().haltsItsNode())
-        .flatMap(place -> prerequisites.restarting(List.of(place.name())).stream())
-        .map(Need::resource)
+        .flatMap(place -> graph.restarting(ids(List.of(place.name()))).stream())
+        .map(Act::resource)
         .filter(places::containsKey)
         .toList();
   }
 
   /** Every instance of a clone counts: a dependent may need the one on its node, or a minimum. */
-  private static boolean undoes(ResourceAction action, Set<Need> needs) {
-    String id = InstanceName.resource(action.resource());
-    return switch (action.operation()) {
-      case STOP -> needs.contains(new Need(Operation.START, id, true));
-      case DEMOTE -> needs.contains(new Need(Operation.PROMOTE, id, true));
-      default -> false;
-    };
+  private static Act act(ResourceAction action) {
+    return new Act(InstanceName.resource(action.resource()), action.operation());
+  }
+
+  private static List<String> ids(List<String> names) {
+    return Lists.transform(names, InstanceName::resource);
   }
 
   /** An instance of a clone restarts no dependents while another one keeps the role. */
-  private boolean restarts(ResourceAction action, Set<Need> needs) {
+  private boolean restarts(ResourceAction action, Set<Act> needs) {
     Operation done = action.operation();
     String id = InstanceName.resource(action.resource());
-    return needs.contains(new Need(done, id, true))
+    return needs.contains(act(action))
         && places.get(id).stream().noneMatch(one -> one.has(done) && stays(one));
   }
 

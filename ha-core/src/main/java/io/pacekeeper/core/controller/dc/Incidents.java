@@ -1,17 +1,15 @@
 package io.pacekeeper.core.controller.dc;
 
-import com.google.common.collect.ArrayListMultimap;
-import com.google.common.collect.Multimap;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
-import io.pacekeeper.api.GroupMembership;
-import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.protocol.InstanceName;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -19,8 +17,6 @@ import java.util.Set;
  * Finds the resources to which a new failure or release, or the end of one, is a reason to move.
  */
 final class Incidents {
-  /** Stands for the capacity of the nodes among the names of resources and groups. */
-  private static final String CAPACITY = "(capacity)";
 
   private Set<Incident> known = Set.of();
 
@@ -43,20 +39,21 @@ final class Incidents {
   Set<String> look(EffectiveResources effective, Map<String, NodeFacts> nodes) {
     Set<Incident> present = new HashSet<>();
     nodes.forEach((node, facts) -> add(node, facts, present));
-    Deque<String> open = new ArrayDeque<>();
+    List<String> open = new ArrayList<>();
     Sets.symmetricDifference(known, present)
         .forEach(incident -> open.add(InstanceName.resource(incident.name())));
     known = present;
     if (open.isEmpty()) {
       return Set.of();
     }
-    Multimap<String, String> effects = effects(effective);
-    Set<String> affected = new HashSet<>();
-    while (!open.isEmpty()) {
-      String next = open.remove();
-      if (affected.add(next)) {
-        open.addAll(effects.get(next));
-      }
+    Set<String> affected = ConstraintGraph.reach(open, effective.graph()::affectedBy);
+    // Those that take capacity compete for it.
+    Set<String> rivals =
+        Maps.filterValues(effective.definitions(), one -> !one.needs().utilization().isEmpty())
+            .keySet();
+    if (effective.options().placement().countsCapacity()
+        && affected.stream().anyMatch(rivals::contains)) {
+      affected.addAll(ConstraintGraph.reach(rivals, effective.graph()::affectedBy));
     }
     return affected;
   }
@@ -78,29 +75,5 @@ final class Incidents {
                 incidents.add(new Incident(name, node, failure.retry() == null ? failure : start));
               }
             });
-  }
-
-  /** Returns what may have to stop or move when a resource or group does. */
-  private static Multimap<String, String> effects(EffectiveResources effective) {
-    Multimap<String, String> effects = ArrayListMultimap.create();
-    effective.extended().waits().forEach(wait -> effects.put(wait.first(), wait.then()));
-    for (ResourceDefinition one : effective.definitions().values()) {
-      one.constraints().orders().forEach(order -> effects.put(order.first(), one.id()));
-      one.constraints().colocations().forEach(other -> tie(one.id(), other.with(), effects));
-      GroupMembership group = one.group();
-      if (group != null) {
-        tie(one.id(), group.name(), effects);
-      }
-      if (effective.options().placement().countsCapacity()
-          && !one.needs().utilization().isEmpty()) {
-        tie(one.id(), CAPACITY, effects);
-      }
-    }
-    return effects;
-  }
-
-  private static void tie(String one, String other, Multimap<String, String> effects) {
-    effects.put(one, other);
-    effects.put(other, one);
   }
 }

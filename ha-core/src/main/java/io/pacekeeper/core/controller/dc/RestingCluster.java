@@ -8,6 +8,7 @@ import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.cib.SchedulerInput;
+import io.pacekeeper.core.constraint.Edge.Wait;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -28,7 +29,6 @@ import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.scheduler.Transition;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -221,11 +221,8 @@ record RestingCluster(
         && ids.size() <= MAX_ACTIONS
         && options.batchLimit() == 0
         && options.nodeActionLimit() == 0
-        && Collections.disjoint(ids, effective.extended().ordered())
-        && ids.stream().allMatch(id -> stopsAlone(effective.definitions().get(id)))
-        && effective.definitions().values().stream()
-            .flatMap(one -> one.constraints().orders().stream())
-            .noneMatch(order -> ids.contains(order.first()));
+        && ids.stream().allMatch(id -> effective.graph().ties(id, Wait.class).findAny().isEmpty())
+        && ids.stream().allMatch(id -> stopsAlone(effective.definitions().get(id)));
   }
 
   private static boolean stopsAlone(@Nullable ResourceDefinition one) {
@@ -233,7 +230,6 @@ record RestingCluster(
         && one.group() == null
         && one.cloning() == null
         && one.agent() == null
-        && one.handling().migration() == null
-        && one.constraints().orders().isEmpty();
+        && one.handling().migration() == null;
   }
 }

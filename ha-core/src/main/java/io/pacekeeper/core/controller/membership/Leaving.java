@@ -216,7 +216,7 @@ public final class Leaving {
     boolean hearsNoOrders = lifecycle.hasPromises(now) && !lifecycle.hasLease(now);
     Drain drain =
         services.drain(
-            documents.effective().forStops(),
+            documents.effective().graph(),
             given.withLeftAlone(one -> hearsNoOrders || isDcUnableToDecide() || isFrozen(one)));
     if (drain.moves().size() > MANY) {
       lookAtNanos = now.nanos() + LOOK_EVERY;

@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller.resources;
 
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
 import io.pacekeeper.core.document.ResourceState.Phase;
@@ -29,7 +30,7 @@ public record Drain(
   static Drain of(
       Collection<LocalResource> services,
       KeptResources kept,
-      Collection<ResourceDefinition> definitions,
+      ConstraintGraph graph,
       Conditions given) {
     List<LocalResource> moves = new ArrayList<>();
     List<LocalResource> stops = new ArrayList<>();
@@ -45,16 +46,16 @@ public record Drain(
       return NOTHING;
     }
     if (!stuck.isEmpty()) {
-      StopOrder never = new StopOrder(definitions, resources(stuck));
+      Set<String> never = graph.stoppedAfter(resources(stuck));
       List<LocalResource> behind =
-          moves.stream().filter(service -> never.waits(given.definition(service))).toList();
+          moves.stream().filter(service -> never.contains(service.resource)).toList();
       moves.removeAll(behind);
       stops.addAll(behind);
     }
     return new Drain(
         ids(moves),
         ids(stops),
-        ids(ready(moves, stops, definitions, given)),
+        ids(ready(moves, stops, graph)),
         ids(stuck.stream().filter(service -> service.exits()).toList()));
   }
 
@@ -70,18 +71,15 @@ public record Drain(
 
   /** Returns those that wait for no other; all of them if they wait for each other. */
   private static List<LocalResource> ready(
-      List<LocalResource> moves,
-      List<LocalResource> stops,
-      Collection<ResourceDefinition> definitions,
-      Conditions given) {
+      List<LocalResource> moves, List<LocalResource> stops, ConstraintGraph graph) {
     if (stops.isEmpty()) {
       return List.of();
     }
     Set<String> first = resources(moves);
     first.addAll(resources(stops));
-    StopOrder order = new StopOrder(definitions, first);
+    Set<String> waiting = graph.stoppedAfter(first);
     List<LocalResource> ready =
-        stops.stream().filter(service -> !order.waits(given.definition(service))).toList();
+        stops.stream().filter(service -> !waiting.contains(service.resource)).toList();
     return ready.isEmpty() && moves.isEmpty() ? stops : ready;
   }
 

@@ -4,7 +4,8 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.EffectiveResources;
-import io.pacekeeper.core.constraint.ExtendedConstraints;
+import io.pacekeeper.core.constraint.ConstraintGraph;
+import io.pacekeeper.core.constraint.RuleLocations;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeProfile;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param others those that it cannot probe, with what it reports of them
  * @param excluded those that {@code resource-discovery} keeps it from probing
  * @param attributes the attributes of the node from which that follows
- * @param stopRanks see {@link StopOrder#ranks}
+ * @param stopRanks see {@link ConstraintGraph#stopRanks}
  * @param effective the cluster's resources from which all this follows
  * @param declarations the version of the node's declarations from which all this follows
  */
@@ -96,9 +97,9 @@ record ExternalDuties(
     Map<String, Probe> others = new HashMap<>();
     Map<String, String> attributes = attributesOf(self, documents);
     Set<String> unwanted =
-        documents.effective().extended().on(self.node(), attributes).stream()
+        documents.effective().graph().locations().on(self.node(), attributes).stream()
             .filter(one -> !one.probed())
-            .map(ExtendedConstraints.Preference::resource)
+            .map(RuleLocations.Preference::resource)
             .collect(Collectors.toSet());
     Set<String> excluded = new HashSet<>();
     for (ResourceDefinition own : profile.declared().values()) {
@@ -130,7 +131,7 @@ record ExternalDuties(
         others,
         excluded,
         attributes,
-        resources.isEmpty() ? Map.of() : StopOrder.ranks(documents.effective().forStops()),
+        resources.isEmpty() ? Map.of() : documents.effective().graph().stopRanks(),
         documents.effective(),
         profile.declarations());
   }
@@ -144,7 +145,7 @@ record ExternalDuties(
   }
 
   private static Map<String, String> attributesOf(NodeIdentity self, ClusterDocuments documents) {
-    if (documents.effective().extended().locations().isEmpty()) {
+    if (documents.effective().graph().locations().isEmpty()) {
       return Map.of();
     }
     MemberDocument member = documents.get(self.memberKey, MemberDocument.class);

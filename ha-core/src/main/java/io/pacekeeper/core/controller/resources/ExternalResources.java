@@ -8,6 +8,8 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.controller.AgentResult;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.AgentResult.Recovery;
@@ -253,7 +255,15 @@ public final class ExternalResources {
         active.put(other.id(), other);
       }
     }
-    return new StopOrder(active.values(), active.keySet()).waits(definition);
+    EffectiveResources effective = Objects.requireNonNull(duties.effective());
+    ConstraintGraph graph = effective.graph();
+    if (!effective.definitions().keySet().containsAll(active.keySet())) {
+      // What a release has removed may still run, with the constraints that it had.
+      Map<String, ResourceDefinition> all = new HashMap<>(active);
+      all.putAll(effective.definitions());
+      graph = graph.over(all);
+    }
+    return graph.stoppedAfter(active.keySet()).contains(definition.id());
   }
 
   private void probe(

@@ -5,6 +5,7 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.Tickets;
+import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
@@ -51,7 +52,8 @@ public final class KeptResources {
     leftAlone = alone;
     duties = external.duties();
     EffectiveResources effective = documents.effective();
-    immovable = alone.isEmpty() ? Set.of() : withNeeded(alone, effective.forStops());
+    immovable =
+        ConstraintGraph.reach(alone, id -> effective.graph().stoppedAfter(Set.of(id)).stream());
     kept = new HashSet<>(alone);
     for (ResourceDefinition one : external.duties().runnable()) {
       // A revoked ticket ends the lease just so that its resource stops.
@@ -75,16 +77,6 @@ public final class KeptResources {
       }
     }
     return alone;
-  }
-
-  private static Set<String> withNeeded(Set<String> ids, Collection<ResourceDefinition> all) {
-    Set<String> found = new HashSet<>(ids);
-    boolean grown = !found.isEmpty();
-    while (grown) {
-      StopOrder order = new StopOrder(all, found);
-      grown = found.addAll(all.stream().filter(order::waits).map(ResourceDefinition::id).toList());
-    }
-    return found;
   }
 
   /** Returns whether a resource keeps running. */

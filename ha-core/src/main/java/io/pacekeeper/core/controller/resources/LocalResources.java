@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.TimingOptions;
@@ -331,13 +332,9 @@ public final class LocalResources {
     }
   }
 
-  /**
-   * Returns what becomes of the active resources while this node leaves.
-   *
-   * @param definitions all resources of the cluster
-   */
-  public Drain drain(Collection<ResourceDefinition> definitions, Conditions given) {
-    return Drain.of(isArmed() ? table.services.values() : List.of(), kept, definitions, given);
+  /** Returns what becomes of the active resources while this node leaves. */
+  public Drain drain(ConstraintGraph graph, Conditions given) {
+    return Drain.of(isArmed() ? table.services.values() : List.of(), kept, graph, given);
   }
 
   /** Stops these resources, and drops their orders that have not begun. */

@@ -370,6 +370,44 @@ class ExtendedConstraintsTest {
     assertThat(hosts.running).hasSize(3);
   }
 
+  @Test
+  void theStopAfterAFailedProbeKeepsAnOrderOfStops() {
+    hosts.declare(agent("volume").managed(false), agent("db"));
+    hosts.running.add("db@n1");
+    hosts.troubles.put("volume@n1", Trouble.STALE);
+    hosts.start("n1");
+    set("volume", "constraint.o", "order db first-action=stop then-action=stop symmetrical=false");
+    set("volume", "is-managed", "true");
+    hosts.pass(12);
+    assertThat(hosts.calls).isEmpty();
+  }
+
+  @Test
+  void aBlockedResourceKeepsTheVolumeThatIsOneOfItsAlternatives() {
+    hosts.declare(
+        agent("volume").prefers("n2", 5).managed(false),
+        agent("spare").managed(false),
+        agent("db").colocate("volume", Score.INFINITY));
+    hosts.running.addAll(List.of("volume@n1", "db@n1"));
+    hosts.troubles.put("db@n1", Trouble.DENIED);
+    hosts.start("n1", "n2");
+    set("db", "constraint.o", "order volume,spare");
+    set("volume", "is-managed", "true");
+    assertThat(hosts.calls).isEmpty();
+  }
+
+  @Test
+  void whatWaitsForTheMinimumOfADisabledCloneIsNotMissed() {
+    hosts.declare(database(), service("disk").cloned(clone -> clone.min(1)));
+    hosts.start("n1");
+    stopAll(true);
+    set("disk", "target-role", "Stopped");
+    set("db", "constraint.o", "order disk then-action=promote kind=optional");
+    stopAll(false);
+    assertThat(isPromoted("n1")).isFalse();
+    assertThat(missing()).isEmpty();
+  }
+
   private List<String> missing() {
     return hosts.view().status().instances().stream()
         .filter(count -> count.missing() > 0)

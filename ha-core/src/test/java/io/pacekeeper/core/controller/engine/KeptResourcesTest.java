@@ -481,4 +481,14 @@ class KeptResourcesTest {
     hosts.pass(2);
     assertThat(hosts.running).filteredOn(place -> !place.endsWith("n1")).hasSize(2 * max);
   }
+
+  @Test
+  void whatOnlyALaterMemberNeedsIsNotKept() {
+    start(
+        agent("db").group("shop", 1), agent("web").group("shop", 2).after("cache"), agent("cache"));
+    maintenance("unmanaged", true);
+    endLease();
+    hosts.pass(5);
+    assertThat(hosts.calls).contains("stop cache@n1").doesNotContain("stop db@n1");
+  }
 }

@@ -85,7 +85,7 @@ class ProhibitionsAgreeWithTheSchedulerTest {
             List.of(),
             cib.shards(),
             List.of(),
-            cib.extended()),
+            cib.graph()),
         node.name(),
         new NodeDocument(node.standby(), node.maintenance(), node.attributes(), null),
         null,

@@ -1,10 +1,6 @@
 package io.pacekeeper.core.constraint;
 
-import io.pacekeeper.api.ColocationConstraint;
 import io.pacekeeper.api.LocationConstraint;
-import io.pacekeeper.api.Operation;
-import io.pacekeeper.api.OrderKind;
-import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.policy.rule.Expression;
@@ -15,74 +11,19 @@ import io.pacekeeper.core.policy.rule.Words;
 import io.pacekeeper.core.policy.working.Discovery;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The {@linkplain ExtendedConstraint extended constraints} that are in force at one moment.
- *
- * @param waits the orders as pairs of resources, with the reverse of the symmetrical ones
- * @param colocations by the resource in whose definition they are as basic colocations
- */
-public record ExtendedConstraints(
-    List<HeldOrder> orders,
-    List<Wait> waits,
-    Map<String, List<DetailedColocation>> colocations,
-    List<HeldLocation> locations) {
-  /** No constraints. */
-  public static final ExtendedConstraints NONE =
-      new ExtendedConstraints(List.of(), List.of(), Map.of(), List.of());
+/** The {@link RuleLocation}s that are in force at one moment. */
+public record RuleLocations(List<HeldLocation> locations) {
 
   private static final RuleContext ANY_TIME =
       RuleContext.timeOnly(new RuleTime(0, ZoneOffset.UTC), seconds -> {});
-
-  /** An order with the resource or group that acts second. */
-  public record HeldOrder(String holder, ActionOrder order) {}
-
-  /**
-   * An action of one resource that comes after an action of another.
-   *
-   * @param alternatives lists of resources, of which one has to be done; empty if this one has to
-   * @param needed whether the second action is impossible without the first
-   * @param source the order that it follows from
-   */
-  public record Wait(
-      String first,
-      Operation firstAction,
-      String then,
-      Operation thenAction,
-      List<List<String>> alternatives,
-      boolean needed,
-      ActionOrder source) {
-    /** Returns the lists of resources of which one has to be done. */
-    public List<List<String>> choices() {
-      return alternatives.isEmpty() ? List.of(List.of(first)) : alternatives;
-    }
-
-    /** Returns whether the second action is impossible without these resources. */
-    public boolean failsWithout(Predicate<String> lacking) {
-      return needed && choices().stream().allMatch(all -> all.stream().anyMatch(lacking));
-    }
-
-    /** Returns whether the second resource stops if it loses what it needs. */
-    public boolean binds() {
-      return needed
-          && source.kind() == OrderKind.MANDATORY
-          && source.symmetrical()
-          && thenAction == Operation.START;
-    }
-
-    public boolean serializes() {
-      return source.kind() == OrderKind.SERIALIZE;
-    }
-  }
 
   /**
    * A location with the resources that it is for.
@@ -119,10 +60,7 @@ public record ExtendedConstraints(
     }
   }
 
-  public ExtendedConstraints {
-    orders = List.copyOf(orders);
-    waits = List.copyOf(waits);
-    colocations = Map.copyOf(colocations);
+  public RuleLocations {
     locations = List.copyOf(locations);
   }
 
@@ -175,29 +113,11 @@ public record ExtendedConstraints(
   private static boolean holdsAnywhere(Expression settled) {
     return settled instanceof Rule rule
         && (rule.any()
-            ? rule.expressions().stream().anyMatch(ExtendedConstraints::holdsAnywhere)
-            : rule.expressions().stream().allMatch(ExtendedConstraints::holdsAnywhere));
+            ? rule.expressions().stream().anyMatch(RuleLocations::holdsAnywhere)
+            : rule.expressions().stream().allMatch(RuleLocations::holdsAnywhere));
   }
 
-  /** Returns all colocations of a resource, each with its further options. */
-  public List<DetailedColocation> colocationsOf(ResourceDefinition resource) {
-    if (resource.constraints().colocations().isEmpty()) {
-      return List.of();
-    }
-    List<DetailedColocation> left =
-        new ArrayList<>(colocations.getOrDefault(resource.id(), List.of()));
-    List<DetailedColocation> all = new ArrayList<>();
-    for (ColocationConstraint basic : resource.constraints().colocations()) {
-      boolean detailed = !left.isEmpty() && left.get(0).basic().equals(basic);
-      all.add(detailed ? left.remove(0) : new DetailedColocation(basic));
-    }
-    return all;
-  }
-
-  /** Returns the resources that take part in an order. */
-  public Set<String> ordered() {
-    Set<String> ids = new HashSet<>();
-    waits.forEach(wait -> Collections.addAll(ids, wait.first(), wait.then()));
-    return ids;
+  public boolean isEmpty() {
+    return locations.isEmpty();
   }
 }
