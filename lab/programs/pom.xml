@@ -12,7 +12,7 @@
 
   <artifactId>pacekeeper-programs</artifactId>
   <name>Pacekeeper Test Programs</name>
-  <description>Runs PostgreSQL and crm_simulate for tests and benchmarks. Not published.</description>
+  <description>Runs JVMs, ZooKeeper, PostgreSQL and crm_simulate for tests and benchmarks. Not published.</description>
 
   <properties>
     <module.name>io.pacekeeper.programs</module.name>

@@ -8,6 +8,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.fencing.CommandFencingDevice;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
+import io.pacekeeper.programs.ChildJvm;
 import io.pacekeeper.runtime.companion.LaunchMechanism;
 import java.nio.file.Path;
 import java.util.SortedMap;

@@ -8,6 +8,7 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
+import io.pacekeeper.programs.ChildJvm;
 import io.pacekeeper.runtime.lease.HaltGuard;
 import java.io.IOException;
 import java.io.UncheckedIOException;

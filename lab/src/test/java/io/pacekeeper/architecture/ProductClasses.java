@@ -11,6 +11,7 @@ final class ProductClasses {
   static final JavaClasses ALL =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .withImportOption(location -> !location.contains("/io/pacekeeper/programs/"))
           .importPackages("io.pacekeeper");
 
   private ProductClasses() {}

@@ -2,6 +2,7 @@ package io.pacekeeper.benchmarks.failover;
 
 import io.pacekeeper.lab.evidence.EvidenceCheck;
 import io.pacekeeper.lab.evidence.EvidenceFile;
+import io.pacekeeper.programs.Ensemble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ final class CrashSeries {
     lines.add("| contender | services | killed | median, ms | 99 of 100 within | longest | n |");
     lines.add("|---|---|---|---|---|---|---|");
     machine.sample();
-    try (Ensemble ensemble = Ensemble.start(options.servers(), options.folder())) {
+    try (Ensemble ensemble = EnsembleServer.start(options.servers(), options.folder())) {
       for (int resources : options.resources()) {
         for (Contender contender : options.contenders()) {
           Path folder = options.folder().resolve(contender + "-" + resources);

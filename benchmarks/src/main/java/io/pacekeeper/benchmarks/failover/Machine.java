@@ -30,7 +30,7 @@ public final class Machine {
             + " "
             + Runtime.version()
             + ", JVM flags "
-            + String.join(" ", ChildJvm.FLAGS),
+            + String.join(" ", DrivenJvm.FLAGS),
         "Load average of the last minute, before each repetition and at the end: "
             + Summary.of(loads),
         "Commit: " + commit(),

@@ -14,7 +14,7 @@ final class Participants implements AutoCloseable {
   private final IntFunction<ParticipantOptions> options;
   private final Path folder;
   private final List<String> flags;
-  private final List<ChildJvm> jvms = new ArrayList<>();
+  private final List<DrivenJvm> jvms = new ArrayList<>();
   private final List<List<String>> baselines = new ArrayList<>();
 
   Participants(IntFunction<ParticipantOptions> options, Path folder) {
@@ -39,7 +39,7 @@ final class Participants implements AutoCloseable {
     for (int i = 0; i < COUNT; i++) {
       jvms.add(launch(i));
     }
-    for (ChildJvm jvm : jvms) {
+    for (DrivenJvm jvm : jvms) {
       baselines.add(jvm.hear(ParticipantJvm.UP));
       jvm.say(ParticipantJvm.CONNECT);
       jvm.hear(ParticipantJvm.DONE);
@@ -55,18 +55,18 @@ final class Participants implements AutoCloseable {
   /** Deploys the services. */
   void begin() throws InterruptedException {
     for (int phase = 0; phase < Participant.PHASES; phase++) {
-      for (ChildJvm jvm : jvms) {
+      for (DrivenJvm jvm : jvms) {
         jvm.say(ParticipantJvm.BEGIN + " " + phase);
       }
-      for (ChildJvm jvm : jvms) {
+      for (DrivenJvm jvm : jvms) {
         jvm.hear(ParticipantJvm.DONE);
       }
     }
   }
 
-  private ChildJvm launch(int index) throws IOException {
+  private DrivenJvm launch(int index) throws IOException {
     ParticipantOptions own = options.apply(index);
-    return ChildJvm.start(
+    return DrivenJvm.start(
         own.name(),
         folder.resolve(own.name() + ".log"),
         flags,
@@ -76,7 +76,7 @@ final class Participants implements AutoCloseable {
 
   /** Starts one again that was killed, and has it take part. */
   void restart(int index) throws IOException, InterruptedException {
-    ChildJvm jvm = launch(index);
+    DrivenJvm jvm = launch(index);
     jvms.set(index, jvm);
     baselines.set(index, jvm.hear(ParticipantJvm.UP));
     for (int phase = 0; phase < Participant.PHASES; phase++) {
@@ -85,13 +85,13 @@ final class Participants implements AutoCloseable {
     }
   }
 
-  ChildJvm get(int index) {
+  DrivenJvm get(int index) {
     return jvms.get(index);
   }
 
   /** Returns by how much a figure of a JVM's statistics grew since it was up. */
   double growth(int index, int word) throws InterruptedException {
-    ChildJvm jvm = jvms.get(index);
+    DrivenJvm jvm = jvms.get(index);
     jvm.say(ParticipantJvm.STATISTICS);
     List<String> now = jvm.hear(ParticipantJvm.DONE);
     return Double.parseDouble(now.get(word)) - Double.parseDouble(baselines.get(index).get(word));
@@ -100,7 +100,7 @@ final class Participants implements AutoCloseable {
   /** Kills them all. */
   @Override
   public void close() throws InterruptedException {
-    for (ChildJvm jvm : jvms) {
+    for (DrivenJvm jvm : jvms) {
       jvm.close();
     }
   }

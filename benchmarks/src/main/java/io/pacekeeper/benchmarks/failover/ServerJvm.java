@@ -14,19 +14,19 @@ import java.util.TreeMap;
 
 /** The server's JVM, seen from outside. */
 final class ServerJvm implements AutoCloseable {
-  private final ChildJvm jvm;
+  private final DrivenJvm jvm;
   private final int port;
   private final List<ServerNote> notes = new ArrayList<>();
 
-  private ServerJvm(ChildJvm jvm, int port) {
+  private ServerJvm(DrivenJvm jvm, int port) {
     this.jvm = jvm;
     this.port = port;
   }
 
   static ServerJvm start(Path folder) throws IOException, InterruptedException {
     Path data = Files.createDirectories(folder.resolve("zookeeper"));
-    ChildJvm jvm =
-        ChildJvm.start(
+    DrivenJvm jvm =
+        DrivenJvm.start(
             "the ZooKeeper server",
             folder.resolve("zookeeper.log"),
             BenchmarkServer.class,

@@ -96,12 +96,12 @@ public final class ShardBenchmark {
 
   private static Run run(Placer placer, Store store, Path folder) throws Exception {
     Path evidence = Files.createFile(Files.createDirectories(folder).resolve("evidence"));
-    List<ChildJvm> jvms = new ArrayList<>();
+    List<DrivenJvm> jvms = new ArrayList<>();
     try {
       for (int i = 0; i < NODES; i++) {
         String name = ParticipantOptions.nameOf(i);
         jvms.add(
-            ChildJvm.start(
+            DrivenJvm.start(
                 name,
                 folder.resolve(name + ".log"),
                 ShardJvm.class,
@@ -124,15 +124,15 @@ public final class ShardBenchmark {
       awaitRest(evidence, NODES);
       return evaluate(placer, EvidenceFile.read(evidence), begun, joined);
     } finally {
-      for (ChildJvm jvm : jvms) {
+      for (DrivenJvm jvm : jvms) {
         jvm.killWithChildren();
       }
     }
   }
 
-  private static void order(List<ChildJvm> jvms, String line) throws InterruptedException {
+  private static void order(List<DrivenJvm> jvms, String line) throws InterruptedException {
     jvms.forEach(jvm -> jvm.say(line));
-    for (ChildJvm jvm : jvms) {
+    for (DrivenJvm jvm : jvms) {
       jvm.hear(ParticipantJvm.DONE);
     }
   }

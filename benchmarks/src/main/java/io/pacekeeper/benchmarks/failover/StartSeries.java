@@ -3,6 +3,7 @@ package io.pacekeeper.benchmarks.failover;
 import io.pacekeeper.benchmarks.outages.PlainNode;
 import io.pacekeeper.benchmarks.outages.Setting;
 import io.pacekeeper.lab.evidence.EvidenceFile;
+import io.pacekeeper.programs.Ensemble;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ final class StartSeries {
   static void run(Options options, String... args) throws Exception {
     Machine machine = new Machine();
     Map<String, List<Double>> millis = new LinkedHashMap<>();
-    try (Ensemble ensemble = Ensemble.start(1, options.folder())) {
+    try (Ensemble ensemble = EnsembleServer.start(1, options.folder())) {
       for (int round = 0; round <= options.starts(); round++) {
         machine.sample();
         for (Setting library : List.of(Setting.DEFAULTS, Setting.LATCH)) {
@@ -45,8 +46,8 @@ final class StartSeries {
     Path evidence = Files.writeString(options.folder().resolve(name), "");
     Waits.keepStill();
     long begun = System.nanoTime();
-    ChildJvm jvm =
-        ChildJvm.start(
+    DrivenJvm jvm =
+        DrivenJvm.start(
             name,
             options.folder().resolve(name + ".log"),
             options.flags(),

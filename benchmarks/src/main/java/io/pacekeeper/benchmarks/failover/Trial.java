@@ -249,7 +249,7 @@ final class Trial implements AutoCloseable {
   private void leave(long told) throws Exception {
     String victim = nameOf(plan.victim());
     Set<String> held = activity().on(victim);
-    ChildJvm leaver = jvms.get(plan.victim());
+    DrivenJvm leaver = jvms.get(plan.victim());
     leaver.say(ParticipantJvm.LEAVE);
     long active = awaitActive(held, victim, told);
     leaver.hear(ParticipantJvm.DONE);

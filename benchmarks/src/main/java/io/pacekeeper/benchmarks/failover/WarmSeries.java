@@ -2,6 +2,7 @@ package io.pacekeeper.benchmarks.failover;
 
 import io.pacekeeper.lab.evidence.EvidenceFile;
 import io.pacekeeper.lab.evidence.EvidenceLine;
+import io.pacekeeper.programs.Ensemble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ final class WarmSeries {
   static void run(Options options, String... args) throws Exception {
     Machine machine = new Machine();
     System.out.println("| warm JVMs | services | added, ms | a node leaves, ms |");
-    try (Ensemble ensemble = Ensemble.start(1, options.folder())) {
+    try (Ensemble ensemble = EnsembleServer.start(1, options.folder())) {
       for (int resources : options.resources()) {
         for (Contender contender : options.contenders()) {
           machine.sample();

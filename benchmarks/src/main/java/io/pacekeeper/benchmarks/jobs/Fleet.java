@@ -1,6 +1,6 @@
 package io.pacekeeper.benchmarks.jobs;
 
-import io.pacekeeper.benchmarks.failover.ChildJvm;
+import io.pacekeeper.benchmarks.failover.DrivenJvm;
 import io.pacekeeper.benchmarks.failover.Waits;
 import io.pacekeeper.benchmarks.jobs.JobNode.Setup;
 import java.io.IOException;
@@ -19,7 +19,7 @@ final class Fleet implements AutoCloseable {
   private final Setup setup;
   private final Path folder;
   private final String zooKeeper;
-  private final Map<String, ChildJvm> jvms = new HashMap<>();
+  private final Map<String, DrivenJvm> jvms = new HashMap<>();
 
   Fleet(Setup setup, Path folder, String zooKeeper) throws IOException {
     this.setup = setup;
@@ -35,7 +35,7 @@ final class Fleet implements AutoCloseable {
     for (String name : missing) {
       jvms.put(
           name,
-          ChildJvm.start(
+          DrivenJvm.start(
               name,
               folder.resolve(setup + "-" + name + ".log"),
               JobNode.class,
@@ -47,7 +47,7 @@ final class Fleet implements AutoCloseable {
     Waits.awaitIdleJvms();
   }
 
-  ChildJvm jvm(String name) {
+  DrivenJvm jvm(String name) {
     return Objects.requireNonNull(jvms.get(name));
   }
 
@@ -58,7 +58,7 @@ final class Fleet implements AutoCloseable {
 
   @Override
   public void close() throws InterruptedException {
-    for (ChildJvm jvm : jvms.values()) {
+    for (DrivenJvm jvm : jvms.values()) {
       jvm.close();
     }
   }

@@ -1,10 +1,11 @@
 package io.pacekeeper.benchmarks.jobs;
 
-import io.pacekeeper.benchmarks.failover.Ensemble;
+import io.pacekeeper.benchmarks.failover.EnsembleServer;
 import io.pacekeeper.benchmarks.failover.FailoverBenchmark;
 import io.pacekeeper.benchmarks.failover.Machine;
 import io.pacekeeper.benchmarks.jobs.JobNode.Setup;
 import io.pacekeeper.benchmarks.jobs.Journal.Run;
+import io.pacekeeper.programs.Ensemble;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ public final class JobsBenchmark {
     List<String> load = new ArrayList<>(List.of("| | runs | median | 99th percentile | latest |"));
     Machine machine = new Machine();
     Peers.createTables();
-    try (Ensemble ensemble = Ensemble.start(1, folder)) {
+    try (Ensemble ensemble = EnsembleServer.start(1, folder)) {
       for (String name : args.length == 0 ? known : List.of(args)) {
         Setup setup = Setup.valueOf(name);
         boolean many = setup == Setup.SPREAD || setup == Setup.AT_ONCE;

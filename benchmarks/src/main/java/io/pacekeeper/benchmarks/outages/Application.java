@@ -1,6 +1,6 @@
 package io.pacekeeper.benchmarks.outages;
 
-import io.pacekeeper.benchmarks.failover.ChildJvm;
+import io.pacekeeper.benchmarks.failover.DrivenJvm;
 import io.pacekeeper.benchmarks.failover.Waits;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -25,7 +25,7 @@ final class Application {
   private final Setting setting;
   private final String cluster;
   private final Path evidence;
-  private final Map<String, ChildJvm> jvms = new HashMap<>();
+  private final Map<String, DrivenJvm> jvms = new HashMap<>();
   private final List<EvidenceLine> deaths = new ArrayList<>();
   private int endedUnasked;
 
@@ -60,8 +60,8 @@ final class Application {
     }
   }
 
-  ChildJvm start(String node) throws IOException {
-    ChildJvm jvm =
+  DrivenJvm start(String node) throws IOException {
+    DrivenJvm jvm =
         hosts.start(
             node,
             cluster,
@@ -76,7 +76,7 @@ final class Application {
   }
 
   void kill(String node, boolean withCompanion) throws InterruptedException {
-    ChildJvm jvm = jvms.remove(node);
+    DrivenJvm jvm = jvms.remove(node);
     if (jvm != null) {
       died(node, System.nanoTime());
       if (withCompanion) {

@@ -3,7 +3,7 @@ package io.pacekeeper.benchmarks.outages;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.pacekeeper.api.process.ProgramRun;
-import io.pacekeeper.benchmarks.failover.ChildJvm;
+import io.pacekeeper.benchmarks.failover.DrivenJvm;
 import io.pacekeeper.benchmarks.failover.EnsembleServer;
 import io.pacekeeper.benchmarks.failover.Waits;
 import java.io.IOException;
@@ -30,7 +30,7 @@ final class Hosts {
 
   private final String prefix;
   private final Path folder;
-  private final Map<String, ChildJvm> servers = new TreeMap<>();
+  private final Map<String, DrivenJvm> servers = new TreeMap<>();
   private final Set<String> cut = new TreeSet<>();
 
   Hosts(String prefix, Path folder) {
@@ -42,11 +42,11 @@ final class Hosts {
     return "10.213.0.10" + node.substring(1);
   }
 
-  ChildJvm start(String host, String name, Class<?> main, List<String> arguments)
+  DrivenJvm start(String host, String name, Class<?> main, List<String> arguments)
       throws IOException {
     // Each host has its own temporary folder, and so its own proofs of deaths.
     Path temporary = Files.createDirectories(folder.resolve(host));
-    return ChildJvm.startBy(
+    return DrivenJvm.startBy(
         List.of("nsenter", "--net=/run/netns/" + prefix + "-" + host),
         name,
         temporary.resolve(name + ".log"),

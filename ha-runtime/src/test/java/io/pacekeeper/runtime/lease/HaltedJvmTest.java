@@ -3,7 +3,7 @@ package io.pacekeeper.runtime.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.controller.Effect;
-import io.pacekeeper.runtime.ChildJvm;
+import io.pacekeeper.programs.ChildJvm;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

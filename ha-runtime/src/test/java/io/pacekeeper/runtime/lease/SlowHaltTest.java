@@ -3,7 +3,7 @@ package io.pacekeeper.runtime.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.pacekeeper.runtime.ChildJvm;
+import io.pacekeeper.programs.ChildJvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

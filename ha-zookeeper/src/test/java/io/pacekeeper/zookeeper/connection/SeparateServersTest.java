@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.programs.Ensemble;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
-import io.pacekeeper.zookeeper.fixture.Ensemble;
 import io.pacekeeper.zookeeper.fixture.TcpProxy;
 import java.nio.file.Path;
 import java.time.Duration;

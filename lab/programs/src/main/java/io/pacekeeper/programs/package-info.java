@@ -1,4 +1,4 @@
-/** Runs the installed programs that the tests of several modules need. */
+/** Runs the JVMs and installed programs that the tests of several modules need. */
 @NullMarked
 package io.pacekeeper.programs;
 

@@ -13,6 +13,7 @@ import com.sun.jdi.event.EventSet;
 import com.sun.jdi.event.ThreadStartEvent;
 import com.sun.jdi.request.EventRequest;
 import com.sun.jdi.request.ThreadStartRequest;
+import io.pacekeeper.programs.ChildJvm;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

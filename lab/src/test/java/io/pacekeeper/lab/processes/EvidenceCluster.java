@@ -10,6 +10,7 @@ import io.pacekeeper.lab.evidence.EvidenceCheck.Activation;
 import io.pacekeeper.lab.evidence.EvidenceCheck.Death;
 import io.pacekeeper.lab.evidence.EvidenceFile;
 import io.pacekeeper.lab.evidence.EvidenceLine;
+import io.pacekeeper.programs.ChildJvm;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.IOException;

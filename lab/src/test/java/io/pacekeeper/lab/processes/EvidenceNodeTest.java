@@ -7,6 +7,7 @@ import io.pacekeeper.lab.evidence.EvidenceCheck;
 import io.pacekeeper.lab.evidence.EvidenceCheck.Activation;
 import io.pacekeeper.lab.evidence.EvidenceCheck.Death;
 import io.pacekeeper.lab.evidence.EvidenceFile;
+import io.pacekeeper.programs.ChildJvm;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -20,6 +20,7 @@ import io.pacekeeper.examples.ReplicatedStore;
 import io.pacekeeper.examples.RoomForAll;
 import io.pacekeeper.examples.Shards;
 import io.pacekeeper.examples.TiedServices;
+import io.pacekeeper.programs.ChildJvm;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.IOException;
 import java.nio.file.Files;

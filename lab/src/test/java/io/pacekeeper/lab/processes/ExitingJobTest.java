@@ -3,6 +3,7 @@ package io.pacekeeper.lab.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.jobs.Job;
+import io.pacekeeper.programs.ChildJvm;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.pacekeeper.benchmarks.failover;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.programs.ChildJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -11,7 +11,6 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -19,7 +18,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** A JVM that is told what to do by its standard input, and answers on its standard output. */
-public final class ChildJvm implements AutoCloseable {
+public final class DrivenJvm implements AutoCloseable {
   /** What every JVM of a measurement is started with. */
   static final List<String> FLAGS = List.of("-XX:+UseSerialGC", "-Xmx512m", "-XX:-UsePerfData");
 
@@ -30,7 +29,7 @@ public final class ChildJvm implements AutoCloseable {
   private final Writer input;
   private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
 
-  private ChildJvm(String name, Process process) {
+  private DrivenJvm(String name, Process process) {
     this.name = name;
     this.process = process;
     this.input = new OutputStreamWriter(process.getOutputStream(), UTF_8);
@@ -44,20 +43,20 @@ public final class ChildJvm implements AutoCloseable {
    *
    * @param log where its standard error goes
    */
-  public static ChildJvm start(String name, Path log, Class<?> main, List<String> arguments)
+  public static DrivenJvm start(String name, Path log, Class<?> main, List<String> arguments)
       throws IOException {
     return start(name, log, List.of(), main, arguments);
   }
 
   /** Starts a JVM with more flags than all have. */
-  static ChildJvm start(
+  static DrivenJvm start(
       String name, Path log, List<String> flags, Class<?> main, List<String> arguments)
       throws IOException {
     return startBy(List.of(), name, log, flags, main, arguments);
   }
 
   /** Starts a JVM through a command that replaces itself with it, such as nsenter. */
-  public static ChildJvm startBy(
+  public static DrivenJvm startBy(
       List<String> launcher,
       String name,
       Path log,
@@ -66,18 +65,18 @@ public final class ChildJvm implements AutoCloseable {
       List<String> arguments)
       throws IOException {
     List<String> command = new ArrayList<>(launcher);
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(FLAGS);
-    command.addAll(flags);
-    command.add("-Dlogback.configurationFile=" + FailoverBenchmark.LOGGING);
-    command.add("-Dpacekeeper.log=" + System.getProperty("pacekeeper.log", "WARN"));
-    command.add("-cp");
-    command.add(System.getProperty("java.class.path"));
-    command.add(main.getName());
-    command.addAll(arguments);
+    command.addAll(command(flags, main, arguments));
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
-    return new ChildJvm(name, builder.start());
+    return new DrivenJvm(name, builder.start());
+  }
+
+  static List<String> command(List<String> flags, Class<?> main, List<String> arguments) {
+    List<String> all = new ArrayList<>(FLAGS);
+    all.addAll(flags);
+    all.add("-Dlogback.configurationFile=" + FailoverBenchmark.LOGGING);
+    all.add("-Dpacekeeper.log=" + System.getProperty("pacekeeper.log", "WARN"));
+    return ChildJvm.command(all, main.getName(), arguments.toArray(String[]::new));
   }
 
   private void read() {
@@ -139,13 +138,7 @@ public final class ChildJvm implements AutoCloseable {
 
   /** Sends a signal such as STOP, unless it has ended. */
   public void signal(String signal) throws IOException, InterruptedException {
-    if (process.isAlive()) {
-      ProcessBuilder kill = new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid()));
-      if (ProgramRun.of(kill, "", Duration.ofSeconds(TIMEOUT_SECONDS)).status() != 0
-          && process.isAlive()) {
-        throw new IOException(name + " did not get SIG" + signal);
-      }
-    }
+    ChildJvm.signal(process, signal);
   }
 
   /** Ends it with SIGKILL. */
@@ -163,8 +156,6 @@ public final class ChildJvm implements AutoCloseable {
   @Override
   public void close() throws InterruptedException {
     kill();
-    if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-      throw new IllegalStateException(name + " has not ended after SIGKILL");
-    }
+    ChildJvm.awaitEnd(process);
   }
 }
