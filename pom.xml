@@ -583,6 +583,7 @@
                 <sourceFileExclude>io/pacekeeper/api/fencing/FenceCall.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/process/*.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/core/policy/rule/Comparisons.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/jobs/CurrentRun.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/jobs/JobMethod.java</sourceFileExclude>
               </sourceFileExcludes>
               <additionalOptions>

@@ -62,6 +62,7 @@ class PublicTypesTest {
           "io.pacekeeper.api.Comparison",
           "io.pacekeeper.api.fencing.FenceCall",
           "io.pacekeeper.core.policy.rule.Comparisons",
+          "io.pacekeeper.jobs.CurrentRun",
           "io.pacekeeper.jobs.JobMethod");
 
   private static final Set<String> NOT_PUBLISHED =

@@ -193,7 +193,7 @@ final class JobAgent implements ResourceAgent {
 
     /** The JVM may have paused since the run was stored, so this looks at the lease again. */
     private synchronized boolean enter(RunActivation run) {
-      if (run.isAskedToEnd() || !machine.mayEnter()) {
+      if (run.isToEnd() || !machine.mayEnter()) {
         return false;
       }
       current = run;
@@ -207,10 +207,9 @@ final class JobAgent implements ResourceAgent {
         return;
       }
       try {
-        runNamed(run);
+        CurrentRun.call(body, run);
       } catch (Throwable e) {
-        boolean cutShort =
-            !run.isValid() || (e instanceof InterruptedException && run.isAskedToEnd());
+        boolean cutShort = run.givesUpWith(e);
         end(run, cutShort ? Result.INTERRUPTED : Result.FAILED, e);
         LOG.warn(
             "job={} attempt {} for {} {}",
@@ -222,18 +221,6 @@ final class JobAgent implements ResourceAgent {
         return;
       }
       end(run, Result.SUCCEEDED, null);
-    }
-
-    /** By this name the node finds a run that has called {@code System.exit}. */
-    private void runNamed(RunActivation run) throws Exception {
-      Thread thread = Thread.currentThread();
-      String pooled = thread.getName();
-      thread.setName("ha-resource-" + id);
-      try {
-        body.run(run);
-      } finally {
-        thread.setName(pooled);
-      }
     }
 
     private void end(RunActivation run, Result result, @Nullable Throwable thrown) {

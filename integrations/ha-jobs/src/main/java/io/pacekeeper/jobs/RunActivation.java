@@ -23,6 +23,7 @@ final class RunActivation implements JobRun, Activation {
   private final JobStatus.Run run;
   private final Queue<Runnable> actions = new ConcurrentLinkedQueue<>();
   private volatile boolean revoked;
+  private volatile boolean knowsOfItsEnd;
 
   RunActivation(Activation job, JobStatus.Run run) {
     this.job = job;
@@ -77,7 +78,20 @@ final class RunActivation implements JobRun, Activation {
 
   @Override
   public boolean isAskedToEnd() {
+    boolean asked = isToEnd();
+    if (asked) {
+      knowsOfItsEnd = true;
+    }
+    return asked;
+  }
+
+  boolean isToEnd() {
     return !job.isValid() || !isValid();
+  }
+
+  /** Returns whether an exception answers the request to end. Any other is a failure. */
+  boolean givesUpWith(Throwable thrown) {
+    return knowsOfItsEnd || !isValid() || (thrown instanceof InterruptedException && isToEnd());
   }
 
   @Override

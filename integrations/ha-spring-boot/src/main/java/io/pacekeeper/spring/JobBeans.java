@@ -1,8 +1,10 @@
 package io.pacekeeper.spring;
 
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.jobs.CurrentRun;
 import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.jobs.JobMethod;
+import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.runtime.annotation.AnnotatedMethod;
 import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -136,9 +139,19 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
   private static void call(
       AdvisedBean bean, JobMethod job, AnnotatedMethod method, @Nullable Object[] arguments)
       throws Throwable {
+    JobRun run = CurrentRun.get();
     AdvisedBean.Body real =
         given -> {
-          job.invoke(bean.target(), given);
+          try {
+            job.invoke(bean.target(), given);
+          } catch (RuntimeException | Error e) {
+            throw e;
+          } catch (Throwable checked) {
+            // Spring commits on a checked exception, and the repetition would do that work again.
+            throw CurrentRun.givesUp(run, checked)
+                ? new CancellationException("the run gave up with " + checked).initCause(checked)
+                : checked;
+          }
           return null;
         };
     ProvenCall.run(bean, method, arguments, real, false);

@@ -1,0 +1,36 @@
+package io.pacekeeper.jobs;
+
+import io.pacekeeper.api.ToolApi;
+import org.jspecify.annotations.Nullable;
+
+/** The run of the calling thread, for frameworks. */
+@ToolApi
+public final class CurrentRun {
+  private static final ThreadLocal<@Nullable RunActivation> RUN = new ThreadLocal<>();
+
+  private CurrentRun() {}
+
+  /** Returns the run that this thread was started for, or null. */
+  public static @Nullable JobRun get() {
+    return RUN.get();
+  }
+
+  /** Returns whether a run that throws this has given up because it was asked to end. */
+  public static boolean givesUp(@Nullable JobRun run, Throwable thrown) {
+    return run instanceof RunActivation own && own.givesUpWith(thrown);
+  }
+
+  static void call(Job.Body body, RunActivation run) throws Exception {
+    Thread thread = Thread.currentThread();
+    String pooled = thread.getName();
+    // By this name the node finds a run that has called System.exit.
+    thread.setName("ha-resource-" + run.resource());
+    RUN.set(run);
+    try {
+      body.run(run);
+    } finally {
+      RUN.remove();
+      thread.setName(pooled);
+    }
+  }
+}

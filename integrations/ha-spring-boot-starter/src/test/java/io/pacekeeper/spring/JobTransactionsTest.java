@@ -1,0 +1,121 @@
+package io.pacekeeper.spring;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.jobs.HaJob;
+import io.pacekeeper.jobs.Job;
+import io.pacekeeper.jobs.JobRun;
+import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.jobs.status.JobStatus.Result;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Transactional;
+
+class JobTransactionsTest {
+  private static final Duration WAIT = ofSeconds(60);
+
+  private final DriverManagerDataSource source =
+      new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+  private final JdbcTemplate db = new JdbcTemplate(source);
+  private final CompletableFuture<Boolean> charged = new CompletableFuture<>();
+
+  @TempDir Path folder;
+
+  @EnableTransactionManagement
+  static class WithTransactions {}
+
+  static class Billing {
+    private final Job.Body body;
+
+    Billing(Job.Body body) {
+      this.body = body;
+    }
+
+    @Transactional
+    @HaJob(value = "billing", fixedRate = "24h", stopTimeout = "${stop}")
+    public void bill(JobRun run) throws Exception {
+      body.run(run);
+    }
+  }
+
+  /** Pauses a job that has charged one customer, and returns the stored result. */
+  private Result pauseDuring(String stopTimeout, Job.Body rest) {
+    db.execute("create table charge (customer int)");
+    Billing billing =
+        new Billing(
+            run -> {
+              db.update("insert into charge values (1)");
+              charged.complete(true);
+              rest.run(run);
+            });
+    Map<String, String> stored = new HashMap<>();
+    new ApplicationContextRunner()
+        .withConfiguration(AutoConfigurations.of(PacekeeperAutoConfiguration.class))
+        .withPropertyValues("pacekeeper.standalone-folder=" + folder, "stop=" + stopTimeout)
+        .withUserConfiguration(WithTransactions.class)
+        .withBean(
+            DataSourceTransactionManager.class, () -> new DataSourceTransactionManager(source))
+        .withBean(Billing.class, () -> billing)
+        .run(
+            context -> {
+              HaNode node = context.getBean(HaNode.class);
+              assertThat(charged).succeedsWithin(WAIT);
+              node.admin().disable("billing").applyAndWait(WAIT);
+              stored.putAll(node.admin().checkpoints("billing").get(0).values());
+            });
+    return JobStatus.of(stored).orElseThrow().last().result();
+  }
+
+  private List<Integer> charges() {
+    return db.queryForList("select customer from charge", Integer.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {InterruptedException.class, IOException.class})
+  void aRunThatGivesUpRollsBack(Class<? extends Exception> checked) {
+    Result result =
+        pauseDuring(
+            "1min",
+            run -> {
+              await().atMost(WAIT).until(run::isAskedToEnd);
+              throw checked.getConstructor().newInstance();
+            });
+
+    assertThat(charges()).isEmpty();
+    assertThat(result).isEqualTo(Result.INTERRUPTED);
+  }
+
+  @Test
+  void aRunThatIsInterruptedRollsBack() {
+    pauseDuring("0s", run -> run.activation().timer().pause(WAIT));
+
+    assertThat(charges()).isEmpty();
+  }
+
+  @Test
+  void aRunThatReturnsCommitsAlthoughItWasAskedToEnd() {
+    Result result = pauseDuring("1min", run -> await().atMost(WAIT).until(run::isAskedToEnd));
+
+    assertThat(charges()).containsExactly(1);
+    assertThat(result).isEqualTo(Result.SUCCEEDED);
+  }
+}
