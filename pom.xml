@@ -580,6 +580,7 @@
               </sourceFileIncludes>
               <sourceFileExcludes>
                 <sourceFileExclude>io/pacekeeper/api/Comparison.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/api/JobHost.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/fencing/FenceCall.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/process/*.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/core/policy/rule/Comparisons.java</sourceFileExclude>

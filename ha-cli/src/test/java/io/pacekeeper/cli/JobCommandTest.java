@@ -35,7 +35,13 @@ class JobCommandTest {
               }
             });
     try (ShopCluster shop = new ShopCluster(folder, node -> node.resource(report.build()))) {
-      shows(shop, "report: waiting on node", "every 24h", "failed after", "no disk");
+      shows(
+          shop,
+          "report: waiting on node",
+          "every 24h",
+          "failed after",
+          "no disk",
+          "in a row: 1 failed");
 
       shop.done("job", "pause", "report", "--wait");
       shows(shop, "report: paused");

@@ -223,6 +223,8 @@ public final class NodeLoop {
       handlers.operations().revoke(revocation);
     } else if (effect instanceof Effect.OfCheckpoints news) {
       handlers.operations().tell(news);
+    } else if (effect instanceof Effect.ToJob news) {
+      handlers.operations().tellJob(news);
     } else if (effect instanceof Effect.AskThreads ask) {
       handlers.operations().ask(ask.question(), this::post);
     } else if (effect instanceof Effect.Measure) {

@@ -48,6 +48,7 @@ class EveryEffectTest {
           new Effect.CheckpointsTaken("ledger", Map.of(), null),
           new Effect.Saved(1, Map.of()),
           new Effect.NotSaved(1, null, "no answer"),
+          new Effect.JobCleanedUp("ledger", 1),
           new Effect.RevokeActivation("ledger", 1),
           new Effect.AskThreads(1),
           new Effect.Measure(),

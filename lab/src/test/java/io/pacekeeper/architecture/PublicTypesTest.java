@@ -60,6 +60,7 @@ class PublicTypesTest {
   private static final Set<String> INTERNAL_TYPES =
       Set.of(
           "io.pacekeeper.api.Comparison",
+          "io.pacekeeper.api.JobHost",
           "io.pacekeeper.api.fencing.FenceCall",
           "io.pacekeeper.core.policy.rule.Comparisons",
           "io.pacekeeper.jobs.CurrentRun",

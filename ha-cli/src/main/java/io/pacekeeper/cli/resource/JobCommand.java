@@ -108,6 +108,15 @@ public final class JobCommand extends CommandGroup {
           "  next run: "
               + DisplayText.time(status.nextRun())
               + (status.retryAt() == null ? "" : ", a retry"));
+      JobStatus.Count inARow = status.setbacks().inARow();
+      if (!inARow.equals(JobStatus.Count.ZERO)) {
+        out.println(
+            "  in a row: %s failed, %s crashed".formatted(inARow.thrown(), inARow.crashed()));
+      }
+      Instant abandoned = status.setbacks().abandoned();
+      if (abandoned != null) {
+        out.println("  no attempt left for: " + DisplayText.time(abandoned));
+      }
     }
 
     private static String text(JobStatus.Run run, boolean active) {

@@ -228,6 +228,16 @@ public sealed interface Effect {
   record NotSaved(long id, CheckpointRefusedException.@Nullable Reason refusal, String problem)
       implements OfCheckpoints {}
 
+  /** News for the activation of a job. */
+  sealed interface ToJob extends Effect {
+    String resource();
+
+    long token();
+  }
+
+  /** An administrator has cleaned up a job that has a warning. */
+  record JobCleanedUp(String resource, long token) implements ToJob {}
+
   /** Interrupt an operation. It is still answered when it returns. */
   record InterruptOperation(long id) implements Effect {}
 

@@ -146,6 +146,16 @@ public sealed interface Input {
   record ServicePublished(String resource, long token, SortedMap<String, String> values)
       implements Input {}
 
+  /** News from the activation of a job. */
+  sealed interface OfJob extends Input {
+    String resource();
+
+    long token();
+  }
+
+  /** A job sets its warning in the status. An empty text removes it. */
+  record JobWarns(String resource, long token, String text) implements OfJob {}
+
   /** The code of this resource keeps checkpoints, until it is removed. Comes before its start. */
   record CheckpointsWanted(String resource) implements Input {}
 

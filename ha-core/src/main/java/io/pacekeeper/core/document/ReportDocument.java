@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.runs.RunLog;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param log what has run on the node before; null if its version cannot say
  * @param noQuorumPolicy the only policy by which it lets resources outlive its lease
  * @param spared what earlier JVMs of the node may still run by such a policy, or null
+ * @param jobs what it says of its active jobs
  */
 public record ReportDocument(
     String incarnation,
@@ -44,8 +46,22 @@ public record ReportDocument(
     SortedSet<String> publishing,
     @Nullable RunLog log,
     NoQuorumPolicy noQuorumPolicy,
-    @Nullable Spared spared)
+    @Nullable Spared spared,
+    Jobs jobs)
     implements Document {
+  /**
+   * What a node says of its active jobs.
+   *
+   * @param warnings sentences for the status
+   */
+  public record Jobs(List<String> warnings) {
+    /** There is nothing to say. */
+    public static final Jobs NONE = new Jobs(List.of());
+
+    public Jobs {
+      warnings = List.copyOf(warnings);
+    }
+  }
 
   /**
    * The versions of the administrators' documents whose prohibitions hold on a node. Each is the
@@ -161,6 +177,38 @@ public record ReportDocument(
     handovers = ImmutableSortedMap.copyOfSorted(handovers);
     notifying = ImmutableSortedSet.copyOfSorted(notifying);
     publishing = ImmutableSortedSet.copyOfSorted(publishing);
+  }
+
+  /** Creates a report that says nothing of jobs. */
+  public ReportDocument(
+      String incarnation,
+      OrderNumber consumed,
+      boolean leaving,
+      SortedMap<String, ResourceState> resources,
+      SortedMap<String, Long> released,
+      SortedMap<String, Handover> handovers,
+      SortedSet<String> notifying,
+      Probes probes,
+      @Nullable Confirmed confirmed,
+      SortedSet<String> publishing,
+      @Nullable RunLog log,
+      NoQuorumPolicy noQuorumPolicy,
+      @Nullable Spared spared) {
+    this(
+        incarnation,
+        consumed,
+        leaving,
+        resources,
+        released,
+        handovers,
+        notifying,
+        probes,
+        confirmed,
+        publishing,
+        log,
+        noQuorumPolicy,
+        spared,
+        Jobs.NONE);
   }
 
   /** Creates the report of a node whose services have published nothing. */
@@ -340,6 +388,11 @@ public record ReportDocument(
     return changed(copy -> copy.probes = others);
   }
 
+  /** Returns a copy that says this of the jobs. */
+  public ReportDocument withJobs(Jobs other) {
+    return changed(copy -> copy.jobs = other);
+  }
+
   /** Returns a copy with another log. */
   public ReportDocument withLog(RunLog other) {
     return changed(copy -> copy.log = other);
@@ -370,7 +423,8 @@ public record ReportDocument(
         copy.publishing,
         copy.log,
         copy.noQuorumPolicy,
-        copy.spared);
+        copy.spared,
+        copy.jobs);
   }
 
   private final class Copy {
@@ -387,5 +441,6 @@ public record ReportDocument(
     @Nullable RunLog log = log();
     NoQuorumPolicy noQuorumPolicy = noQuorumPolicy();
     @Nullable Spared spared = spared();
+    Jobs jobs = jobs();
   }
 }

@@ -31,13 +31,15 @@ package io.pacekeeper.core.protocol;
  * <p>10: what administrators set for a group is stored under its name, the DC finishes restarts,
  * starts that end JVMs are delayed, agents share their attributes, moves and restarts may name a
  * shard, and peers keep each other's leases.
+ *
+ * <p>11: reports have the warnings of jobs.
  */
 public final class FeatureSet {
   /** The oldest feature set that this version supports. */
   public static final int OLDEST = 1;
 
   /** The newest feature set that this version supports. */
-  public static final int NEWEST = 10;
+  public static final int NEWEST = 11;
 
   /** The first feature set with clones and promotions. */
   public static final int CLONES = 3;

@@ -35,6 +35,7 @@ import io.pacekeeper.core.document.HostDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.PromotionState;
+import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.document.TermDocument;
@@ -352,6 +353,15 @@ record StatusAssembly(
     }
   }
 
+  private void addJobs(Warnings warnings) {
+    for (NodeState node : cib.nodes().values()) {
+      ReportDocument report = documents.get(DocumentKey.report(node.name()), ReportDocument.class);
+      if (report != null && node.membership() == Membership.ONLINE) {
+        report.jobs().warnings().forEach(text -> warnings.add(Kind.RESOURCE, node.name(), text));
+      }
+    }
+  }
+
   private void addHeldBack(Warnings warnings) {
     String lack = cib.lackOfMembers();
     if (lack != null) {
@@ -387,6 +397,7 @@ record StatusAssembly(
     UnsupportedCalls.addTo(warnings, cib.nodes().values());
     addLackingCapacity(warnings);
     addHeldBack(warnings);
+    addJobs(warnings);
     warnings.addAll(Kind.RESOURCE, RetryWarning.of(cib, now));
     for (DocumentKey key : documents.keys(DocumentKey.Kind.HOST)) {
       HostDocument host = documents.get(key, HostDocument.class);

@@ -3,6 +3,7 @@ package io.pacekeeper.runtime.operation;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ActivationEndedException;
 import io.pacekeeper.api.Checkpoints;
+import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.ServiceTimer;
@@ -25,7 +26,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** An activation that is valid only while the node has its lease. */
-final class LeasedActivation implements Activation {
+final class LeasedActivation implements Activation, JobHost.Source {
   private static final SafeLog LOG = new SafeLog(LeasedActivation.class);
 
   private final LogContext log;
@@ -37,6 +38,7 @@ final class LeasedActivation implements Activation {
   private final AtomicBoolean failed = new AtomicBoolean();
   private final Queue<Runnable> actions = new ConcurrentLinkedQueue<>();
   private final PublishedTexts published;
+  private final HostedJob job;
   private final NodeCheckpoints.@Nullable Handle checkpoints;
   private volatile @Nullable Duration longStopTimeout;
   private volatile @Nullable Long stopEndsAtNanos;
@@ -62,6 +64,7 @@ final class LeasedActivation implements Activation {
     this.guard = guard;
     this.threads = threads;
     this.mailbox = mailbox;
+    this.job = new HostedJob(granting.resource(), granting.token(), threads, mailbox);
     this.published = new PublishedTexts(resource(), publishedOnNode);
   }
 
@@ -236,6 +239,11 @@ final class LeasedActivation implements Activation {
         action.run();
       }
     };
+  }
+
+  @Override
+  public HostedJob jobHost() {
+    return job;
   }
 
   boolean isRevoked() {

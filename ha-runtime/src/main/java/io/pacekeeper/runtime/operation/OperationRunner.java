@@ -32,4 +32,7 @@ public interface OperationRunner {
 
   /** Passes on news of checkpoints. Returns immediately. */
   void tell(Effect.OfCheckpoints news);
+
+  /** Passes on news for a job, if this runner has any. Returns immediately. */
+  default void tellJob(Effect.ToJob news) {}
 }

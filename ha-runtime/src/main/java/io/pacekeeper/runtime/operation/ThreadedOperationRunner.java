@@ -146,6 +146,14 @@ public final class ThreadedOperationRunner implements OperationRunner {
     checkpoints.tell(news);
   }
 
+  @Override
+  public void tellJob(Effect.ToJob news) {
+    ActiveResource job = active.get(news.resource());
+    if (job != null && job.activation.token() == news.token()) {
+      job.activation.jobHost().tell(news);
+    }
+  }
+
   /** Ends the waits for saves of checkpoints. Call it when the loop has ended. */
   public void close() {
     checkpoints.close();

@@ -15,6 +15,7 @@ import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ReportDocument.Confirmed;
 import io.pacekeeper.core.document.ReportDocument.Handover;
+import io.pacekeeper.core.document.ReportDocument.Jobs;
 import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.ReportDocument.Probe;
 import io.pacekeeper.core.document.ReportDocument.Probes;
@@ -158,6 +159,13 @@ public final class OperationFormats {
       out.object("probes", probes(report.probes(), report.incarnation()));
     }
     out.word("noQuorumPolicy", report.noQuorumPolicy(), NoQuorumPolicy.STOP);
+    if (!report.jobs().equals(Jobs.NONE)) {
+      out.object(
+          "jobs",
+          JsonWriter.empty()
+              .text("by", report.incarnation())
+              .textArray("warnings", report.jobs().warnings()));
+    }
     Spared spared = report.spared();
     if (spared != null) {
       out.object(
@@ -199,7 +207,17 @@ public final class OperationFormats {
         publishing(fields),
         RunLogFormat.read(fields),
         fields.word("noQuorumPolicy", NoQuorumPolicy.class, NoQuorumPolicy.STOP),
-        spared(fields.objectOrNull("spared")));
+        spared(fields.objectOrNull("spared")),
+        jobs(fields.objectOrNull("jobs"), fields.text("incarnation")));
+  }
+
+  /** After a rollback, an older version keeps this field of a former incarnation in its report. */
+  private static Jobs jobs(@Nullable JsonReader fields, String incarnation) {
+    if (fields == null) {
+      return Jobs.NONE;
+    }
+    Jobs jobs = new Jobs(fields.textArray("warnings"));
+    return fields.text("by").equals(incarnation) ? jobs : Jobs.NONE;
   }
 
   private static @Nullable Spared spared(@Nullable JsonReader fields) {

@@ -203,6 +203,11 @@ final class NodeLife {
     public void tell(Effect.OfCheckpoints news) {
       operations.tell(news);
     }
+
+    @Override
+    public void tellJob(Effect.ToJob news) {
+      operations.tellJob(news);
+    }
   }
 
   void start() {

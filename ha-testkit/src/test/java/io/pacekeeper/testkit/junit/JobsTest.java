@@ -146,12 +146,12 @@ class JobsTest {
     JobStatus.Run first = cluster.advanceToNextRun("job");
     assertThat(first.failure()).isEqualTo("java.io.IOException: no disk  ");
     assertThat(cluster.advanceToNextRun("job").began()).isEqualTo(first.ended().plusSeconds(10));
+    assertThat(cluster.activeOn("job")).containsExactly(node);
     cluster.advanceToNextRun("job");
 
     assertThat(begun()).isEqualTo("1#1 1#2 2#1");
     assertThat(stored().failures()).isEqualTo(3);
     assertThat(cluster.node(node).status().failures()).isEmpty();
-    assertThat(cluster.activeOn("job")).containsExactly(node);
   }
 
   @Test

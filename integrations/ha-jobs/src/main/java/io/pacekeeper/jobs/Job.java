@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -157,19 +158,15 @@ public final class Job {
    */
   public Resource build() {
     try {
-      JobRules rules =
-          new JobRules(
-              schedule.get(),
-              catchUp,
-              repeatInterrupted,
-              retries,
-              retryDelay,
-              stopTimeout,
-              mayOverlap);
+
       OperationDefinition stop =
-          new OperationDefinition(rules.stopTimeout().plus(JobMachine.STOP_MARGIN), OnFail.FENCE);
+          new OperationDefinition(
+              JobRules.checked("stopTimeout", stopTimeout).plus(JobMachine.STOP_MARGIN),
+              OnFail.FENCE);
+      // The rules depend on the definition, which needs the agent first.
+      AtomicReference<JobRules> rules = new AtomicReference<>();
       Resource.Builder builder =
-          Resource.of(id, () -> new JobAgent(rules, body))
+          Resource.of(id, () -> new JobAgent(Objects.requireNonNull(rules.get()), body))
               .stop(stop.timeout(), stop.onFail())
               .longStop();
       settings.accept(builder);
@@ -182,9 +179,27 @@ public final class Job {
         throw new IllegalArgumentException(
             "it runs once, so it cannot be cloned: declare a job for each shard");
       }
+      rules.set(
+          new JobRules(
+              schedule.get(),
+              catchUp,
+              repeatInterrupted,
+              retries,
+              retryDelay,
+              stopTimeout,
+              mayOverlap,
+              moveAfter(definition)));
       return builder.checkpoints().build();
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("job " + id + ": " + e.getMessage(), e);
     }
+  }
+
+  /** A failing job must not restart the services that would have to move with it. */
+  private static int moveAfter(ResourceDefinition job) {
+    if (job.migrationThreshold() > 0) {
+      return job.migrationThreshold();
+    }
+    return job.group() == null && job.constraints().colocations().isEmpty() ? JobRules.SEVERAL : 0;
   }
 }

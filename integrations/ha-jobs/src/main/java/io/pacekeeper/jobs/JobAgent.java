@@ -2,12 +2,12 @@ package io.pacekeeper.jobs;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.jobs.engine.JobMachine;
 import io.pacekeeper.jobs.engine.JobRules;
 import io.pacekeeper.jobs.status.JobStatus;
-import io.pacekeeper.jobs.status.JobStatus.Result;
 import io.pacekeeper.jobs.status.JobStatus.Run;
 import java.time.Duration;
 import java.util.List;
@@ -41,6 +41,7 @@ final class JobAgent implements ResourceAgent {
     JobStatus stored = JobStatus.of(activation.checkpoints().all()).orElse(null);
     Started job = new Started(activation, stored);
     started = job;
+    job.host.onCleanup(() -> job.tell(job.machine::cleanUp));
     job.tell(() -> {});
     if (stored != null) {
       job.logTakeover(stored);
@@ -74,6 +75,7 @@ final class JobAgent implements ResourceAgent {
     private final Activation activation;
     private final String id;
     private final ServiceTimer timer;
+    private final JobHost host;
     private final JobMachine machine;
     private final CompletableFuture<Boolean> known = new CompletableFuture<>();
     private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
@@ -89,6 +91,7 @@ final class JobAgent implements ResourceAgent {
       this.activation = activation;
       this.id = activation.resource();
       this.timer = activation.timer();
+      this.host = JobHost.of(activation);
       this.machine = new JobMachine(rules, stored, timer.now());
     }
 
@@ -161,6 +164,11 @@ final class JobAgent implements ResourceAgent {
       } else if (effect instanceof JobMachine.Interrupt && current != null && task != null) {
         current.revoke();
         task.cancel(true);
+      } else if (effect instanceof JobMachine.Release) {
+        activation.release();
+      } else if (effect instanceof JobMachine.Warn warn) {
+        host.warn(
+            warn.text().isEmpty() ? "" : "job %s %s: see pk job list".formatted(id, warn.text()));
       } else if (effect instanceof JobMachine.Fail fail) {
         activation.failed(fail.reason());
       } else if (effect instanceof JobMachine.Stopped) {
@@ -175,6 +183,8 @@ final class JobAgent implements ResourceAgent {
             id,
             skipped.from(),
             skipped.before());
+      } else if (effect instanceof JobMachine.Warn warn && !warn.text().isEmpty()) {
+        LOG.warn("job={} {}", id, warn.text());
       }
     }
 
@@ -210,7 +220,7 @@ final class JobAgent implements ResourceAgent {
         CurrentRun.call(body, run);
       } catch (Throwable e) {
         boolean cutShort = run.givesUpWith(e);
-        end(run, cutShort ? Result.INTERRUPTED : Result.FAILED, e);
+        end(run, () -> machine.threw(cutShort, describe(e), timer.now(), timer.nanoTime()));
         LOG.warn(
             "job={} attempt {} for {} {}",
             id,
@@ -220,15 +230,15 @@ final class JobAgent implements ResourceAgent {
             e);
         return;
       }
-      end(run, Result.SUCCEEDED, null);
+      end(run, () -> machine.succeeded(timer.now()));
     }
 
-    private void end(RunActivation run, Result result, @Nullable Throwable thrown) {
+    private void end(RunActivation run, Runnable result) {
       tell(
           () -> {
             current = null;
             run.revoke();
-            machine.ended(result, thrown == null ? "" : describe(thrown), timer.now());
+            result.run();
           });
     }
   }

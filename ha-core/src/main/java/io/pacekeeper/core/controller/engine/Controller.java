@@ -227,6 +227,8 @@ public final class Controller {
       services.release(released.resource(), released.token(), now);
     } else if (input instanceof Input.ServicePublished published) {
       services.publish(published.resource(), published.token(), published.values());
+    } else if (input instanceof Input.OfJob news) {
+      services.jobs().take(news);
     } else if (input instanceof Input.PromotionScoreSet set) {
       services.promotionScore(set.resource(), set.token(), set.score());
     } else if (input instanceof Input.FromPeer peer) {

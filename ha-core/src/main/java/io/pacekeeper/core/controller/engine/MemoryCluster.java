@@ -53,6 +53,7 @@ public final class MemoryCluster {
           Effect.CheckpointsTaken.class,
           Effect.Saved.class,
           Effect.NotSaved.class,
+          Effect.JobCleanedUp.class,
           Effect.RevokeActivation.class,
           Effect.Measure.class,
           Effect.Fence.class,

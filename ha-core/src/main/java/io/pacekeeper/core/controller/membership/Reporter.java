@@ -184,7 +184,8 @@ public final class Reporter {
                 services.external().probes(),
                 forbidden.confirmed(),
                 new TreeSet<>(published.keySet()))
-            .sparing(documents.noQuorumPolicy(), joining.spared());
+            .sparing(documents.noQuorumPolicy(), joining.spared())
+            .withJobs(services.jobs().report());
     dirty = false;
     RunLog former = read == null ? null : read.log();
     if (read != null

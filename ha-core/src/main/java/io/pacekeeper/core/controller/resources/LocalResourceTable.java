@@ -57,6 +57,7 @@ final class LocalResourceTable {
   final MonitorQueue monitors = new MonitorQueue();
   final CheckpointTable checkpoints = new CheckpointTable();
   final RunRecorder runs;
+  final LocalJobs jobs = new LocalJobs(this);
   private final int parallel;
   private final Map<Long, LocalResource> running = new HashMap<>();
   private long lastOperation;

@@ -159,6 +159,10 @@ public final class LocalResources {
     return external;
   }
 
+  public LocalJobs jobs() {
+    return table.jobs;
+  }
+
   public KeptResources kept() {
     return kept;
   }

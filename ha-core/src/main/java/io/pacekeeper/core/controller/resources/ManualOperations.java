@@ -84,6 +84,9 @@ final class ManualOperations {
         forgotten.add(service.id + " " + count(service.failures.count()));
       }
       service.failures.cleanUp();
+      if (services.jobs().cleanUp(service)) {
+        forgotten.add("the runs of " + service.id);
+      }
       if (!service.isPossiblyActive()) {
         service.probes.requestProbe();
       }

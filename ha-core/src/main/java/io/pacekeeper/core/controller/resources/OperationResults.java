@@ -177,6 +177,7 @@ final class OperationResults {
     }
     table.changed();
     service.becomeStopped(now.wall());
+    table.jobs.stopped(service);
     table.runs.stopped(service, now.wall());
     manualOperations.ended(service, Operation.STOP, null, now.nanos() - run.begunNanos());
     table.out.publish(new ClusterEvent.ResourceStopped(table.node, service.id, took(run, now)));

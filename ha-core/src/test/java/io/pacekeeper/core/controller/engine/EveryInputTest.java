@@ -58,6 +58,7 @@ class EveryInputTest {
           new Input.ServicePublished("ledger", 1, ImmutableSortedMap.of()),
           new Input.CheckpointsWanted("ledger"),
           new Input.Save(1, "ledger", 1, Map.of()),
+          new Input.JobWarns("ledger", 1, "it keeps failing"),
           new Input.PromotionScoreSet("ledger", 1, 5),
           new Input.ResourceAdded(ResourceDefinition.ofDefaults("mail")),
           new Input.ResourceRemoved("mail"),

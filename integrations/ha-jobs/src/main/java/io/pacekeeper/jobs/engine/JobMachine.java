@@ -1,7 +1,7 @@
 package io.pacekeeper.jobs.engine;
 
 import io.pacekeeper.jobs.status.JobStatus;
-import io.pacekeeper.jobs.status.JobStatus.Result;
+import io.pacekeeper.jobs.status.JobStatus.Cause;
 import io.pacekeeper.jobs.status.JobStatus.Run;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +40,7 @@ public final class JobMachine {
   /** Save the status, and answer with {@link #saved}. */
   public record Save(JobStatus status) implements Effect {}
 
-  /** Call the job, and answer with {@link #ended} or {@link #notBegun}. */
+  /** Call the job, and answer with {@link #succeeded}, {@link #threw} or {@link #notBegun}. */
   public record Begin(Run run) implements Effect {}
 
   /** Interrupt the run. */
@@ -55,6 +55,12 @@ public final class JobMachine {
   /** Report a failure of the resource. */
   public record Fail(String reason) implements Effect {}
 
+  /** Give another node a turn. */
+  public record Release() implements Effect {}
+
+  /** Show this in the status after the name of the job; nothing if it is empty. */
+  public record Warn(String text) implements Effect {}
+
   /** Let the stop return. */
   public record Stopped() implements Effect {}
 
@@ -67,6 +73,7 @@ public final class JobMachine {
   }
 
   private final JobRules rules;
+  private final NodeTurn turn;
   private Phase phase = Phase.IDLE;
   private JobStatus status;
 
@@ -80,11 +87,14 @@ public final class JobMachine {
   private @Nullable Unsaved unsaved;
   private @Nullable Long interruptAtNanos;
   private boolean triggered;
+  private boolean releases;
+  private String warned = "";
 
   private record Unsaved(String problem, long sinceNanos, long againNanos) {}
 
   public JobMachine(JobRules rules, @Nullable JobStatus stored, Instant now) {
     this.rules = rules;
+    this.turn = new NodeTurn(rules.moveAfter());
     this.confirmed = stored;
     this.status = rules.resumed(stored, now.truncatedTo(ChronoUnit.MILLIS));
     this.unclaimed = status;
@@ -133,12 +143,30 @@ public final class JobMachine {
     return phase == Phase.RUNNING;
   }
 
-  /** The run has ended. */
-  public void ended(Result result, String failure, Instant now) {
+  /** The run has returned. */
+  public void succeeded(Instant now) {
     if (isRunning()) {
-      status = rules.ended(status, result, failure, now.truncatedTo(ChronoUnit.MILLIS));
+      status = rules.succeeded(status, now.truncatedTo(ChronoUnit.MILLIS));
       phase = Phase.IDLE;
     }
+  }
+
+  /** The run has thrown, perhaps because it was asked to end. */
+  public void threw(boolean asked, String failure, Instant now, long nanos) {
+    if (isRunning()) {
+      Cause cause = asked ? Cause.GAVE_UP : Cause.THREW;
+      status = rules.ended(status, cause, failure, now.truncatedTo(ChronoUnit.MILLIS));
+      phase = Phase.IDLE;
+      releases =
+          cause != Cause.GAVE_UP
+              && turn.endsWithFailure(status.setbacks().inARow().thrown(), nanos);
+    }
+  }
+
+  /** An administrator has cleaned up. */
+  public void cleanUp() {
+    status = JobRules.cleanedUp(status);
+    unclaimed = JobRules.cleanedUp(unclaimed);
   }
 
   /** The job was not called after all, so its due time is still open. */
@@ -171,16 +199,17 @@ public final class JobMachine {
             ? Long.MAX_VALUE
             : interruptAtNanos == null ? Long.MIN_VALUE : nanos - interruptAtNanos;
     if (interruptAtNanos == null && !lease.isZero()) {
-      goOn(now, effects);
+      goOn(now, nanos, effects);
     } else {
-      windDown(now, over, effects);
+      windDown(now, nanos, over, effects);
     }
     if (interruptAtNanos != null && phase == Phase.IDLE && (isSaved() || over >= LEAVE_SAVE)) {
       phase = Phase.STOPPED;
       effects.add(new Stopped());
       return effects;
     }
-    effects.add(new Wake(Duration.ofNanos(waitNanos(wall, lease, over))));
+    warn(effects);
+    effects.add(new Wake(Duration.ofNanos(waitNanos(wall, nanos, lease, over))));
     if (unsaved != null && nanos - unsaved.sinceNanos() >= UNSAVED_TOO_LONG) {
       effects.add(new Fail("it cannot store its runs: " + unsaved.problem()));
     }
@@ -195,9 +224,21 @@ public final class JobMachine {
     return saving == null && status.equals(confirmed);
   }
 
-  private void goOn(Instant now, List<Effect> effects) {
+  private void warn(List<Effect> effects) {
+    String text = String.join(", and ", rules.warnings(status));
+    if (!text.equals(warned)) {
+      warned = text;
+      effects.add(new Warn(text));
+    }
+  }
+
+  private void goOn(Instant now, long nanos, List<Effect> effects) {
+    if (releases) {
+      releases = false;
+      effects.add(new Release());
+    }
     // The end of a run is stored first, or a job that is behind would never show a result.
-    if (phase == Phase.IDLE && isSaved()) {
+    if (phase == Phase.IDLE && isSaved() && !turn.awaitsStop(nanos)) {
       status = rules.corrected(status, now);
       Instant first = status.nextDue();
       status = rules.skipped(status, now);
@@ -217,7 +258,7 @@ public final class JobMachine {
     }
   }
 
-  private void windDown(Instant now, long over, List<Effect> effects) {
+  private void windDown(Instant now, long nanos, long over, List<Effect> effects) {
     if (phase == Phase.CLAIMING) {
       notBegun();
     }
@@ -226,12 +267,12 @@ public final class JobMachine {
       effects.add(new Interrupt());
     }
     if (rules.mayOverlap() && interruptAtNanos != null && over >= LEAVE_RUN) {
-      ended(Result.INTERRUPTED, "it was left behind, and may still run", now);
+      threw(true, "it was left behind, and may still run", now, nanos);
     }
   }
 
-  private long waitNanos(Instant wall, Duration lease, long over) {
-    if (lease.isZero() || unsaved != null || over >= 0) {
+  private long waitNanos(Instant wall, long nanos, Duration lease, long over) {
+    if (lease.isZero() || unsaved != null || over >= 0 || turn.awaitsStop(nanos)) {
       return TRY_AGAIN;
     }
     if (interruptAtNanos != null) {

@@ -2,15 +2,24 @@ package io.pacekeeper.jobs.engine;
 
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.jobs.status.JobStatus.Cause;
+import io.pacekeeper.jobs.status.JobStatus.Count;
 import io.pacekeeper.jobs.status.JobStatus.Result;
 import io.pacekeeper.jobs.status.JobStatus.Run;
+import io.pacekeeper.jobs.status.JobStatus.Setbacks;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The settings of a job, and how its status changes by them. All times are whole milliseconds. */
+/**
+ * The settings of a job, and how its status changes by them. All times are whole milliseconds.
+ *
+ * @param moveAfter after how many failures in a row another node gets a turn; 0 for never
+ */
 public record JobRules(
     Schedule schedule,
     int catchUp,
@@ -18,12 +27,22 @@ public record JobRules(
     int retries,
     Duration retryDelay,
     Duration stopTimeout,
-    boolean mayOverlap) {
+    boolean mayOverlap,
+    int moveAfter) {
+  /** So many failures in a row are no accident. */
+  public static final int SEVERAL = 3;
+
   /** A due time is not missed if it is at most this late, which is longer than a failover takes. */
   private static final Duration ON_TIME = Duration.ofMinutes(1);
 
-  /** Beside the retries. A run that crashes its JVM must not do that forever. */
-  private static final int INTERRUPTED_ATTEMPTS = 5;
+  /** A due time that crashes its JVM must not keep the later ones waiting forever. */
+  private static final int MAX_CRASHES = 5;
+
+  /** One crash is an ordinary failover, and says nothing against the job. */
+  private static final int SUSPECT_CRASHES = 2;
+
+  private static final Duration FIRST_HOLD = Duration.ofSeconds(30);
+  private static final int MAX_DOUBLINGS = 4;
 
   private static final int MAX_CATCH_UP = 1000;
   private static final int MAX_FAILURE = 200;
@@ -43,7 +62,8 @@ public record JobRules(
     stopTimeout = checked("stopTimeout", stopTimeout);
   }
 
-  private static Duration checked(String name, Duration time) {
+  /** Returns a duration in whole milliseconds, or throws if it is negative. */
+  public static Duration checked(String name, Duration time) {
     if (time.isNegative()) {
       throw new IllegalArgumentException(
           name + " is " + Durations.format(time) + ": make it zero or longer");
@@ -61,8 +81,14 @@ public record JobRules(
         stored.schedule().equals(schedule.toString())
             ? stored
             : withNext(stored, rescheduled(stored, now));
+    Run last = status.last();
+    if (last != null && last.result() == Result.FAILED && status.setbacks().equals(Setbacks.NONE)) {
+      // Version 0.4 has stored this, and the retries must not begin anew.
+      Count used = new Count(last.attempt(), 0);
+      return with(status, new Setbacks(Cause.THREW, used, used, null, null));
+    }
     return status.isRunning()
-        ? ended(status, Result.INTERRUPTED, "its node did not store its end", now)
+        ? ended(status, Cause.CRASHED, "its node did not store its end", now)
         : status;
   }
 
@@ -89,13 +115,21 @@ public record JobRules(
     Instant next =
         schedule.after(last == null ? now : later(now, last.dueTime()), status.nextDue());
     Instant retryAt = status.retryAt();
+    Setbacks so = status.setbacks();
+    Instant held = so.heldUntil();
     return new JobStatus(
         status.schedule(),
         earlier(next, status.nextDue()),
         retryAt == null ? null : earlier(retryAt, now.plus(retryDelay)),
         last,
         status.lastSuccess(),
-        status.failures());
+        status.failures(),
+        new Setbacks(
+            so.cause(),
+            so.ofDueTime(),
+            so.inARow(),
+            held == null ? null : earlier(held, now.plus(hold(so.inARow()))),
+            so.abandoned()));
   }
 
   /** Returns the status without the missed due times that are not to run. */
@@ -156,31 +190,118 @@ public record JobRules(
     } else if (!next.isAfter(run.dueTime())) {
       next = schedule.after(run.dueTime(), next);
     }
-    return new JobStatus(
-        status.schedule(), next, null, run, status.lastSuccess(), status.failures());
-  }
-
-  /** Returns the status after the end of its run. */
-  JobStatus ended(JobStatus status, Result result, String failure, Instant now) {
-    Run run = Objects.requireNonNull(status.last());
-    Instant retryAt = null;
-    if (result == Result.FAILED && run.attempt() <= retries) {
-      retryAt = now.plus(retryDelay);
-    } else if (result == Result.INTERRUPTED
-        && repeatInterrupted
-        && run.attempt() - INTERRUPTED_ATTEMPTS < retries) {
-      retryAt = now;
-    }
-    boolean success = result == Result.SUCCEEDED;
+    Setbacks so = status.setbacks();
     return new JobStatus(
         status.schedule(),
-        schedule instanceof Schedule.Delay
-            ? schedule.after(later(now, run.dueTime()), now)
-            : status.nextDue(),
-        retryAt,
+        next,
+        null,
+        run,
+        status.lastSuccess(),
+        status.failures(),
+        new Setbacks(
+            null,
+            run.attempt() == 1 ? Count.ZERO : so.ofDueTime(),
+            so.inARow(),
+            null,
+            so.abandoned()));
+  }
+
+  /** Returns the status after the success of its run. */
+  JobStatus succeeded(JobStatus status, Instant now) {
+    Run run = Objects.requireNonNull(status.last());
+    return new JobStatus(
+        status.schedule(),
+        dueAfter(status, run, now),
+        null,
+        new Run(run.dueTime(), run.attempt(), run.began(), now, Result.SUCCEEDED, ""),
+        now,
+        0);
+  }
+
+  /** Returns the status after any other end of its run. */
+  JobStatus ended(JobStatus status, Cause cause, String failure, Instant now) {
+    Run run = Objects.requireNonNull(status.last());
+    Count ofDueTime = plus(status.setbacks().ofDueTime(), cause);
+    Count inARow = plus(status.setbacks().inARow(), cause);
+    Result result =
+        cause == Cause.GAVE_UP || cause == Cause.CRASHED ? Result.INTERRUPTED : Result.FAILED;
+    boolean wanted = result == Result.FAILED ? retries > 0 : repeatInterrupted;
+    boolean allowed =
+        switch (cause) {
+          case THREW -> ofDueTime.thrown() <= retries;
+          case CRASHED -> ofDueTime.crashed() < MAX_CRASHES;
+          case GAVE_UP -> true;
+        };
+    Instant again = result == Result.FAILED ? now.plus(retryDelay) : now;
+    Duration hold = cause == Cause.CRASHED ? hold(inARow) : Duration.ZERO;
+    return new JobStatus(
+        status.schedule(),
+        dueAfter(status, run, now),
+        wanted && allowed ? again : null,
         new Run(run.dueTime(), run.attempt(), run.began(), now, result, oneLine(failure)),
-        success ? now : status.lastSuccess(),
-        success ? 0 : status.failures() + 1);
+        status.lastSuccess(),
+        status.failures() + 1,
+        new Setbacks(
+            cause,
+            ofDueTime,
+            inARow,
+            hold.isZero() ? null : now.plus(hold),
+            wanted && !allowed ? run.dueTime() : status.setbacks().abandoned()));
+  }
+
+  private Instant dueAfter(JobStatus status, Run run, Instant now) {
+    return schedule instanceof Schedule.Delay
+        ? schedule.after(later(now, run.dueTime()), now)
+        : status.nextDue();
+  }
+
+  private static Count plus(Count count, Cause cause) {
+    return switch (cause) {
+      case THREW -> new Count(count.thrown() + 1, count.crashed());
+      case CRASHED -> new Count(count.thrown(), count.crashed() + 1);
+      case GAVE_UP -> count;
+    };
+  }
+
+  private static Duration hold(Count inARow) {
+    long doublings = Math.min(inARow.crashed() - SUSPECT_CRASHES, MAX_DOUBLINGS);
+    return doublings < 0 ? Duration.ZERO : FIRST_HOLD.multipliedBy(1L << doublings);
+  }
+
+  /** Returns the status after a cleanup, which gives no due time more attempts. */
+  static JobStatus cleanedUp(JobStatus status) {
+    Setbacks so = status.setbacks();
+    return with(status, new Setbacks(so.cause(), so.ofDueTime(), Count.ZERO, null, null));
+  }
+
+  /**
+   * Returns what the status of the cluster says after the job's name. Each change costs a report
+   * and a decision, so it has no numbers or times.
+   */
+  List<String> warnings(JobStatus status) {
+    Count inARow = status.setbacks().inARow();
+    List<String> all = new ArrayList<>();
+    if (inARow.crashed() >= SUSPECT_CRASHES) {
+      all.add("is delayed because its JVM or lease ended in several runs");
+    }
+    if (inARow.thrown() >= (moveAfter == 0 ? SEVERAL : Math.min(moveAfter, SEVERAL))) {
+      all.add("keeps failing");
+    }
+    if (status.setbacks().abandoned() != null) {
+      all.add("has used up the attempts of a due time");
+    }
+    return all;
+  }
+
+  private static JobStatus with(JobStatus status, Setbacks setbacks) {
+    return new JobStatus(
+        status.schedule(),
+        status.nextDue(),
+        status.retryAt(),
+        status.last(),
+        status.lastSuccess(),
+        status.failures(),
+        setbacks);
   }
 
   /** Half of a surrogate pair could not be stored. */
@@ -202,7 +323,8 @@ public record JobRules(
         status.retryAt(),
         status.last(),
         status.lastSuccess(),
-        status.failures());
+        status.failures(),
+        status.setbacks());
   }
 
   private static Instant later(Instant one, Instant other) {

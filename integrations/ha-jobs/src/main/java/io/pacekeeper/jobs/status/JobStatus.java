@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param last the run that began last, or null if there was none
  * @param lastSuccess when the last successful run ended, or null if there was none
  * @param failures how many attempts have failed or were interrupted since then
+ * @param setbacks why runs have ended without a success since then
  */
 public record JobStatus(
     String schedule,
@@ -26,7 +27,59 @@ public record JobStatus(
     @Nullable Instant retryAt,
     @Nullable Run last,
     @Nullable Instant lastSuccess,
-    long failures) {
+    long failures,
+    Setbacks setbacks) {
+  /** Creates a status without setbacks. */
+  public JobStatus(
+      String schedule,
+      Instant nextDue,
+      @Nullable Instant retryAt,
+      @Nullable Run last,
+      @Nullable Instant lastSuccess,
+      long failures) {
+    this(schedule, nextDue, retryAt, last, lastSuccess, failures, Setbacks.NONE);
+  }
+
+  /** Why a run ended without a success. Later versions may add causes. */
+  public enum Cause {
+    /** It threw by itself. */
+    THREW,
+    /** It threw or was left behind, because the cluster asked it to end. */
+    GAVE_UP,
+    /** Its end was never stored, because its JVM or its lease ended first. */
+    CRASHED
+  }
+
+  /**
+   * How many runs have ended badly. Those that gave up do not count.
+   *
+   * @param thrown those that failed
+   * @param crashed those whose end was never stored
+   */
+  public record Count(long thrown, long crashed) {
+    /** No run. */
+    public static final Count ZERO = new Count(0, 0);
+  }
+
+  /**
+   * What has gone wrong since the last success. A node of version 0.4 does not keep it.
+   *
+   * @param cause why the last run ended, or null if it runs or has succeeded
+   * @param ofDueTime the attempts for the last due time
+   * @param inARow all attempts since the last success or cleanup
+   * @param heldUntil before when no run begins because of crashes, or null
+   * @param abandoned the last due time whose retries or repetitions ran out, or null
+   */
+  public record Setbacks(
+      @Nullable Cause cause,
+      Count ofDueTime,
+      Count inARow,
+      @Nullable Instant heldUntil,
+      @Nullable Instant abandoned) {
+    /** Nothing has gone wrong. */
+    public static final Setbacks NONE = new Setbacks(null, Count.ZERO, Count.ZERO, null, null);
+  }
+
   /** What came of a run. */
   public enum Result {
     /** Its end is not stored. After a crash that lasts until the job has started again. */
@@ -59,7 +112,9 @@ public record JobStatus(
 
   /** Returns when the next run or retry should begin. */
   public Instant nextRun() {
-    return retryAt == null ? nextDue : retryAt;
+    Instant next = retryAt == null ? nextDue : retryAt;
+    Instant held = setbacks.heldUntil();
+    return held != null && held.isAfter(next) ? held : next;
   }
 
   /**
@@ -102,7 +157,7 @@ public record JobStatus(
                 read(checkpoints, "job.began", Instant::parse),
                 time(checkpoints, "job.ended"),
                 read(checkpoints, "job.result", Result::valueOf),
-                checkpoints.getOrDefault("job.failure", ""));
+                read(checkpoints, "job.failure", FailureText::message));
     return Optional.of(
         new JobStatus(
             checkpoints.getOrDefault("job.schedule", ""),
@@ -110,7 +165,8 @@ public record JobStatus(
             time(checkpoints, "job.retry"),
             last,
             time(checkpoints, "job.success"),
-            read(checkpoints, "job.failures", Long::valueOf)));
+            read(checkpoints, "job.failures", Long::valueOf),
+            read(checkpoints, "job.failure", FailureText::setbacks)));
   }
 
   private static @Nullable Instant time(Map<String, String> checkpoints, String key) {
@@ -145,7 +201,7 @@ public record JobStatus(
     values.put("job.began", last == null ? "" : text(last.began()));
     values.put("job.ended", last == null ? "" : text(last.ended()));
     values.put("job.result", last == null ? "" : last.result().name());
-    values.put("job.failure", last == null ? "" : last.failure());
+    values.put("job.failure", last == null ? "" : FailureText.of(last.failure(), setbacks));
     return values;
   }
 

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pacekeeper.jobs.status.JobStatus;
-import io.pacekeeper.jobs.status.JobStatus.Result;
+import io.pacekeeper.jobs.status.JobStatus.Cause;
+import io.pacekeeper.jobs.status.JobStatus.Count;
+import io.pacekeeper.jobs.status.JobStatus.Setbacks;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -19,11 +21,10 @@ class JobRulesTest {
   private static final Duration LEASE = ofSeconds(14);
   private final JobRules nightly = cron("0 3 * * *", 1);
   private final JobStatus due = nightly.resumed(null, THREE.minusSeconds(1));
-  private final JobStatus ran =
-      nightly.ended(nightly.begun(due, THREE), Result.SUCCEEDED, "", THREE.plusSeconds(60));
+  private final JobStatus ran = nightly.succeeded(nightly.begun(due, THREE), THREE.plusSeconds(60));
 
   private static JobRules rules(Schedule schedule, int catchUp) {
-    return new JobRules(schedule, catchUp, true, 0, ofSeconds(10), ofMinutes(1), false);
+    return new JobRules(schedule, catchUp, true, 0, ofSeconds(10), ofMinutes(1), false, 3);
   }
 
   private static JobRules cron(String expression, int catchUp) {
@@ -71,13 +72,14 @@ class JobRulesTest {
   @Test
   void aRunThatAlwaysCrashesIsGivenUp() {
     JobStatus status = due;
-    for (int i = 0; i < 5; i++) {
-      assertThat(status.nextRun()).isEqualTo(THREE);
+    for (int delay : new int[] {0, 0, 30, 60, 120}) {
+      assertThat(status.nextRun()).isEqualTo(THREE.plusSeconds(delay));
       status =
           nightly.resumed(
               JobStatus.of(nightly.begun(status, THREE).toCheckpoints()).orElseThrow(), THREE);
     }
     assertThat(status.nextRun()).isEqualTo(ran.nextDue());
+    assertThat(status.setbacks().abandoned()).isEqualTo(THREE);
   }
 
   @Test
@@ -120,5 +122,29 @@ class JobRulesTest {
     assertThat(nightly.corrected(due, now).nextDue()).isEqualTo(now.plus(Duration.ofDays(1)));
     assertThat(nightly.corrected(ran, now)).isEqualTo(ran);
     assertThat(ran.overdue(now)).hasDays(30);
+  }
+
+  @Test
+  void setbacksChangeOnlyWhatAnOlderNodeTakesAsFreeText() {
+    JobStatus plain = nightly.begun(due, THREE);
+    Setbacks all =
+        new Setbacks(Cause.CRASHED, new Count(1, 2), new Count(3, 4), THREE, Instant.EPOCH);
+    JobStatus full =
+        new JobStatus(plain.schedule(), plain.nextDue(), null, plain.last(), null, 0, all);
+    Map<String, String> values = new HashMap<>(full.toCheckpoints());
+    assertThat(JobStatus.of(values)).contains(full);
+
+    values.put("job.failure", "");
+
+    assertThat(values).hasSize(11).isEqualTo(plain.toCheckpoints());
+  }
+
+  @Test
+  void theFailedAttemptsOfAnOlderNodeCount() {
+    Map<String, String> values = new HashMap<>(ran.toCheckpoints());
+    values.putAll(Map.of("job.result", "FAILED", "job.attempt", "2", "job.failure", "no disk"));
+
+    assertThat(nightly.resumed(JobStatus.of(values).orElseThrow(), THREE).setbacks().ofDueTime())
+        .isEqualTo(new Count(2, 0));
   }
 }

@@ -118,7 +118,7 @@ final class JobOperations implements OperationRunner {
     return process.clock().now();
   }
 
-  /** A job may wait for a due time that has begun on a faster clock. */
+  /** A job may wait for a due time that has begun on a faster clock, or after crashes. */
   void requireOnTime() {
     if (!process.timeline().isOver()) {
       Duration usual = jobs.period.multipliedBy(5);
@@ -146,6 +146,16 @@ final class JobOperations implements OperationRunner {
       this.machine = new JobMachine(jobs.rules(start.resource()), stored, now().wall());
       JobStatus.Run last = stored == null ? null : stored.last();
       this.latest = last == null ? Instant.EPOCH : last.dueTime();
+      if (stored != null) {
+        noteHold(stored);
+      }
+    }
+
+    private void noteHold(JobStatus status) {
+      Instant held = status.setbacks().heldUntil();
+      if (held != null && held.isAfter(latest)) {
+        latest = held;
+      }
     }
 
     void step() {
@@ -167,6 +177,7 @@ final class JobOperations implements OperationRunner {
                 });
       } else if (effect instanceof JobMachine.Save save) {
         saves.put(++lastSave, this);
+        noteHold(save.status());
         process.post(
             new Input.Save(
                 lastSave, start.resource(), start.token(), save.status().toCheckpoints()));
@@ -196,7 +207,11 @@ final class JobOperations implements OperationRunner {
                 if (!ending.returned) {
                   ending.returned = true;
                   ending.finished = result != Result.INTERRUPTED;
-                  machine.ended(result, "", now().wall());
+                  if (result == Result.SUCCEEDED) {
+                    machine.succeeded(now().wall());
+                  } else {
+                    machine.threw(result == Result.INTERRUPTED, "", now().wall(), now().nanos());
+                  }
                   step();
                 }
               });

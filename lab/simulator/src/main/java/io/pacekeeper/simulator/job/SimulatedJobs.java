@@ -22,7 +22,7 @@ import java.util.Map;
 public final class SimulatedJobs {
   private static final int ALL = 1000;
 
-  /** The attempts that a job has without retries. */
+  /** A due time is abandoned after so many crashes. */
   private static final int ATTEMPTS = 5;
 
   /** A call of a job's code. */
@@ -92,7 +92,7 @@ public final class SimulatedJobs {
     Duration brief = Duration.ofMillis(500);
     Schedule cron = CronSchedule.parse("*/" + period.toSeconds() + " * * * * *", ZoneOffset.UTC);
     if (losesNothing(id)) {
-      return new JobRules(cron, ALL, true, 0, brief, brief, false);
+      return new JobRules(cron, ALL, true, 0, brief, brief, false, 0);
     }
     Schedule schedule =
         random.pick(List.of(cron, new Schedule.Rate(period), new Schedule.Delay(period)));
@@ -103,7 +103,8 @@ public final class SimulatedJobs {
         random.below(3),
         brief,
         brief,
-        false);
+        false,
+        0);
   }
 
   Call begins(String id, String process, JobStatus.Run run) {
@@ -121,7 +122,7 @@ public final class SimulatedJobs {
       boolean tooMany = before.run.dueTime().plus(period.multipliedBy(ALL)).isBefore(run.began());
       if (losesNothing(id) && !step.isZero() && !tooMany) {
         require(
-            step.equals(period) && (before.finished || before.run.attempt() == ATTEMPTS),
+            step.equals(period) && (before.finished || before.run.attempt() >= ATTEMPTS),
             "NoRunIsLost",
             what);
       }

@@ -1,0 +1,42 @@
+package io.pacekeeper.runtime.operation;
+
+import io.pacekeeper.api.JobHost;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Passes news between the activation of a job and the controller. */
+final class HostedJob implements JobHost {
+  private final String id;
+  private final long token;
+  private final Executor threads;
+  private final Consumer<? super Input> mailbox;
+  private volatile @Nullable Runnable cleanup;
+
+  HostedJob(String id, long token, Executor threads, Consumer<? super Input> mailbox) {
+    this.id = id;
+    this.token = token;
+    this.threads = threads;
+    this.mailbox = mailbox;
+  }
+
+  @Override
+  public void warn(String text) {
+    mailbox.accept(new Input.JobWarns(id, token, text));
+  }
+
+  @Override
+  public void onCleanup(Runnable action) {
+    cleanup = action;
+  }
+
+  /** Called on the loop, which must not wait for the job's lock. */
+  void tell(Effect.ToJob news) {
+    Runnable action = cleanup;
+    if (news instanceof Effect.JobCleanedUp && action != null) {
+      threads.execute(action);
+    }
+  }
+}

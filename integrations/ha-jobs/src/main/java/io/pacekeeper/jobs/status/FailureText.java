@@ -1,0 +1,68 @@
+package io.pacekeeper.jobs.status;
+
+import io.pacekeeper.jobs.status.JobStatus.Cause;
+import io.pacekeeper.jobs.status.JobStatus.Count;
+import io.pacekeeper.jobs.status.JobStatus.Setbacks;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The checkpoint {@code job.failure}: a message, and a tab before each field of the setbacks. A job
+ * has no key left for them, and this is the only value that version 0.4 takes as free text.
+ */
+final class FailureText {
+  private FailureText() {}
+
+  static String of(String message, Setbacks setbacks) {
+    return message
+        + field("cause", setbacks.cause())
+        + fields("due.", setbacks.ofDueTime())
+        + fields("", setbacks.inARow())
+        + field("held", setbacks.heldUntil())
+        + field("abandoned", setbacks.abandoned());
+  }
+
+  private static String fields(String prefix, Count count) {
+    return field(prefix + "thrown", count.thrown()) + field(prefix + "crashed", count.crashed());
+  }
+
+  private static String field(String name, @Nullable Object value) {
+    return value == null || value.equals(0L) ? "" : "\t" + name + "=" + value;
+  }
+
+  static String message(String text) {
+    return text.split("\t", 2)[0];
+  }
+
+  /** Ignores the fields and causes of later versions. */
+  static Setbacks setbacks(String text) {
+    Map<String, String> fields = new HashMap<>();
+    Stream.of(text.split("\t"))
+        .skip(1)
+        .map(field -> field.split("=", 2))
+        .filter(pair -> pair.length == 2)
+        .forEach(pair -> fields.put(pair[0], pair[1]));
+    return new Setbacks(
+        Stream.of(Cause.values())
+            .filter(cause -> cause.name().equals(fields.get("cause")))
+            .findAny()
+            .orElse(null),
+        count(fields, "due."),
+        count(fields, ""),
+        time(fields.get("held")),
+        time(fields.get("abandoned")));
+  }
+
+  private static Count count(Map<String, String> fields, String prefix) {
+    return new Count(
+        Long.parseLong(fields.getOrDefault(prefix + "thrown", "0")),
+        Long.parseLong(fields.getOrDefault(prefix + "crashed", "0")));
+  }
+
+  private static @Nullable Instant time(@Nullable String text) {
+    return text == null ? null : Instant.parse(text);
+  }
+}
