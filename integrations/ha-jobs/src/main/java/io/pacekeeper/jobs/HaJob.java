@@ -27,7 +27,8 @@ public @interface HaJob {
   String cron() default "";
 
   /**
-   * The time zone of the cron expression, such as {@code Europe/Berlin}. Default: that of the JVM.
+   * The time zone of the cron expression, such as {@code Europe/Berlin}. Default: that of the JVM
+   * that starts the job first.
    */
   String zone() default "";
 

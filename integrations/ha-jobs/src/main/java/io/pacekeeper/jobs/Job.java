@@ -64,9 +64,13 @@ public final class Job {
     return new Job(id, () -> CronSchedule.parse(expression, zone), body);
   }
 
-  /** Like {@link #cron(String, String, ZoneId, Body)}, in the zone of this JVM. */
+  /**
+   * Like {@link #cron(String, String, ZoneId, Body)}, in the zone of the JVM that starts the job
+   * first. The cluster keeps that zone.
+   */
   public static Job cron(String id, String expression, Body body) {
-    return cron(id, expression, ZoneId.systemDefault(), body);
+    ZoneId zone = ZoneId.systemDefault();
+    return new Job(id, () -> CronSchedule.parse(expression, zone).withZoneAsDefault(), body);
   }
 
   /**

@@ -27,12 +27,12 @@ final class JobAgent implements ResourceAgent {
 
   private static final Duration USUAL_SKEW = Duration.ofMinutes(1);
 
-  private final JobRules rules;
+  private final JobRules declared;
   private final Job.Body body;
   private @Nullable Started started;
 
   JobAgent(JobRules rules, Job.Body body) {
-    this.rules = rules;
+    this.declared = rules;
     this.body = body;
   }
 
@@ -76,6 +76,7 @@ final class JobAgent implements ResourceAgent {
     private final String id;
     private final ServiceTimer timer;
     private final JobHost host;
+    private final JobRules rules;
     private final JobMachine machine;
     private final CompletableFuture<Boolean> known = new CompletableFuture<>();
     private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
@@ -92,12 +93,19 @@ final class JobAgent implements ResourceAgent {
       this.id = activation.resource();
       this.timer = activation.timer();
       this.host = JobHost.of(activation);
+      this.rules = declared.following(stored);
       this.machine = new JobMachine(rules, stored, timer.now());
     }
 
     void logTakeover(JobStatus stored) {
       if (!stored.schedule().equals(rules.schedule().toString())) {
         LOG.info("job={} was due {}, and is now due {}", id, stored.schedule(), rules.schedule());
+      }
+      if (!declared.schedule().toString().equals(rules.schedule().toString())) {
+        LOG.info(
+            "job={} stays due {}, although this JVM has another zone: give the job a zone to change that",
+            id,
+            rules.schedule());
       }
       Run last = stored.last();
       if (last != null && stored.isRunning()) {

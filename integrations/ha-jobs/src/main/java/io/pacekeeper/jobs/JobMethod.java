@@ -191,7 +191,8 @@ public final class JobMethod {
       return Optional.empty();
     }
     if (!cron.isEmpty()) {
-      return Optional.of(Job.cron(id, cron, zone(zone), body));
+      return Optional.of(
+          zone.isEmpty() ? Job.cron(id, cron, body) : Job.cron(id, cron, zone(zone), body));
     }
     if (!zone.isEmpty()) {
       throw new IllegalArgumentException("only cron has a zone: leave it out");
@@ -204,11 +205,21 @@ public final class JobMethod {
 
   private static ZoneId zone(String name) {
     try {
-      return name.isEmpty() ? ZoneId.systemDefault() : ZoneId.of(name);
+      return ZoneId.of(name);
     } catch (DateTimeException e) {
       throw new IllegalArgumentException(
-          "there is no zone '" + name + "': write one such as Europe/Berlin or UTC", e);
+          "there is no zone '" + name + "': write " + inPlaceOf(name), e);
     }
+  }
+
+  /** Spring takes these abbreviations. Three are fixed offsets there, which few users mean. */
+  private static String inPlaceOf(String zone) {
+    return switch (zone) {
+      case "EST" -> "America/New_York, or -05:00 for no summer time";
+      case "MST" -> "America/Denver, or -07:00 for no summer time";
+      case "HST" -> "Pacific/Honolulu";
+      default -> ZoneId.SHORT_IDS.getOrDefault(zone, "one such as Europe/Berlin or UTC");
+    };
   }
 
   /** A bare number means milliseconds in Spring, and seconds in the rest of Pacekeeper. */

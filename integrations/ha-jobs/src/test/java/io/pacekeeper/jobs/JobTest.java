@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class JobTest {
   static class NoUnit {
@@ -102,5 +104,20 @@ class JobTest {
                     .resource(it -> it.stop(Duration.ofSeconds(1), OnFail.BLOCK))
                 ::build)
         .hasMessageContaining("set stopTimeout");
+  }
+
+  static class InAZone {
+    @HaJob(value = "report", cron = "@daily", zone = "ZONE")
+    void write() {}
+  }
+
+  @ParameterizedTest
+  @CsvSource({"IST, Asia/Kolkata", "EST, America/New_York", "PST, America/Los_Angeles"})
+  void theRefusalOfAnAbbreviationNamesAZone(String abbreviation, String zone) {
+    JobMethod method = JobMethod.in(InAZone.class).get(0);
+
+    assertThatThrownBy(
+            () -> method.resource(text -> text.replace("ZONE", abbreviation), arguments -> {}))
+        .hasMessageContaining("write " + zone);
   }
 }

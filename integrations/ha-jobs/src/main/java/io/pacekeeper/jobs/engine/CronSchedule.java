@@ -1,5 +1,6 @@
 package io.pacekeeper.jobs.engine;
 
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -16,8 +17,11 @@ public final class CronSchedule implements Schedule {
   /** Each date falls on each day of the week within this time, even 29 February around 2100. */
   private static final int YEARS = 41;
 
+  private static final String IN = " in ";
+
   private final String text;
   private final ZoneId zone;
+  private final boolean namesZone;
   private final BitSet seconds;
   private final BitSet minutes;
   private final BitSet hours;
@@ -25,7 +29,8 @@ public final class CronSchedule implements Schedule {
   private final Predicate<LocalDate> days;
   private final boolean frequent;
 
-  private CronSchedule(String text, ZoneId zone) {
+  private CronSchedule(String text, ZoneId zone, boolean namesZone) {
+    this.namesZone = namesZone;
     this.text = text;
     this.zone = zone;
     String written = withoutMacro(text.toUpperCase(Locale.ROOT));
@@ -53,7 +58,8 @@ public final class CronSchedule implements Schedule {
    */
   public static CronSchedule parse(String expression, ZoneId zone) {
     try {
-      CronSchedule schedule = new CronSchedule(expression.strip().replaceAll("\\s+", " "), zone);
+      CronSchedule schedule =
+          new CronSchedule(expression.strip().replaceAll("\\s+", " "), zone, true);
       // Throws if it is never due. By that year each zone follows its present rules.
       Instant probe = Instant.parse("2050-01-01T00:00:00Z");
       var unused = schedule.after(probe, probe);
@@ -61,6 +67,29 @@ public final class CronSchedule implements Schedule {
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
           "the cron expression '" + expression + "' is not valid: " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns this schedule for a job that names no zone, and has this one only if it is new. */
+  public CronSchedule withZoneAsDefault() {
+    return new CronSchedule(text, zone, false);
+  }
+
+  @Override
+  public Schedule following(String stored) {
+    int at = stored.lastIndexOf(IN);
+    if (namesZone || at < 0) {
+      return this;
+    }
+    String name = stored.substring(at + IN.length());
+    try {
+      return new CronSchedule(text, ZoneId.of(name), false);
+    } catch (DateTimeException e) {
+      throw new IllegalArgumentException(
+          "its zone is "
+              + name
+              + ", which this JVM does not know: update the JVM, or give the job a zone",
+          e);
     }
   }
 
@@ -128,6 +157,6 @@ public final class CronSchedule implements Schedule {
 
   @Override
   public String toString() {
-    return text + " in " + zone.getId();
+    return text + IN + zone.getId();
   }
 }

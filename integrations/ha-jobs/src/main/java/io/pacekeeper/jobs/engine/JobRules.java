@@ -71,6 +71,21 @@ public record JobRules(
     return Durations.atMostTenYears(time).truncatedTo(ChronoUnit.MILLIS);
   }
 
+  /** Returns the rules for an activation that finds this status. */
+  public JobRules following(@Nullable JobStatus stored) {
+    return stored == null
+        ? this
+        : new JobRules(
+            schedule.following(stored.schedule()),
+            catchUp,
+            repeatInterrupted,
+            retries,
+            retryDelay,
+            stopTimeout,
+            mayOverlap,
+            moveAfter);
+  }
+
   /** Returns the status with which an activation goes on from that of its predecessor. */
   JobStatus resumed(@Nullable JobStatus stored, Instant now) {
     if (stored == null) {

@@ -14,6 +14,11 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
    */
   Instant after(Instant moment, Instant known);
 
+  /** Returns the schedule of a job that has so far had the one with this text. */
+  default Schedule following(String stored) {
+    return this;
+  }
+
   /** Due at equal distances. */
   record Rate(Duration period) implements Schedule {
     public Rate {
