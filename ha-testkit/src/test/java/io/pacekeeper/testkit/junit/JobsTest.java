@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.jobs.status.JobStatus;
@@ -393,5 +394,24 @@ class JobsTest {
     cluster.admin().rebalance(10).apply();
 
     assertThat(ids).filteredOn(cluster.node("node2")::isActive).hasSize(2);
+  }
+
+  @Test
+  void aJobThatIsOnlyDueDoesNotHoldUpAShutdownInAnOutage() {
+    cluster.start(
+        node ->
+            node.peerPort(7000)
+                .drainTimeout(ofSeconds(10))
+                .resource(minutely(run -> {}).stopTimeout(ofMinutes(4)).build()));
+    cluster.advance(ofSeconds(110));
+    HaNode node = cluster.node(cluster.awaitActive("job"));
+    cluster.nodes().forEach(cluster::cutOffFromStore);
+    cluster.advance(ofSeconds(30));
+    ServiceTimer clock = node.activation("job").orElseThrow().timer();
+    Instant since = clock.now();
+
+    node.close();
+
+    assertThat(clock.now()).isBefore(since.plusSeconds(45));
   }
 }

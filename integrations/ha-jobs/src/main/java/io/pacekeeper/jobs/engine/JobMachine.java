@@ -28,6 +28,9 @@ public final class JobMachine {
   /** After the stop timeout: when the end of the last run is left unsaved. */
   private static final long LEAVE_SAVE = Duration.ofSeconds(7).toNanos();
 
+  /** How long a stop waits for a save that holds no end of a run. */
+  private static final long IDLE_STOP = Duration.ofSeconds(10).toNanos();
+
   private static final long TRY_AGAIN = Duration.ofMillis(200).toNanos();
   private static final long UNSAVED_TOO_LONG = Duration.ofMinutes(1).toNanos();
 
@@ -86,6 +89,11 @@ public final class JobMachine {
   private @Nullable JobStatus saving;
   private @Nullable Unsaved unsaved;
   private @Nullable Long interruptAtNanos;
+  private long stopNanos;
+
+  /** Whether a successor would take a run for crashed that has ended here. */
+  private boolean endUnsaved;
+
   private boolean triggered;
   private boolean releases;
   private String warned = "";
@@ -114,6 +122,7 @@ public final class JobMachine {
   /** The job is to stop, and the cluster halts the JVM after this timeout. */
   public void stop(long nanos, Duration timeout) {
     if (interruptAtNanos == null) {
+      stopNanos = nanos;
       interruptAtNanos =
           nanos + Math.min(rules.stopTimeout().toNanos(), timeout.minus(STOP_MARGIN).toNanos());
     }
@@ -133,6 +142,7 @@ public final class JobMachine {
   /** A save has ended. It is confirmed if there is no problem. */
   public void saved(@Nullable String problem, long nanos) {
     confirmed = problem == null ? saving : null;
+    endUnsaved &= confirmed == null || confirmed.isRunning();
     saving = null;
     long since = unsaved == null ? nanos : unsaved.sinceNanos();
     unsaved = problem == null ? null : new Unsaved(problem, since, nanos + TRY_AGAIN);
@@ -147,6 +157,7 @@ public final class JobMachine {
   public void succeeded(Instant now) {
     if (isRunning()) {
       status = rules.succeeded(status, now.truncatedTo(ChronoUnit.MILLIS));
+      endUnsaved = true;
       phase = Phase.IDLE;
     }
   }
@@ -156,6 +167,7 @@ public final class JobMachine {
     if (isRunning()) {
       Cause cause = asked ? Cause.GAVE_UP : Cause.THREW;
       status = rules.ended(status, cause, failure, now.truncatedTo(ChronoUnit.MILLIS));
+      endUnsaved = true;
       phase = Phase.IDLE;
       releases =
           cause != Cause.GAVE_UP
@@ -203,7 +215,7 @@ public final class JobMachine {
     } else {
       windDown(now, nanos, over, effects);
     }
-    if (interruptAtNanos != null && phase == Phase.IDLE && (isSaved() || over >= LEAVE_SAVE)) {
+    if (interruptAtNanos != null && phase == Phase.IDLE && !awaitsSave(nanos, over)) {
       phase = Phase.STOPPED;
       effects.add(new Stopped());
       return effects;
@@ -218,6 +230,10 @@ public final class JobMachine {
       effects.add(new Save(status));
     }
     return effects;
+  }
+
+  private boolean awaitsSave(long nanos, long over) {
+    return !isSaved() && over < LEAVE_SAVE && (endUnsaved || nanos - stopNanos < IDLE_STOP);
   }
 
   private boolean isSaved() {
@@ -276,7 +292,7 @@ public final class JobMachine {
       return TRY_AGAIN;
     }
     if (interruptAtNanos != null) {
-      return Math.min(-over, lease.toNanos());
+      return phase == Phase.IDLE ? TRY_AGAIN : Math.min(-over, lease.toNanos());
     }
     if (phase != Phase.IDLE || !isSaved()) {
       return lease.toNanos();
