@@ -1,5 +1,8 @@
 package io.pacekeeper.api;
 
+import java.time.Duration;
+import java.util.function.Consumer;
+
 /**
  * What a node does for one activation of a job, beyond what it does for any service. Thread-safe,
  * and no method blocks. The defaults are for activations without a node, as in tests of an agent.
@@ -22,4 +25,17 @@ public interface JobHost {
 
   /** Sets what runs when an administrator cleans up while the job has a warning. */
   default void onCleanup(Runnable action) {}
+
+  /**
+   * Asks for the permit to begin a run, which comes when the job is not paused and the node has
+   * room. Ask again only after {@link #returnPermit}.
+   *
+   * @param given gets the time for which only the room was missing
+   */
+  default void askPermit(Consumer<Duration> given) {
+    given.accept(Duration.ZERO);
+  }
+
+  /** Leaves the room to another job. The stop of the job does that, too. */
+  default void returnPermit() {}
 }

@@ -356,6 +356,12 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
     return self();
   }
 
+  /** Sets how many jobs run at the same time. Further runs wait for their turn. Default 100. */
+  public B jobThreads(int count) {
+    options = options.withJobThreads(count);
+    return self();
+  }
+
   /**
    * Adds a fencing device. The DC calls the devices, and every node can become the DC, so add a
    * device on every node that can reach it.

@@ -156,6 +156,12 @@ public sealed interface Input {
   /** A job sets its warning in the status. An empty text removes it. */
   record JobWarns(String resource, long token, String text) implements OfJob {}
 
+  /** A job wants to begin a run. Answered by {@code RunPermitted}, unless it stops first. */
+  record PermitAsked(String resource, long token) implements OfJob {}
+
+  /** A job needs its permit no longer. */
+  record PermitReturned(String resource, long token) implements OfJob {}
+
   /** The code of this resource keeps checkpoints, until it is removed. Comes before its start. */
   record CheckpointsWanted(String resource) implements Input {}
 

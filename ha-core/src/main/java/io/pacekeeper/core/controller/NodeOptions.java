@@ -19,6 +19,7 @@ import java.util.TreeMap;
  * @param attributes the node attributes that the application declares
  * @param capacity how much of each utilization attribute the node has
  * @param successionPlans for how many nodes this one keeps a plan while it is the DC
+ * @param jobThreads how many jobs run at once
  */
 public record NodeOptions(
     LeaseOptions lease,
@@ -28,7 +29,9 @@ public record NodeOptions(
     JoinOptions joining,
     SortedMap<String, String> attributes,
     SortedMap<String, Integer> capacity,
-    int successionPlans) {
+    int successionPlans,
+    int jobThreads) {
+  private static final int DEFAULT_JOB_THREADS = 100;
 
   private static final int DEFAULT_PLANS = 32;
 
@@ -47,6 +50,9 @@ public record NodeOptions(
     if (operationThreads < 1) {
       throw new IllegalArgumentException(
           "operationThreads must be 1 or more, but it is " + operationThreads);
+    }
+    if (jobThreads < 1) {
+      throw new IllegalArgumentException("jobThreads must be 1 or more, but it is " + jobThreads);
     }
     if (successionPlans < 0) {
       throw new IllegalArgumentException(
@@ -72,13 +78,43 @@ public record NodeOptions(
       SortedMap<String, String> attributes,
       SortedMap<String, Integer> capacity) {
     this(
-        lease, application, timing, operationThreads, joining, attributes, capacity, DEFAULT_PLANS);
+        lease,
+        application,
+        timing,
+        operationThreads,
+        joining,
+        attributes,
+        capacity,
+        DEFAULT_PLANS,
+        DEFAULT_JOB_THREADS);
   }
 
   /** Returns these options with another number of succession plans. */
   public NodeOptions withSuccessionPlans(int count) {
     return new NodeOptions(
-        lease, application, timing, operationThreads, joining, attributes, capacity, count);
+        lease,
+        application,
+        timing,
+        operationThreads,
+        joining,
+        attributes,
+        capacity,
+        count,
+        jobThreads);
+  }
+
+  /** Returns these options with another number of jobs that run at once. */
+  public NodeOptions withJobThreads(int count) {
+    return new NodeOptions(
+        lease,
+        application,
+        timing,
+        operationThreads,
+        joining,
+        attributes,
+        capacity,
+        successionPlans,
+        count);
   }
 
   /** Returns these options with another lease. */
@@ -91,7 +127,8 @@ public record NodeOptions(
         joining,
         attributes,
         capacity,
-        successionPlans);
+        successionPlans,
+        jobThreads);
   }
 
   /** Returns these options with another application. */
@@ -102,7 +139,15 @@ public record NodeOptions(
   /** Returns these options with another application and its cluster properties. */
   public NodeOptions withApplication(ApplicationVersion other) {
     return new NodeOptions(
-        lease, other, timing, operationThreads, joining, attributes, capacity, successionPlans);
+        lease,
+        other,
+        timing,
+        operationThreads,
+        joining,
+        attributes,
+        capacity,
+        successionPlans,
+        jobThreads);
   }
 
   /** Returns these options with another timing. */
@@ -115,19 +160,36 @@ public record NodeOptions(
         joining,
         attributes,
         capacity,
-        successionPlans);
+        successionPlans,
+        jobThreads);
   }
 
   /** Returns these options with another number of operation threads. */
   public NodeOptions withOperationThreads(int count) {
     return new NodeOptions(
-        lease, application, timing, count, joining, attributes, capacity, successionPlans);
+        lease,
+        application,
+        timing,
+        count,
+        joining,
+        attributes,
+        capacity,
+        successionPlans,
+        jobThreads);
   }
 
   /** Returns these options with other clusters that the node can join. */
   public NodeOptions withJoining(JoinOptions other) {
     return new NodeOptions(
-        lease, application, timing, operationThreads, other, attributes, capacity, successionPlans);
+        lease,
+        application,
+        timing,
+        operationThreads,
+        other,
+        attributes,
+        capacity,
+        successionPlans,
+        jobThreads);
   }
 
   /** Returns these options with one more attribute, or another value of one. */
@@ -135,7 +197,15 @@ public record NodeOptions(
     TreeMap<String, String> more = new TreeMap<>(attributes);
     more.put(name, value);
     return new NodeOptions(
-        lease, application, timing, operationThreads, joining, more, capacity, successionPlans);
+        lease,
+        application,
+        timing,
+        operationThreads,
+        joining,
+        more,
+        capacity,
+        successionPlans,
+        jobThreads);
   }
 
   /** Returns these options with the capacity for one more utilization attribute, or another one. */
@@ -143,7 +213,15 @@ public record NodeOptions(
     TreeMap<String, Integer> more = new TreeMap<>(capacity);
     more.put(name, amount);
     return new NodeOptions(
-        lease, application, timing, operationThreads, joining, attributes, more, successionPlans);
+        lease,
+        application,
+        timing,
+        operationThreads,
+        joining,
+        attributes,
+        more,
+        successionPlans,
+        jobThreads);
   }
 
   /** Returns these options with one more declared cluster property, or another value of one. */

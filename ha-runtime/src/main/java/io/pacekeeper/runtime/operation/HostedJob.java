@@ -3,6 +3,7 @@ package io.pacekeeper.runtime.operation;
 import io.pacekeeper.api.JobHost;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ final class HostedJob implements JobHost {
   private final Executor threads;
   private final Consumer<? super Input> mailbox;
   private volatile @Nullable Runnable cleanup;
+  private volatile @Nullable Consumer<Duration> asking;
 
   HostedJob(String id, long token, Executor threads, Consumer<? super Input> mailbox) {
     this.id = id;
@@ -32,11 +34,25 @@ final class HostedJob implements JobHost {
     cleanup = action;
   }
 
+  @Override
+  public void askPermit(Consumer<Duration> given) {
+    asking = given;
+    mailbox.accept(new Input.PermitAsked(id, token));
+  }
+
+  @Override
+  public void returnPermit() {
+    mailbox.accept(new Input.PermitReturned(id, token));
+  }
+
   /** Called on the loop, which must not wait for the job's lock. */
   void tell(Effect.ToJob news) {
     Runnable action = cleanup;
+    Consumer<Duration> given = asking;
     if (news instanceof Effect.JobCleanedUp && action != null) {
       threads.execute(action);
+    } else if (news instanceof Effect.RunPermitted permit && given != null) {
+      threads.execute(() -> given.accept(permit.waited()));
     }
   }
 }

@@ -55,7 +55,10 @@ final class JobAgent implements ResourceAgent {
   public void trigger() throws InterruptedException {
     Started job = Objects.requireNonNull(started);
     if (!job.timer.await(job.trigger(), CONFIRMATION)) {
-      throw new HaException("the run is not stored yet, but may still begin: see pk job list");
+      throw new HaException(
+          job.withdrawTrigger()
+              ? "no run can begin, because it is paused, or its node has no store or no free job thread: try again later"
+              : "the run is not stored yet, but may still begin: see pk job list");
     }
   }
 
@@ -128,6 +131,10 @@ final class JobAgent implements ResourceAgent {
       return begun;
     }
 
+    synchronized boolean withdrawTrigger() {
+      return machine.withdrawTrigger();
+    }
+
     private void stop() {
       long nanos = timer.nanoTime();
       activation
@@ -172,6 +179,10 @@ final class JobAgent implements ResourceAgent {
       } else if (effect instanceof JobMachine.Interrupt && current != null && task != null) {
         current.revoke();
         task.cancel(true);
+      } else if (effect instanceof JobMachine.AskPermit) {
+        host.askPermit(waited -> tell(() -> machine.permitted(waited)));
+      } else if (effect instanceof JobMachine.ReturnPermit) {
+        host.returnPermit();
       } else if (effect instanceof JobMachine.Release) {
         activation.release();
       } else if (effect instanceof JobMachine.Warn warn) {

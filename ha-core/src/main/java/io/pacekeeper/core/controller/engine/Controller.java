@@ -384,6 +384,7 @@ public final class Controller {
       takeOrders();
       forbidden.drop(now);
       services.advance(now, conditions(now));
+      services.jobs().permitRuns(self.options.settings().jobThreads(), now, conditions(now));
       forbidden.confirm();
       removed.advance();
       healthMonitor.advance(now);

@@ -54,6 +54,7 @@ public final class MemoryCluster {
           Effect.Saved.class,
           Effect.NotSaved.class,
           Effect.JobCleanedUp.class,
+          Effect.RunPermitted.class,
           Effect.RevokeActivation.class,
           Effect.Measure.class,
           Effect.Fence.class,

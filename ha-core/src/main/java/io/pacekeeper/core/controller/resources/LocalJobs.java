@@ -1,12 +1,21 @@
 package io.pacekeeper.core.controller.resources;
 
+import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.document.ReportDocument;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** What this node knows of its active jobs, beyond what it knows of any service. */
 public final class LocalJobs {
@@ -15,6 +24,10 @@ public final class LocalJobs {
 
   private final LocalResourceTable table;
   private final SortedMap<String, String> warnings = new TreeMap<>();
+  private final Set<LocalResource> permitted = new HashSet<>();
+
+  /** The jobs that ask for a permit, in that order, and since when they lack only room. */
+  private final Map<LocalResource, @Nullable Long> asking = new LinkedHashMap<>();
 
   LocalJobs(LocalResourceTable table) {
     this.table = table;
@@ -29,6 +42,32 @@ public final class LocalJobs {
     if (news instanceof Input.JobWarns warns) {
       warnings.compute(service.id, (id, former) -> warns.text().isEmpty() ? null : warns.text());
       table.changed();
+    } else if (news instanceof Input.PermitAsked) {
+      asking.put(service, null);
+    } else if (news instanceof Input.PermitReturned) {
+      permitted.remove(service);
+    }
+  }
+
+  /**
+   * Decides which runs may begin. A pause counts at once, because the stop that it causes may wait
+   * for other resources, or for the end of maintenance.
+   */
+  public void permitRuns(int room, Moment now, LocalResources.Conditions given) {
+    for (var all = asking.entrySet().iterator(); all.hasNext(); ) {
+      Map.Entry<LocalResource, @Nullable Long> entry = all.next();
+      LocalResource job = entry.getKey();
+      long since = Objects.requireNonNullElse(entry.getValue(), now.nanos());
+      if (given.definition(job).targetRole() == TargetRole.STOPPED) {
+        entry.setValue(null);
+      } else if (permitted.size() >= room) {
+        entry.setValue(since);
+      } else {
+        all.remove();
+        permitted.add(job);
+        table.out.add(
+            new Effect.RunPermitted(job.id, job.token(), Duration.ofNanos(now.nanos() - since)));
+      }
     }
   }
 
@@ -43,6 +82,8 @@ public final class LocalJobs {
 
   void stopped(LocalResource service) {
     warnings.remove(service.id);
+    asking.remove(service);
+    permitted.remove(service);
   }
 
   /** Returns what the report says of the jobs. */

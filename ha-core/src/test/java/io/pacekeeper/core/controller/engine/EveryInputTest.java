@@ -59,6 +59,8 @@ class EveryInputTest {
           new Input.CheckpointsWanted("ledger"),
           new Input.Save(1, "ledger", 1, Map.of()),
           new Input.JobWarns("ledger", 1, "it keeps failing"),
+          new Input.PermitAsked("ledger", 1),
+          new Input.PermitReturned("ledger", 1),
           new Input.PromotionScoreSet("ledger", 1, 5),
           new Input.ResourceAdded(ResourceDefinition.ofDefaults("mail")),
           new Input.ResourceRemoved("mail"),

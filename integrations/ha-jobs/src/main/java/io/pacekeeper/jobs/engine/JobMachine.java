@@ -46,6 +46,12 @@ public final class JobMachine {
   /** Call the job, and answer with {@link #succeeded}, {@link #threw} or {@link #notBegun}. */
   public record Begin(Run run) implements Effect {}
 
+  /** Ask the node whether a run may begin, and answer with {@link #permitted}. */
+  public record AskPermit() implements Effect {}
+
+  /** Give the permit back. */
+  public record ReturnPermit() implements Effect {}
+
   /** Interrupt the run. */
   public record Interrupt() implements Effect {}
 
@@ -96,6 +102,11 @@ public final class JobMachine {
 
   private boolean triggered;
   private boolean releases;
+  private boolean asking;
+
+  /** How long the permit has waited for room; null without a permit. */
+  private @Nullable Duration permit;
+
   private String warned = "";
 
   private record Unsaved(String problem, long sinceNanos, long againNanos) {}
@@ -112,6 +123,19 @@ public final class JobMachine {
   public boolean trigger() {
     triggered = phase == Phase.IDLE && interruptAtNanos == null;
     return triggered;
+  }
+
+  /** Takes back a trigger. Returns false if its run is claimed already. */
+  public boolean withdrawTrigger() {
+    boolean open = triggered;
+    triggered = false;
+    return open;
+  }
+
+  /** A run may begin, after this wait for room. */
+  public void permitted(Duration waited) {
+    asking = false;
+    permit = waited;
   }
 
   /** The job is to stop. */
@@ -220,6 +244,10 @@ public final class JobMachine {
       effects.add(new Stopped());
       return effects;
     }
+    if (permit != null && phase == Phase.IDLE) {
+      permit = null;
+      effects.add(new ReturnPermit());
+    }
     warn(effects);
     effects.add(new Wake(Duration.ofNanos(waitNanos(wall, nanos, lease, over))));
     if (unsaved != null && nanos - unsaved.sinceNanos() >= UNSAVED_TOO_LONG) {
@@ -256,21 +284,35 @@ public final class JobMachine {
     // The end of a run is stored first, or a job that is behind would never show a result.
     if (phase == Phase.IDLE && isSaved() && !turn.awaitsStop(nanos)) {
       status = rules.corrected(status, now);
-      Instant first = status.nextDue();
-      status = rules.skipped(status, now);
-      if (!first.equals(status.nextDue())) {
-        effects.add(new Skipped(first, status.nextDue()));
-      }
-      if (triggered || !status.nextRun().isAfter(now)) {
-        triggered = false;
-        unclaimed = status;
-        status = rules.begun(status, now);
-        phase = Phase.CLAIMING;
+      if (permit != null) {
+        claim(now, permit, effects);
+      } else if (!asking && isDue(now)) {
+        asking = true;
+        effects.add(new AskPermit());
       }
     }
     if (phase == Phase.CLAIMING && isSaved()) {
       phase = Phase.RUNNING;
       effects.add(new Begin(Objects.requireNonNull(status.last())));
+    }
+  }
+
+  private boolean isDue(Instant now) {
+    return triggered || !status.nextRun().isAfter(now);
+  }
+
+  private void claim(Instant now, Duration waited, List<Effect> effects) {
+    Instant first = status.nextDue();
+    // A run that has waited for room is not missed.
+    status = rules.skipped(status, now.minusMillis(waited.toMillis()));
+    if (!first.equals(status.nextDue())) {
+      effects.add(new Skipped(first, status.nextDue()));
+    }
+    if (isDue(now)) {
+      triggered = false;
+      unclaimed = status;
+      status = rules.begun(status, now);
+      phase = Phase.CLAIMING;
     }
   }
 
@@ -297,7 +339,7 @@ public final class JobMachine {
     if (phase != Phase.IDLE || !isSaved()) {
       return lease.toNanos();
     }
-    Duration untilDue = Duration.between(wall, status.nextRun());
+    Duration untilDue = asking ? LONGEST_WAIT : Duration.between(wall, status.nextRun());
     return (untilDue.compareTo(LONGEST_WAIT) < 0 ? untilDue : LONGEST_WAIT).toNanos();
   }
 }

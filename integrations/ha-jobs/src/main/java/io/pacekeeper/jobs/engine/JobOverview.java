@@ -103,6 +103,9 @@ public record JobOverview(
     if (resource.active().stream().noneMatch(JobOverview::isAlive)) {
       return State.UNKNOWN;
     }
+    if (resource.targetRole() == TargetRole.STOPPED && !status.isRunning()) {
+      return State.PAUSED;
+    }
     if (status.overdue(now).compareTo(LATE) > 0) {
       return State.OVERDUE;
     }

@@ -85,6 +85,7 @@ class JobRulesTest {
   @Test
   void aStopGivesBackADueTimeThatMayBeStoredButHasNotBegun() {
     JobMachine machine = new JobMachine(nightly, due, THREE);
+    machine.permitted(Duration.ZERO);
     assertThat(machine.step(THREE, 0, LEASE))
         .contains(new JobMachine.Save(nightly.begun(due, THREE)));
     machine.saved("no answer", 0);
@@ -99,6 +100,7 @@ class JobRulesTest {
   @Test
   void aJobThatCannotSaveForAMinuteHasFailed() {
     JobMachine machine = new JobMachine(nightly, due, THREE);
+    machine.permitted(Duration.ZERO);
     machine.step(THREE, 0, LEASE);
     machine.saved("too large", 0);
 

@@ -88,6 +88,15 @@ final class JobOperations implements OperationRunner {
     }
   }
 
+  @Override
+  public void tellJob(Effect.ToJob news) {
+    Active job = active.get(news.resource());
+    if (job != null && news instanceof Effect.RunPermitted permit) {
+      job.machine.permitted(permit.waited());
+      job.step();
+    }
+  }
+
   private void answered(long id, @Nullable String problem) {
     Active job = Objects.requireNonNull(saves.remove(id));
     job.machine.saved(problem, now().nanos());
@@ -187,6 +196,10 @@ final class JobOperations implements OperationRunner {
         latest = begin.run().dueTime();
         long longest = jobs.period.toNanos() * (jobs.random.chance(0.1) ? 4 : 1) / 2;
         endWithin(longest, jobs.random.chance(0.2) ? Result.FAILED : Result.SUCCEEDED);
+      } else if (effect instanceof JobMachine.AskPermit) {
+        process.post(new Input.PermitAsked(start.resource(), start.token()));
+      } else if (effect instanceof JobMachine.ReturnPermit) {
+        process.post(new Input.PermitReturned(start.resource(), start.token()));
       } else if (effect instanceof JobMachine.Interrupt) {
         endWithin(REACTS_WITHIN_NANOS, Result.INTERRUPTED);
       } else if (effect instanceof JobMachine.Fail fail) {

@@ -71,8 +71,7 @@ class EverythingChangesTest {
     assertThat(Sets.difference(parts("", NodeOptions.class), changed))
         .as("what no release changes: add it to Release")
         .allMatch(
-            part ->
-                part.matches("\\.((lease|timing|joining)\\..*|operationThreads|successionPlans)"));
+            part -> part.matches("\\.((lease|timing|joining)\\..*|\\w+Threads|successionPlans)"));
   }
 
   /** All simulated nodes have the same fencing devices, and only the DC withholds services. */
