@@ -24,7 +24,7 @@ final class Headcount {
   /** How far apart a rollout may end a node and start the next one. */
   private static final Duration STEP = Duration.ofMinutes(5);
 
-  /** Nodes that have run side by side for longer than this are not in a rollout. */
+  /** Nodes that have run side by side for longer than this may be of different kinds. */
   private static final Duration ROLLOUT = Duration.ofMinutes(15);
 
   /** Nodes that arrive within this time were started together. */
@@ -117,7 +117,7 @@ final class Headcount {
         || (startedApart(other, node)
             && (node.hasCrashed()
                 ? other.cameAfterTheLastRenewalOf(node)
-                : cameAfter(other, ends.apply(node).minus(STEP))));
+                : (other.hasPartOf(node) || cameAfter(other, ends.apply(node).minus(STEP)))));
   }
 
   /**
@@ -136,11 +136,21 @@ final class Headcount {
     }
     Instant end = ends.apply(node);
     boolean whole = replacement != null && !cameAfter(replacement, end.plus(STEP));
+    if (whole && running.stream().allMatch(other -> hasTakenAPlace(other, node))) {
+      return true;
+    }
+    Instant arrival = replacement == null ? null : replacement.arrival();
+    whole &= arrival == null || arrival.isAfter(end.minus(ROLLOUT));
     if (running.stream().allMatch(node::hasAnotherVersionThan)) {
       // A canary was added to the others, so they are as many as before.
       return whole || (!counted.contains(node.name()) && node.hasOnlyBeenAddedTo(running));
     }
     return whole && running.stream().allMatch(other -> cameWithRollout(other, node));
+  }
+
+  /** If this holds for all that run, the application was replaced one for one, however slowly. */
+  private boolean hasTakenAPlace(KnownNode other, KnownNode node) {
+    return other.isYoungerThan(node) && counted.contains(other.name()) && other.hasPartOf(node);
   }
 
   private boolean cameWithRollout(KnownNode other, KnownNode node) {

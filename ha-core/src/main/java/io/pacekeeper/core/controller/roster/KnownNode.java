@@ -187,6 +187,12 @@ record KnownNode(
             || !Collections.disjoint(resources(), other.resources()));
   }
 
+  /** Returns whether it has some services of another node, but not all. */
+  boolean hasPartOf(KnownNode other) {
+    return !Collections.disjoint(resources(), other.resources())
+        && !resources().containsAll(other.resources());
+  }
+
   boolean hasAnotherVersionThan(KnownNode other) {
     return declared != null
         && other.declared != null

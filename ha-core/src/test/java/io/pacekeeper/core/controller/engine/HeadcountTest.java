@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.core.controller.engine.Deployments.Release;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -148,13 +149,25 @@ class HeadcountTest {
   }
 
   @Test
-  void aRolloutThatRestsForAQuarterOfAnHourRemovesNoService() {
+  void aRolloutThatRestsForAQuarterOfAnHourRemovesAService() {
     surge(NEW, "d", "a");
     shop.pass(900);
     surge(NEW, "e", "b");
     surge(NEW, "f", "c");
 
-    assertKeptUntilDeleted("c", "fax");
+    assertWhole("d", "e", "f");
+  }
+
+  @Test
+  void blueAndGreenMayRunSideBySideForLong() {
+    shop.start(NEW, "d", "e", "f");
+    shop.pass(910);
+
+    List.of("a", "b", "c").forEach(shop::leave);
+    shop.pass(2);
+
+    assertWhole("d", "e", "f");
+    assertThat(shop.inForce()).containsExactlyInAnyOrderElementsOf(NEW.resources());
   }
 
   @Test

@@ -160,4 +160,17 @@ class KindsOfNodesTest {
     shop.delete("worker");
     assertThat(shop.inForce()).containsExactly(service("billing"), service("cache"));
   }
+
+  @Test
+  void notIfTheyCameLaterAndShareAServiceWithIt() {
+    shop.start(release(service("cache"), service("billing")), "worker");
+    shop.pass(70);
+    shop.start(WEB, "web1", "web2");
+    shop.pass(910);
+
+    shop.leave("worker");
+    shop.pass(35);
+
+    assertThatTheWorkerIsMissed();
+  }
 }
