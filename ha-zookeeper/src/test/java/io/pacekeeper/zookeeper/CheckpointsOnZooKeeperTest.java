@@ -4,25 +4,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.collect.Lists;
 import io.pacekeeper.api.CheckpointRefusedException;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.core.document.CheckpointsDocument;
+import io.pacekeeper.store.json.DocumentFormat;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import io.pacekeeper.zookeeper.fixture.RawClient;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -177,6 +185,49 @@ class CheckpointsOnZooKeeperTest {
 
       await().atMost(MINUTE).until(() -> node.status().toText().contains("which is the limit"));
       assertThat(started).containsOnlyKeys("job0");
+    }
+  }
+
+  private Op formerJob(String id, int hours, String key) {
+    CheckpointsDocument job =
+        new CheckpointsDocument(
+            1,
+            Map.of("job.schedule", "every 1h", key, "0"),
+            null,
+            Instant.now().minus(Duration.ofHours(hours)));
+    return Op.create(
+        parent + "/" + id,
+        DocumentFormat.bytes(DocumentFormat.write(job)),
+        ZooDefs.Ids.OPEN_ACL_UNSAFE,
+        CreateMode.PERSISTENT);
+  }
+
+  @Test
+  void atTheLimitOnlyJobsThatAreGoneForADayAndHaveNoKeysOfUsersMakeRoom() throws Exception {
+    List<String> log = new CopyOnWriteArrayList<>();
+    try (RawClient raw = new RawClient(server.connectString());
+        HaNode node = node("node1", 1).listener(event -> log.add(event.describe())).join()) {
+      awaitStarted(1);
+      List<Op> former =
+          new ArrayList<>(
+              List.of(formerJob("own", 99, "offset"), formerJob("fax", 25, "job.failures")));
+      while (former.size() < CheckpointsDocument.MAX_DOCUMENTS - 1) {
+        former.add(formerJob("recent" + former.size(), 23, "job.failures"));
+      }
+      for (List<Op> some : Lists.partition(former, 1_000)) {
+        raw.zooKeeper().multi(some);
+      }
+
+      node.add(service("fits"));
+      awaitStarted(2);
+      node.add(service("too-many"));
+
+      await().atMost(MINUTE).until(() -> log.toString().contains("which is the limit"));
+      assertThat(log).anyMatch(line -> line.endsWith("declared for a day: fax"));
+      assertThat(raw.zooKeeper().getChildren(parent, false))
+          .hasSize(CheckpointsDocument.MAX_DOCUMENTS)
+          .contains("own", "fits")
+          .doesNotContain("fax");
     }
   }
 }

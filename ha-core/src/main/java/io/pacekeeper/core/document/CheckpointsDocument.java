@@ -15,9 +15,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param token the fencing token of the activation that owns them
  * @param savedAt when the values were last saved; null for never
+ * @param undeclaredSince since when nobody declares their job; null if that was not noticed
  */
 @ToolApi
-public record CheckpointsDocument(long token, Map<String, String> values, @Nullable Instant savedAt)
+public record CheckpointsDocument(
+    long token,
+    Map<String, String> values,
+    @Nullable Instant savedAt,
+    @Nullable Instant undeclaredSince)
     implements Document {
   public static final int MAX_KEYS = 20;
   public static final int MAX_BYTES = 4_096;
@@ -27,6 +32,11 @@ public record CheckpointsDocument(long token, Map<String, String> values, @Nulla
 
   public CheckpointsDocument {
     values = ImmutableSortedMap.copyOf(values);
+  }
+
+  /** Creates the checkpoints that an activation writes. */
+  public CheckpointsDocument(long token, Map<String, String> values, @Nullable Instant savedAt) {
+    this(token, values, savedAt, null);
   }
 
   /** Returns the values after a save. An empty value removes its key. */

@@ -32,7 +32,7 @@ package io.pacekeeper.core.protocol;
  * starts that end JVMs are delayed, agents share their attributes, moves and restarts may name a
  * shard, and peers keep each other's leases.
  *
- * <p>11: reports have the warnings of jobs.
+ * <p>11: reports have the warnings of jobs, and the checkpoints of former jobs make room.
  */
 public final class FeatureSet {
   /** The oldest feature set that this version supports. */
@@ -99,6 +99,9 @@ public final class FeatureSet {
 
   /** The first feature set in which a lease may list witnesses. */
   public static final int PEERS = 10;
+
+  /** The first feature set in which checkpoints say since when nobody declares their job. */
+  public static final int FORMER_JOBS = 11;
 
   private FeatureSet() {}
 }

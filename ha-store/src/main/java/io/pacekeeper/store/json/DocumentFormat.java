@@ -91,7 +91,8 @@ public final class DocumentFormat {
     } else if (document instanceof CheckpointsDocument checkpoints) {
       out.number("token", checkpoints.token())
           .texts("values", checkpoints.values())
-          .text("savedAt", checkpoints.savedAt());
+          .text("savedAt", checkpoints.savedAt())
+          .text("undeclaredSince", checkpoints.undeclaredSince());
     } else {
       writeAdministration(out, document);
     }
@@ -146,7 +147,10 @@ public final class DocumentFormat {
       case DECLARED -> ConfigFormat.declared(fields);
       case CHECKPOINTS ->
           new CheckpointsDocument(
-              fields.number("token"), fields.texts("values"), fields.instantOrNull("savedAt"));
+              fields.number("token"),
+              fields.texts("values"),
+              fields.instantOrNull("savedAt"),
+              fields.instantOrNull("undeclaredSince"));
     };
   }
 

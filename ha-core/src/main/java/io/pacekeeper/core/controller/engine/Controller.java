@@ -112,7 +112,7 @@ public final class Controller {
             out);
     forbidden = new ForbiddenOperations(self, documents, out, reads, profile, services);
     removed = new RemovedResources(documents, profile, services);
-    checkpoints = new CheckpointKeeper(self, out, reads, lifecycle, services);
+    checkpoints = new CheckpointKeeper(self, documents, out, reads, lifecycle, services);
     promises = new PromiseKeeper(self, documents, out, lifecycle, profile);
     keeper = new LeaseKeeper(self, documents, out, reads, lifecycle, profile, services, promises);
     predecessors = new Predecessors(self, documents, out, reads);

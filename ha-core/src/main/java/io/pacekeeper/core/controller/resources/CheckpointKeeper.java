@@ -6,6 +6,7 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.controller.state.Outbox;
@@ -51,6 +52,7 @@ public final class CheckpointKeeper {
   private final NodeLifecycle lifecycle;
   private final LocalResources services;
   private final CheckpointTable table;
+  private final FormerJobs formerJobs;
 
   /** Those that may have something to read or write, in the order of their turns. */
   private final Set<OwnedCheckpoints> queue = new LinkedHashSet<>();
@@ -71,6 +73,7 @@ public final class CheckpointKeeper {
 
   public CheckpointKeeper(
       NodeIdentity self,
+      ClusterDocuments documents,
       Outbox out,
       ReadState reads,
       NodeLifecycle lifecycle,
@@ -80,6 +83,7 @@ public final class CheckpointKeeper {
     this.reads = reads;
     this.lifecycle = lifecycle;
     this.services = services;
+    this.formerJobs = new FormerJobs(self.node(), documents, out, lifecycle);
     this.table = services.table.checkpoints;
   }
 
@@ -90,7 +94,7 @@ public final class CheckpointKeeper {
     } else if (input instanceof Input.CheckpointsWanted wanted) {
       table.wanted.add(wanted.resource());
     } else if (input instanceof Input.ReadDone done && done.request() == request) {
-      read(done);
+      read(done, now);
     } else if (input instanceof Input.ReadFailed failed && failed.request() == request) {
       answered().forEach(own -> own.failed(failed.reason()));
       pauses = true;
@@ -104,7 +108,7 @@ public final class CheckpointKeeper {
       if (input instanceof Input.ResourceRemoved removed) {
         table.wanted.remove(removed.resource());
       }
-      return false;
+      return formerJobs.take(input, now);
     }
     return true;
   }
@@ -131,6 +135,7 @@ public final class CheckpointKeeper {
     if (!table.wanted.isEmpty() && lifecycle.takesPart()) {
       services.table.busy.values().forEach(service -> prepare(service, now, given));
     }
+    formerJobs.advance(now);
     send(now, given);
   }
 
@@ -198,7 +203,11 @@ public final class CheckpointKeeper {
   /** Reads and writes take turns, so that neither starts nor saves starve. */
   private void readOrWrite(HeldLease lease, Moment now) {
     List<OwnedCheckpoints> unread =
-        queue.stream().filter(OwnedCheckpoints::wantsRead).limit(MAX_BATCH).toList();
+        queue.stream()
+            .filter(OwnedCheckpoints::wantsRead)
+            .filter(own -> !own.lacksRoom() || !formerJobs.isMakingRoom())
+            .limit(MAX_BATCH)
+            .toList();
     boolean writes = queue.stream().anyMatch(OwnedCheckpoints::wantsWrite);
     if (!unread.isEmpty() && !(writes && hasJustRead)) {
       Set<String> names = new LinkedHashSet<>();
@@ -236,7 +245,7 @@ public final class CheckpointKeeper {
     return batch;
   }
 
-  private void read(Input.ReadDone done) {
+  private void read(Input.ReadDone done, Moment now) {
     List<OwnedCheckpoints> batch = answered();
     if (reads.session() != readSession) {
       return;
@@ -249,9 +258,13 @@ public final class CheckpointKeeper {
       if (loss != null) {
         lost.put(own, loss);
       } else if (stored == null && room-- <= 0) {
-        own.end(
-            "%s instances have checkpoints, which is the limit: run pk checkpoint reset for those that are gone"
-                .formatted(CheckpointsDocument.MAX_DOCUMENTS));
+        if (formerJobs.askForRoom(now)) {
+          own.awaitRoom();
+        } else {
+          own.end(
+              "%s instances have checkpoints, which is the limit: run pk checkpoint reset for those that are gone"
+                  .formatted(CheckpointsDocument.MAX_DOCUMENTS));
+        }
       }
     }
   }
@@ -285,6 +298,6 @@ public final class CheckpointKeeper {
     for (OwnedCheckpoints own : queue) {
       wake = WakeTimes.earlier(wake, own.deadlineNanos());
     }
-    return wake;
+    return WakeTimes.earlier(wake, formerJobs.wakeAtNanos());
   }
 }

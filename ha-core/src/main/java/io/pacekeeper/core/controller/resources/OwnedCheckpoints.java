@@ -55,6 +55,7 @@ final class OwnedCheckpoints {
 
   private boolean read;
   private boolean taken;
+  private boolean lacksRoom;
   private int failures;
 
   /** Why this activation cannot have them, or null. */
@@ -100,6 +101,16 @@ final class OwnedCheckpoints {
 
   boolean wantsWrite() {
     return hasWork() && problem == null && read;
+  }
+
+  /** The cluster has too many documents to create this one, so it is read again. */
+  void awaitRoom() {
+    lacksRoom = true;
+    read = false;
+  }
+
+  boolean lacksRoom() {
+    return lacksRoom && !taken;
   }
 
   /** Returns what the activation begins with. */

@@ -1,0 +1,247 @@
+package io.pacekeeper.core.controller.resources;
+
+import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
+import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.Outbox.Answer.Result;
+import io.pacekeeper.core.document.CheckpointsDocument;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.protocol.FeatureSet;
+import io.pacekeeper.core.protocol.InstanceName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks after the checkpoints of jobs that nobody declares. The DC notes since when that is so, and
+ * a node that meets the limit deletes those whose day is over. Each write compares its version, so
+ * it fails if the job has started again.
+ */
+final class FormerJobs {
+  private static final Duration KEPT = Duration.ofDays(1);
+
+  /** Reading all checkpoints is costly, so one look serves all changes of this time. */
+  private static final long LOOK_AFTER = Duration.ofMinutes(10).toNanos();
+
+  /** For so long after a search in vain, starts fail without another. */
+  private static final long SEARCH_AGAIN = Duration.ofSeconds(10).toNanos();
+
+  private static final int MAX_WRITES = 200;
+
+  /** The keys that a job writes itself. A service may have others with the same prefix. */
+  private static final Set<String> KEYS =
+      Set.of(
+          "job.schedule",
+          "job.next",
+          "job.retry",
+          "job.success",
+          "job.failures",
+          "job.due",
+          "job.attempt",
+          "job.began",
+          "job.ended",
+          "job.result",
+          "job.failure");
+
+  private final String node;
+  private final ClusterDocuments documents;
+  private final Outbox out;
+  private final NodeLifecycle lifecycle;
+  private @Nullable EffectiveResources effective;
+  private Set<String> jobs = Set.of();
+  private @Nullable Long lookAtNanos;
+  private @Nullable Long inVainNanos;
+  private boolean looks;
+  private int roomWanted;
+
+  /** The read or write that is under way, or 0. */
+  private long request;
+
+  FormerJobs(String node, ClusterDocuments documents, Outbox out, NodeLifecycle lifecycle) {
+    this.node = node;
+    this.documents = documents;
+    this.out = out;
+    this.lifecycle = lifecycle;
+  }
+
+  /** Asks for the room of one document. Returns false if there is none to be had. */
+  boolean askForRoom(Moment now) {
+    if (inVainNanos != null && now.nanos() - inVainNanos < SEARCH_AGAIN) {
+      return false;
+    }
+    roomWanted++;
+    return true;
+  }
+
+  boolean isMakingRoom() {
+    return roomWanted > 0;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Comparing all definitions would take too long.
+  void advance(Moment now) {
+    if (documents.effective() != effective && lifecycle.isDc() && config() != null) {
+      effective = documents.effective();
+      Set<String> before = jobs;
+      jobs =
+          effective.definitions().values().stream()
+              .filter(one -> one.handling().longStop())
+              .map(ResourceDefinition::id)
+              .collect(Collectors.toSet());
+      if (!jobs.equals(before)) {
+        lookLater(now);
+      }
+    }
+    if (lookAtNanos != null && now.nanos() - lookAtNanos >= 0) {
+      lookAtNanos = null;
+      looks = true;
+    }
+    if ((looks || isMakingRoom()) && request == 0 && lifecycle.mayAct(now)) {
+      request = out.read(Effect.Interest.inCheckpoints(Set.of()));
+    }
+  }
+
+  private void lookLater(Moment now) {
+    if (lookAtNanos == null) {
+      lookAtNanos = now.nanos() + LOOK_AFTER;
+    }
+  }
+
+  /** Returns null while an older node may join, which would keep the note of a job that it runs. */
+  private @Nullable ConfigDocument config() {
+    ConfigDocument config = documents.get(DocumentKey.CONFIG, ConfigDocument.class);
+    return config == null || config.featureSet() < FeatureSet.FORMER_JOBS ? null : config;
+  }
+
+  /** Takes in an input, and returns whether it answers the request under way. */
+  boolean take(Input input, Moment now) {
+    if (request == 0) {
+      return false;
+    }
+    if (input instanceof Input.ReadDone done && done.request() == request) {
+      request = 0;
+      read(done.documents(), now);
+    } else if (input instanceof Input.ReadFailed failed && failed.request() == request) {
+      request = 0;
+      giveUp(now);
+    } else if (input instanceof Input.Committed committed && committed.request() == request) {
+      // The controller would keep the documents.
+      out.answered(request, new Outbox.Answer(Result.COMMITTED, committed, "committed"));
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private void giveUp(Moment now) {
+    inVainNanos = now.nanos();
+    roomWanted = 0;
+    looks = false;
+    lookLater(now);
+  }
+
+  private void read(List<Stored> all, Moment now) {
+    ConfigDocument config = config();
+    if (config == null || !lifecycle.mayAct(now)) {
+      giveUp(now);
+      return;
+    }
+    Set<String> declared = declared(config);
+    List<Stored> expired = new ArrayList<>();
+    List<Transaction.Step> notes = new ArrayList<>();
+    for (Stored stored : all) {
+      if (stored.document() instanceof CheckpointsDocument job
+          && job.values().containsKey("job.schedule")
+          && KEYS.containsAll(job.values().keySet())) {
+        boolean gone = !declared.contains(InstanceName.resource(stored.key().node()));
+        Instant since = job.undeclaredSince();
+        if (gone != (since != null)) {
+          notes.add(
+              Transaction.write(
+                  stored.key(),
+                  stored,
+                  new CheckpointsDocument(
+                      job.token(), job.values(), job.savedAt(), gone ? now.wall() : null)));
+        } else if (since != null && since.plus(KEPT).isBefore(now.wall())) {
+          expired.add(stored);
+        }
+      }
+    }
+    if (isMakingRoom() && !expired.isEmpty()) {
+      delete(expired, now);
+      return;
+    }
+    if (isMakingRoom()) {
+      inVainNanos = now.nanos();
+    }
+    roomWanted = 0;
+    looks = notes.size() > MAX_WRITES;
+    if (!notes.isEmpty()) {
+      write(notes.stream().limit(MAX_WRITES).toList(), now, () -> {});
+    }
+  }
+
+  private Set<String> declared(ConfigDocument config) {
+    Set<String> ids = new HashSet<>();
+    config.applications().values().forEach(one -> ids.addAll(one.resources().keySet()));
+    for (Stored stored : documents.all(DocumentKey.Kind.MEMBER)) {
+      if (stored.document() instanceof MemberDocument member) {
+        ids.addAll(member.agents());
+      }
+    }
+    return ids;
+  }
+
+  private void delete(List<Stored> expired, Moment now) {
+    List<Stored> oldest =
+        expired.stream()
+            .sorted(Comparator.comparingLong(Stored::modified))
+            .limit(Math.min(roomWanted, MAX_WRITES))
+            .toList();
+    String text =
+        "the checkpoints were at their limit, so this node deleted those of jobs that nobody has declared for a day: "
+            + ManualOperations.list(oldest.stream().map(one -> one.key().node()).toList());
+    write(
+        oldest.stream()
+            .<Transaction.Step>map(one -> new Transaction.Delete(one.key(), one.version()))
+            .toList(),
+        now,
+        () -> out.publish(new ClusterEvent.Warned(node, text, Warning.Kind.STORE)));
+  }
+
+  /** Afterwards the starts that wait count the documents again, and ask for what is missing. */
+  private void write(List<Transaction.Step> steps, Moment now, Runnable committed) {
+    out.commit(
+        steps,
+        answer -> {
+          request = 0;
+          roomWanted = 0;
+          switch (answer.result()) {
+            case COMMITTED -> committed.run();
+            case REFUSED -> giveUp(now);
+            case CONFLICTED, UNCERTAIN -> lookLater(now);
+          }
+        });
+    request = out.lastRequest();
+  }
+
+  long wakeAtNanos() {
+    return lookAtNanos == null ? Long.MAX_VALUE : lookAtNanos;
+  }
+}
