@@ -38,4 +38,9 @@ public interface JobHost {
 
   /** Leaves the room to another job. The stop of the job does that, too. */
   default void returnPermit() {}
+
+  /** Tells the observers of the node that a run begins on this thread. */
+  default NodeObserver.Running runBegins() {
+    return (outcome, thrown) -> {};
+  }
 }

@@ -44,6 +44,16 @@ public interface NodeObserver {
     return null;
   }
 
+  /**
+   * A run of a job begins on this thread. Its outcome is {@code INTERRUPTED} if it gives up because
+   * the cluster asks, and never {@code REFUSED}.
+   *
+   * @return what to call when it has ended, or null
+   */
+  default @Nullable Running runBegins(String job) {
+    return null;
+  }
+
   /** This node has made a decision as the DC. Called on the thread that controls the node. */
   default void decided(Duration took) {}
 

@@ -1,6 +1,7 @@
 package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.JobHost;
+import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import java.time.Duration;
@@ -13,14 +14,21 @@ final class HostedJob implements JobHost {
   private final String id;
   private final long token;
   private final Executor threads;
+  private final Observers observers;
   private final Consumer<? super Input> mailbox;
   private volatile @Nullable Runnable cleanup;
   private volatile @Nullable Consumer<Duration> asking;
 
-  HostedJob(String id, long token, Executor threads, Consumer<? super Input> mailbox) {
+  HostedJob(
+      String id,
+      long token,
+      Executor threads,
+      Observers observers,
+      Consumer<? super Input> mailbox) {
     this.id = id;
     this.token = token;
     this.threads = threads;
+    this.observers = observers;
     this.mailbox = mailbox;
   }
 
@@ -43,6 +51,11 @@ final class HostedJob implements JobHost {
   @Override
   public void returnPermit() {
     mailbox.accept(new Input.PermitReturned(id, token));
+  }
+
+  @Override
+  public NodeObserver.Running runBegins() {
+    return observers.runBegins(id);
   }
 
   /** Called on the loop, which must not wait for the job's lock. */

@@ -55,6 +55,7 @@ final class LeasedActivation implements Activation, JobHost.Source {
       Effect.RunOperation granting,
       OperationGuard guard,
       TaskThreads threads,
+      Observers observers,
       AtomicInteger publishedOnNode,
       NodeCheckpoints.@Nullable Handle checkpoints,
       Consumer<? super Input> mailbox) {
@@ -64,7 +65,7 @@ final class LeasedActivation implements Activation, JobHost.Source {
     this.guard = guard;
     this.threads = threads;
     this.mailbox = mailbox;
-    this.job = new HostedJob(granting.resource(), granting.token(), threads, mailbox);
+    this.job = new HostedJob(granting.resource(), granting.token(), threads, observers, mailbox);
     this.published = new PublishedTexts(resource(), publishedOnNode);
   }
 

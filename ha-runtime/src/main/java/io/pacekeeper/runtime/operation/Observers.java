@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,10 +52,20 @@ public final class Observers {
     if (all.isEmpty()) {
       return unobserved;
     }
-    List<NodeObserver.Running> running = new ArrayList<>(List.of(unobserved));
+    return nested(unobserved, observer -> observer.begins(resource, operation));
+  }
+
+  /** A run of a job begins. Returns what to call when it has ended. */
+  NodeObserver.Running runBegins(String job) {
+    return nested((outcome, thrown) -> {}, observer -> observer.runBegins(job));
+  }
+
+  private NodeObserver.Running nested(
+      NodeObserver.Running last, Function<NodeObserver, NodeObserver.@Nullable Running> begin) {
+    List<NodeObserver.Running> running = new ArrayList<>(List.of(last));
     tell(
         observer -> {
-          NodeObserver.Running one = observer.begins(resource, operation);
+          NodeObserver.Running one = begin.apply(observer);
           if (one != null) {
             // The last to begin is the first to end, as if the calls were nested.
             running.add(0, one);

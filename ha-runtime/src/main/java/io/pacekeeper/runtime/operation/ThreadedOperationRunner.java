@@ -138,7 +138,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
       Effect.RunOperation granting, Consumer<? super Input> mailbox) {
     ActiveResource started = active.get(granting.resource());
     var own = checkpoints.of(granting, started == null ? null : started.activation, mailbox);
-    return new LeasedActivation(log, granting, guard, threads, published, own, mailbox);
+    return new LeasedActivation(log, granting, guard, threads, observers, published, own, mailbox);
   }
 
   @Override

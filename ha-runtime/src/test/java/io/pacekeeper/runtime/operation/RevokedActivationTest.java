@@ -53,6 +53,7 @@ class RevokedActivationTest extends OperationRunnerFixture {
             start("ledger", 7),
             guard,
             threads,
+            new Observers(),
             new AtomicInteger(),
             null,
             failingOnce);

@@ -3,6 +3,8 @@ package io.pacekeeper.jobs;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.JobHost;
+import io.pacekeeper.api.NodeObserver;
+import io.pacekeeper.api.NodeObserver.Outcome;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.jobs.engine.JobMachine;
@@ -235,21 +237,36 @@ final class JobAgent implements ResourceAgent {
         tell(machine::notBegun);
         return;
       }
+      NodeObserver.Running observed = host.runBegins();
       try {
         CurrentRun.call(body, run);
       } catch (Throwable e) {
-        boolean cutShort = run.givesUpWith(e);
-        end(run, () -> machine.threw(cutShort, describe(e), timer.now(), timer.nanoTime()));
+        threw(run, e, observed);
+        return;
+      }
+      try {
+        end(run, () -> machine.succeeded(timer.now()));
+      } finally {
+        observed.ended(Outcome.SUCCESS, null);
+      }
+    }
+
+    private void threw(RunActivation run, Throwable thrown, NodeObserver.Running observed) {
+      boolean gaveUp = run.givesUpWith(thrown);
+      String failure = describe(thrown);
+      try {
+        end(run, () -> machine.threw(gaveUp, failure, timer.now(), timer.nanoTime()));
         LOG.warn(
             "job={} attempt {} for {} {}",
             id,
             run.attempt(),
             run.dueTime(),
-            cutShort ? "was interrupted" : "failed",
-            e);
-        return;
+            gaveUp ? "was interrupted" : "failed",
+            thrown);
+      } finally {
+        // Last, so that this line of the log has the trace id, too.
+        observed.ended(gaveUp ? Outcome.INTERRUPTED : Outcome.FAILURE, thrown);
       }
-      end(run, () -> machine.succeeded(timer.now()));
     }
 
     private void end(RunActivation run, Runnable result) {

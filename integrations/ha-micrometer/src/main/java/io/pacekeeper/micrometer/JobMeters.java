@@ -1,24 +1,29 @@
 package io.pacekeeper.micrometer;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.TimeGauge;
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.NodeObserver.Outcome;
 import io.pacekeeper.jobs.engine.JobOverview;
 import io.pacekeeper.jobs.status.JobStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The meters of a resource that turns out to be a job. They are NaN while it is not active here.
+ * The meters of a resource that turns out to be a job. The gauges are NaN while it is not active
+ * here.
  */
 final class JobMeters implements AutoCloseable {
   private final MeterRegistry registry;
@@ -26,6 +31,7 @@ final class JobMeters implements AutoCloseable {
   private final HaNode node;
   private final String id;
   private final List<Meter> own = new ArrayList<>();
+  private final Map<Outcome, Counter> runs = new EnumMap<>(Outcome.class);
   private boolean closed;
 
   private record Seen(JobStatus status, Instant now) {}
@@ -38,9 +44,27 @@ final class JobMeters implements AutoCloseable {
   }
 
   synchronized void addIfJob() {
-    if (closed || !own.isEmpty() || !isJob()) {
+    if (!closed && own.isEmpty() && isJob()) {
+      add();
+    }
+  }
+
+  /** The first run can end before the start of its job has returned. */
+  synchronized void ran(Outcome outcome) {
+    add();
+    Counter counter = runs.get(outcome);
+    if (counter != null) {
+      counter.increment();
+    }
+  }
+
+  private void add() {
+    if (closed || !own.isEmpty()) {
       return;
     }
+    count(Outcome.SUCCESS, "succeeded");
+    count(Outcome.FAILURE, "failed");
+    count(Outcome.INTERRUPTED, "interrupted");
     time(
         MeterNames.JOB_OVERDUE,
         "For how long the next run has been due",
@@ -90,6 +114,16 @@ final class JobMeters implements AutoCloseable {
 
   private double read(ToDoubleFunction<Seen> value) {
     return seen().map(value::applyAsDouble).orElse(Double.NaN);
+  }
+
+  private void count(Outcome outcome, String result) {
+    Counter counter =
+        Counter.builder(MeterNames.JOB_RUNS)
+            .description("Runs that have ended on this node")
+            .tags(tags.and("result", result))
+            .register(registry);
+    runs.put(outcome, counter);
+    own.add(counter);
   }
 
   private void time(String name, String description, ToDoubleFunction<Seen> value) {

@@ -209,7 +209,12 @@ final class NodeMeters implements AutoCloseable {
 
   /** Removes the timers that the registry's own handler has made of observations. */
   private void removeObserved(Tags with) {
-    for (String name : List.of(MeterNames.OPERATION, MeterNames.OPERATION + ".active")) {
+    for (String name :
+        List.of(
+            MeterNames.OPERATION,
+            MeterNames.OPERATION + ".active",
+            MeterNames.JOB_RUN,
+            MeterNames.JOB_RUN + ".active")) {
       registry.find(name).tags(with).meters().forEach(registry::remove);
     }
   }
@@ -226,6 +231,14 @@ final class NodeMeters implements AutoCloseable {
     ResourceMeters meters = resources.get(resource);
     if (meters != null) {
       meters.operated(operation, outcome, nanos);
+    }
+  }
+
+  /** A run of a job has ended. */
+  void ran(String job, Outcome outcome) {
+    ResourceMeters meters = resources.get(job);
+    if (meters != null) {
+      meters.ran(outcome);
     }
   }
 

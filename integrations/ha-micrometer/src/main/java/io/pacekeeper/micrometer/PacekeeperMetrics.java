@@ -109,6 +109,11 @@ public final class PacekeeperMetrics implements MeterBinder, AutoCloseable {
     }
 
     @Override
+    public Running runBegins(String job) {
+      return (outcome, thrown) -> tell(meters -> meters.ran(job, outcome));
+    }
+
+    @Override
     public void decided(Duration took) {
       tell(meters -> meters.decided(took));
     }

@@ -175,6 +175,10 @@ final class ResourceMeters implements AutoCloseable {
     job.addIfJob();
   }
 
+  void ran(Outcome outcome) {
+    job.ran(outcome);
+  }
+
   void failed() {
     failures.increment();
   }

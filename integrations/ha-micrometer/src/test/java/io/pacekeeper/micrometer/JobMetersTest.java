@@ -47,4 +47,33 @@ class JobMetersTest {
       assertThat(value("overdue")).isNaN();
     }
   }
+
+  @Test
+  void runsAreCountedByResult() {
+    Job report =
+        Job.fixedRate(
+                "report",
+                Duration.ofMinutes(1),
+                run -> {
+                  run.activation().timer().pause(Duration.ofSeconds(5));
+                  if (run.attempt() < 3) {
+                    throw new IOException("no answer");
+                  }
+                })
+            .retries(2)
+            .stopTimeout(Duration.ZERO);
+    try (TestCluster cluster = TestCluster.inMemory(1)) {
+      cluster.start(node -> {});
+      new PacekeeperMetrics(cluster.node("node1")).bindTo(registry);
+      cluster.node("node1").add(report.build());
+      cluster.awaitActive("report");
+
+      cluster.advance(Duration.ofSeconds(62));
+      cluster.admin().disable("report").applyAndWait(Duration.ofMinutes(1));
+
+      assertThat(registry.get("pacekeeper.job.runs").counters())
+          .extracting(one -> one.getId().getTag("result") + " " + one.count())
+          .containsExactlyInAnyOrder("failed 2.0", "succeeded 1.0", "interrupted 1.0");
+    }
+  }
 }

@@ -8,6 +8,7 @@ import io.pacekeeper.spring.adapter.AdaptedResources;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
@@ -81,6 +82,13 @@ class PacekeeperAutoConfiguration {
   @Bean
   static JobBeans pacekeeperJobBeans(ConfigurableListableBeanFactory factory) {
     return new JobBeans(factory);
+  }
+
+  @Bean
+  SmartInitializingSingleton pacekeeperJobObservations(
+      HaNode node, ObjectProvider<ObservationRegistry> observations) {
+    return () ->
+        observations.ifUnique(registry -> node.addObserver(new JobObservations(registry, node)));
   }
 
   @Bean
