@@ -1,6 +1,7 @@
 package io.pacekeeper.api;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.function.Consumer;
 
 /**
@@ -43,4 +44,10 @@ public interface JobHost {
   default NodeObserver.Running runBegins() {
     return (outcome, thrown) -> {};
   }
+
+  /**
+   * Says that the stop waits for the run of this due time, so that its timeout is no failure while
+   * the node can afford to wait.
+   */
+  default void stopAwaitsRun(Instant dueTime) {}
 }

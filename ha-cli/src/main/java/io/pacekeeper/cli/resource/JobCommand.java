@@ -171,8 +171,7 @@ public final class JobCommand extends CommandGroup {
   @Command(
       name = "pause",
       sortOptions = false,
-      description =
-          "Stops a job until it is resumed. A run is interrupted after its stop timeout; if it ignores that, its JVM may be halted.")
+      description = "Stops a job until it is resumed. A run is interrupted after its stop timeout.")
   static final class Pause extends OfOneJob {
     @Mixin private ClaimOptions options;
 

@@ -8,6 +8,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.fencing.FencingCall;
 import io.pacekeeper.core.promise.PeerMessage;
 import io.pacekeeper.core.scheduler.Transition;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -161,6 +162,9 @@ public sealed interface Input {
 
   /** A job needs its permit no longer. */
   record PermitReturned(String resource, long token) implements OfJob {}
+
+  /** The stop of a job waits for a run. */
+  record StopAwaitsRun(String resource, long token, Instant dueTime) implements OfJob {}
 
   /** The code of this resource keeps checkpoints, until it is removed. Comes before its start. */
   record CheckpointsWanted(String resource) implements Input {}

@@ -53,10 +53,11 @@ public record ReportDocument(
    * What a node says of its active jobs.
    *
    * @param warnings sentences for the status
+   * @param prolonged whether a stop waits for a run beyond its timeout
    */
-  public record Jobs(List<String> warnings) {
+  public record Jobs(List<String> warnings, boolean prolonged) {
     /** There is nothing to say. */
-    public static final Jobs NONE = new Jobs(List.of());
+    public static final Jobs NONE = new Jobs(List.of(), false);
 
     public Jobs {
       warnings = List.copyOf(warnings);

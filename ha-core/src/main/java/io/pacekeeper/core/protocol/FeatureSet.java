@@ -32,7 +32,8 @@ package io.pacekeeper.core.protocol;
  * starts that end JVMs are delayed, agents share their attributes, moves and restarts may name a
  * shard, and peers keep each other's leases.
  *
- * <p>11: reports have the warnings of jobs, and the checkpoints of former jobs make room.
+ * <p>11: reports have the warnings of jobs, a stop waits for a run beyond its timeout, and the
+ * checkpoints of former jobs make room.
  */
 public final class FeatureSet {
   /** The oldest feature set that this version supports. */
@@ -102,6 +103,9 @@ public final class FeatureSet {
 
   /** The first feature set in which checkpoints say since when nobody declares their job. */
   public static final int FORMER_JOBS = 11;
+
+  /** The first feature set in which no DC takes the wait for a run for a wedged node. */
+  public static final int PROLONGED_STOPS = 11;
 
   private FeatureSet() {}
 }

@@ -5,6 +5,7 @@ import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,11 @@ final class HostedJob implements JobHost {
   @Override
   public NodeObserver.Running runBegins() {
     return observers.runBegins(id);
+  }
+
+  @Override
+  public void stopAwaitsRun(Instant dueTime) {
+    mailbox.accept(new Input.StopAwaitsRun(id, token, dueTime));
   }
 
   /** Called on the loop, which must not wait for the job's lock. */

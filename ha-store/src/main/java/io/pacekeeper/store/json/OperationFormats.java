@@ -164,7 +164,8 @@ public final class OperationFormats {
           "jobs",
           JsonWriter.empty()
               .text("by", report.incarnation())
-              .textArray("warnings", report.jobs().warnings()));
+              .textArray("warnings", report.jobs().warnings())
+              .flag("prolonged", report.jobs().prolonged(), false));
     }
     Spared spared = report.spared();
     if (spared != null) {
@@ -216,7 +217,7 @@ public final class OperationFormats {
     if (fields == null) {
       return Jobs.NONE;
     }
-    Jobs jobs = new Jobs(fields.textArray("warnings"));
+    Jobs jobs = new Jobs(fields.textArray("warnings"), fields.flag("prolonged", false));
     return fields.text("by").equals(incarnation) ? jobs : Jobs.NONE;
   }
 

@@ -254,7 +254,7 @@ class JobsTest {
   void aRunThatIgnoresItsInterruptHaltsTheJvm(boolean byLease) {
     end(running(minutely(JobsTest::ignoreAnInterrupt).stopTimeout(ofSeconds(5))), byLease);
 
-    assertThatThrownBy(() -> cluster.advance(ofSeconds(20)))
+    assertThatThrownBy(() -> cluster.advance(ofSeconds(byLease ? 20 : 61)))
         .hasMessageContaining("would have halted its JVM");
   }
 

@@ -139,7 +139,8 @@ public final class Job {
 
   /**
    * Sets whether a run that ignores its interrupt is left behind, so that the next may overlap it.
-   * Default false: its JVM is halted.
+   * Default false: the job stays until the run ends, and its JVM is halted if the node leaves or
+   * loses its lease.
    */
   public Job mayOverlap(boolean value) {
     mayOverlap = value;

@@ -68,7 +68,7 @@ final class JobAgent implements ResourceAgent {
   public void stop() throws InterruptedException {
     Started job = started;
     if (job != null) {
-      // If the run never ends, the cluster ends this wait, and halts the JVM.
+      // If the node cannot wait for the run any longer, it halts the JVM.
       do {
         job.tell(job::stop);
       } while (!job.timer.await(job.stopped, CONFIRMATION));
@@ -138,6 +138,9 @@ final class JobAgent implements ResourceAgent {
     }
 
     private void stop() {
+      if (current != null && !rules.mayOverlap()) {
+        host.stopAwaitsRun(current.dueTime());
+      }
       long nanos = timer.nanoTime();
       activation
           .longStopTimeout()

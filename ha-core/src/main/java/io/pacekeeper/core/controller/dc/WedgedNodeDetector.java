@@ -12,6 +12,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.PromotionState.Stage;
+import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.document.Stored;
@@ -81,12 +82,20 @@ final class WedgedNodeDetector {
       return null;
     }
     boolean unanswered = orders != null && !entry.consumed();
+    Stored report = documents.get(DocumentKey.report(node));
+    // Other operations may be ordered after such a stop. The node itself times out those that run.
+    boolean waits =
+        report != null
+            && report.document() instanceof ReportDocument told
+            && told.jobs().prolonged();
     boolean unfinished =
-        entry.facts().resources().values().stream().anyMatch(WedgedNodeDetector::isUnfinished);
+        !waits
+            && entry.facts().resources().values().stream()
+                .anyMatch(WedgedNodeDetector::isUnfinished);
     if (!unanswered && !unfinished) {
       return null;
     }
-    Stored report = documents.get(DocumentKey.report(node));
+
     return new Debt(
         incarnation,
         orders == null ? "none" : orders.number().toString(),

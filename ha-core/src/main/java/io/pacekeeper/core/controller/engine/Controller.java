@@ -36,12 +36,14 @@ import io.pacekeeper.core.controller.state.Notices;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.controller.state.WakeTimes;
+import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.lease.HeldLease;
+import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -380,6 +382,7 @@ public final class Controller {
     settleInterest();
     String notice = notices.notice();
     requests.take(now, conditions(now));
+    services.jobs().setMayProlong(mayProlongStops(now));
     if (lifecycle.takesPart()) {
       takeOrders();
       forbidden.drop(now);
@@ -415,6 +418,15 @@ public final class Controller {
     boolean again = duties != null && !Objects.equals(notice, notices.notice());
     again |= decided && lifecycle.phase() == NodeLifecycle.Phase.LEAVING;
     wakeAtNanos = again ? now.nanos() : nextWake(now);
+  }
+
+  /** While the lease keeps all other nodes from a job, a halt would protect nothing. */
+  private boolean mayProlongStops(Moment now) {
+    ConfigDocument config = documents.config();
+    return config != null
+        && config.featureSet() >= FeatureSet.PROLONGED_STOPS
+        && lifecycle.hasRight(now)
+        && !leaving.isOverdue(now);
   }
 
   private void takeOrders() {

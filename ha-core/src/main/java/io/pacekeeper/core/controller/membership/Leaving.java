@@ -135,6 +135,13 @@ public final class Leaving {
     }
   }
 
+  /** Returns whether the application has waited for the leave for the whole drain timeout. */
+  public boolean isOverdue(Moment now) {
+    return lifecycle.phase() == NodeLifecycle.Phase.LEAVING
+        && lifecycle.leaveReason() != null
+        && now.nanos() - drainUntilNanos >= 0;
+  }
+
   /** The node has taken in its orders, and has not begun them yet. */
   public void ordersTaken() {
     if (lifecycle.phase() == NodeLifecycle.Phase.LEAVING) {

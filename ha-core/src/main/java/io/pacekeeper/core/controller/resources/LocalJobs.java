@@ -1,11 +1,14 @@
 package io.pacekeeper.core.controller.resources;
 
+import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.document.ReportDocument;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -29,6 +32,11 @@ public final class LocalJobs {
   /** The jobs that ask for a permit, in that order, and since when they lack only room. */
   private final Map<LocalResource, @Nullable Long> asking = new LinkedHashMap<>();
 
+  /** The due times of the runs that stops wait for. */
+  private final Map<LocalResource, Instant> awaited = new LinkedHashMap<>();
+
+  private boolean mayProlong;
+
   LocalJobs(LocalResourceTable table) {
     this.table = table;
   }
@@ -42,6 +50,8 @@ public final class LocalJobs {
     if (news instanceof Input.JobWarns warns) {
       warnings.compute(service.id, (id, former) -> warns.text().isEmpty() ? null : warns.text());
       table.changed();
+    } else if (news instanceof Input.StopAwaitsRun awaits) {
+      awaited.put(service, awaits.dueTime());
     } else if (news instanceof Input.PermitAsked) {
       asking.put(service, null);
     } else if (news instanceof Input.PermitReturned) {
@@ -71,6 +81,30 @@ public final class LocalJobs {
     }
   }
 
+  /** Sets whether the node can afford to wait for runs. Call it in each step. */
+  public void setMayProlong(boolean may) {
+    mayProlong = may;
+  }
+
+  /** Returns whether a stop goes on although its time is over. */
+  boolean prolongs(LocalResource service) {
+    if (!mayProlong || !awaited.containsKey(service)) {
+      return false;
+    }
+    if (!service.isProlonged()) {
+      service.prolong();
+      table.changed();
+      table.out.publish(
+          new ClusterEvent.Warned(table.node, waitOf(service), Warning.Kind.RESOURCE));
+    }
+    return true;
+  }
+
+  private String waitOf(LocalResource job) {
+    return "the stop of job %s on %s waits for its run for %s, which ignores its interrupt: end what it waits for, or halt the JVM with pk fence node %s"
+        .formatted(job.id, table.node, awaited.get(job), table.node);
+  }
+
   /** Asks a job to forget what it warns of. Returns whether it has a warning. */
   boolean cleanUp(LocalResource service) {
     boolean warns = warnings.containsKey(service.id);
@@ -83,16 +117,20 @@ public final class LocalJobs {
   void stopped(LocalResource service) {
     warnings.remove(service.id);
     asking.remove(service);
+    awaited.remove(service);
     permitted.remove(service);
   }
 
   /** Returns what the report says of the jobs. */
   public ReportDocument.Jobs report() {
-    List<String> texts = new ArrayList<>(warnings.values());
+    List<String> waits =
+        awaited.keySet().stream().filter(LocalResource::isProlonged).map(this::waitOf).toList();
+    List<String> texts = new ArrayList<>(waits);
+    texts.addAll(warnings.values());
     if (texts.size() > MAX_WARNINGS) {
       texts.subList(MAX_WARNINGS, texts.size()).clear();
       texts.add("more jobs on " + table.node + " have warnings: see pk job list");
     }
-    return new ReportDocument.Jobs(texts);
+    return new ReportDocument.Jobs(texts, !waits.isEmpty());
   }
 }

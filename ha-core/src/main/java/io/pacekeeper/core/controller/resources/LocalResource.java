@@ -91,6 +91,9 @@ public final class LocalResource {
   /** Whether the running operation has timed out. If so, it was interrupted. */
   private boolean overdue;
 
+  /** Whether the running stop waits for the run of a job beyond its timeout. */
+  private boolean prolonged;
+
   /**
    * Whether the running operation has called {@code System.exit}: it never returns, and the
    * resource counts as active until the JVM is gone.
@@ -123,6 +126,10 @@ public final class LocalResource {
 
   boolean isOverdue() {
     return overdue;
+  }
+
+  boolean isProlonged() {
+    return prolonged;
   }
 
   boolean exits() {
@@ -317,6 +324,11 @@ public final class LocalResource {
     }
   }
 
+  /** The running stop has no timeout for now. */
+  void prolong() {
+    prolonged = true;
+  }
+
   /** The running operation has called {@code System.exit}. */
   void neverReturns() {
     if (run != null && phase != Phase.BLOCKED) {
@@ -338,6 +350,7 @@ public final class LocalResource {
     run = null;
     interruptedNanos = null;
     overdue = false;
+    prolonged = false;
     return how;
   }
 

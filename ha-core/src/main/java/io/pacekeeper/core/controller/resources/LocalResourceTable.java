@@ -312,7 +312,7 @@ final class LocalResourceTable {
       if (run == null || service.phase() == Phase.BLOCKED || service.exits()) {
         continue;
       }
-      if (!service.isOverdue()) {
+      if (!service.isOverdue() && !service.isProlonged()) {
         wake = WakeTimes.earlier(wake, run.deadlineNanos());
       }
       Long interrupted = service.interruptedNanos();

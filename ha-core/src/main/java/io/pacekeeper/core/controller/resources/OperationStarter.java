@@ -79,7 +79,7 @@ final class OperationStarter {
     boolean late = now.nanos() - run.deadlineNanos() >= 0;
     Duration stopTimeout = given.definition(service).stop().timeout();
     if (run.operation() == Operation.STOP) {
-      if (late) {
+      if (late && !table.jobs.prolongs(service)) {
         table.out.add(new Effect.InterruptOperation(run.id()));
         results.stopFailed(service, FailureReason.timeout(stopTimeout), now, given);
       }

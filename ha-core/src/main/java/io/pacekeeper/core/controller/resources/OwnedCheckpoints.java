@@ -240,7 +240,7 @@ final class OwnedCheckpoints {
     }
     long asked = saves.getFirst().askedNanos();
     LocalResource.Run run = service.run();
-    if (run == null || run.operation() == Operation.MONITOR) {
+    if (run == null || run.operation() == Operation.MONITOR || service.isProlonged()) {
       return asked + TIMEOUT_NANOS;
     }
     long from = asked - run.begunNanos() > 0 ? asked : run.begunNanos();

@@ -61,6 +61,7 @@ class EveryInputTest {
           new Input.JobWarns("ledger", 1, "it keeps failing"),
           new Input.PermitAsked("ledger", 1),
           new Input.PermitReturned("ledger", 1),
+          new Input.StopAwaitsRun("ledger", 1, Instant.EPOCH),
           new Input.PromotionScoreSet("ledger", 1, 5),
           new Input.ResourceAdded(ResourceDefinition.ofDefaults("mail")),
           new Input.ResourceRemoved("mail"),

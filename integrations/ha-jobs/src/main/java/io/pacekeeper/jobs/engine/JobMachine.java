@@ -31,6 +31,9 @@ public final class JobMachine {
   /** How long a stop waits for a save that holds no end of a run. */
   private static final long IDLE_STOP = Duration.ofSeconds(10).toNanos();
 
+  /** How long the end of a run has for its save just before the node may halt. */
+  private static final long LAST_SAVE = Duration.ofSeconds(2).toNanos();
+
   private static final long TRY_AGAIN = Duration.ofMillis(200).toNanos();
   private static final long UNSAVED_TOO_LONG = Duration.ofMinutes(1).toNanos();
 
@@ -97,6 +100,9 @@ public final class JobMachine {
   private @Nullable Long interruptAtNanos;
   private long stopNanos;
 
+  /** How far the stop timeout may be exceeded for a save. */
+  private long leaveSave = LEAVE_SAVE;
+
   /** Whether a successor would take a run for crashed that has ended here. */
   private boolean endUnsaved;
 
@@ -143,7 +149,7 @@ public final class JobMachine {
     stop(nanos, rules.stopTimeout().plus(STOP_MARGIN));
   }
 
-  /** The job is to stop, and the cluster halts the JVM after this timeout. */
+  /** The job is to stop, and the node may halt the JVM after this timeout. */
   public void stop(long nanos, Duration timeout) {
     if (interruptAtNanos == null) {
       stopNanos = nanos;
@@ -261,7 +267,7 @@ public final class JobMachine {
   }
 
   private boolean awaitsSave(long nanos, long over) {
-    return !isSaved() && over < LEAVE_SAVE && (endUnsaved || nanos - stopNanos < IDLE_STOP);
+    return !isSaved() && over < leaveSave && (endUnsaved || nanos - stopNanos < IDLE_STOP);
   }
 
   private boolean isSaved() {
@@ -323,6 +329,11 @@ public final class JobMachine {
     if (phase == Phase.RUNNING && over >= 0) {
       phase = Phase.INTERRUPTED;
       effects.add(new Interrupt());
+    }
+    if (isRunning() && over >= 0 && over != Long.MAX_VALUE) {
+      // However late the run ends, a successor must not repeat it for want of a save.
+      leaveSave =
+          Math.max(LEAVE_SAVE, over + (over > STOP_MARGIN.toNanos() ? IDLE_STOP : LAST_SAVE));
     }
     if (rules.mayOverlap() && interruptAtNanos != null && over >= LEAVE_RUN) {
       threw(true, "it was left behind, and may still run", now, nanos);

@@ -1,0 +1,32 @@
+package io.pacekeeper.store.json;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.ReportDocument;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class JobsFormatTest {
+  private final ReportDocument report =
+      new ReportDocument("i1", OrderNumber.NONE, false, new TreeMap<>())
+          .withJobs(new ReportDocument.Jobs(List.of("job fax keeps failing"), true));
+
+  private static ReportDocument read(ObjectNode json) {
+    return (ReportDocument) DocumentFormat.read(DocumentKey.Kind.REPORT, JsonReader.of(json));
+  }
+
+  @Test
+  void aReportKeepsWhatItSaysOfJobs() {
+    assertThat(read(DocumentFormat.write(report))).isEqualTo(report);
+  }
+
+  @Test
+  void whatAnOlderVersionHasCarriedOverDoesNotCount() {
+    assertThat(read(DocumentFormat.write(report).put("incarnation", "i2")).jobs())
+        .isEqualTo(ReportDocument.Jobs.NONE);
+  }
+}

@@ -1,0 +1,114 @@
+package io.pacekeeper.testkit.junit;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.jobs.Job;
+import io.pacekeeper.jobs.JobRun;
+import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.jobs.status.JobStatus.Result;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A run that ignores its interrupt, as one in a slow statement does. */
+class JobStopsTest {
+  @AutoClose private final TestCluster cluster = TestCluster.inMemory(2);
+  private final List<JobRun> runs = new CopyOnWriteArrayList<>();
+  private final CompletableFuture<Boolean> answer = new CompletableFuture<>();
+
+  private void query(JobRun run) throws InterruptedException {
+    runs.add(run);
+    try {
+      run.activation().timer().await(answer, ofMinutes(60));
+    } catch (InterruptedException ignored) {
+      run.activation().timer().await(answer, ofMinutes(60));
+    }
+  }
+
+  private static Job daily(Job.Body body) {
+    return Job.fixedRate("job", Duration.ofDays(1), body)
+        .stopTimeout(ofSeconds(5))
+        .repeatInterrupted(true);
+  }
+
+  private void runOn(String home, Job job) {
+    cluster.start(
+        node ->
+            node.resource(Resource.whileOpen("web", it -> () -> {}).prefers(home, 100).build())
+                .resource(
+                    Resource.whileOpen("pool", it -> () -> {})
+                        .group("batch", 1)
+                        .prefers(home, 100)
+                        .build())
+                .resource(job.resource(it -> it.group("batch", 2)).build()));
+    cluster.await(() -> runs.size() == 1);
+    assertThat(cluster.activeOn("job")).containsExactly(home);
+  }
+
+  private JobStatus stored() {
+    return JobStatus.of(cluster.admin().checkpoints("job").get(0).values()).orElseThrow();
+  }
+
+  private List<String> warnings() {
+    return cluster.node("node1").status().warnings();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node1", "node2"})
+  void aMoveWaitsForTheRunAndStoresItsEnd(String home) {
+    runOn(home, daily(this::query));
+
+    cluster.admin().standby(home).apply();
+    cluster.advance(ofMinutes(10));
+    assertThat(warnings())
+        .singleElement()
+        .asString()
+        .contains("waits for its run", "pk fence node " + home);
+    assertThat(cluster.activeOn("web")).hasSize(1).doesNotContain(home);
+
+    answer.complete(true);
+    cluster.awaitMove("job", home);
+    cluster.advance(ofSeconds(5));
+    assertThat(stored().last().result()).isEqualTo(Result.SUCCEEDED);
+    assertThat(runs).hasSize(1);
+    assertThat(warnings()).isEmpty();
+  }
+
+  @Test
+  void otherServicesRecoverAndMoveWhileAPauseWaits() {
+    runOn("node2", daily(this::query));
+    cluster.admin().disable("job").apply();
+    cluster.advance(ofMinutes(1));
+
+    cluster.admin().standby("node2").apply();
+    cluster.awaitMove("web", "node2");
+    cluster.crash("node1");
+    cluster.admin().endStandby("node2").apply();
+
+    assertThat(cluster.awaitMove("web", "node1")).isEqualTo("node2");
+    answer.complete(true);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node1", "node2"})
+  void theEndOfTheLeaseEndsTheWait(String home) {
+    runOn(home, daily(this::query));
+    cluster.admin().standby(home).apply();
+    cluster.advance(ofMinutes(1));
+
+    cluster.cutOff(home);
+
+    assertThatThrownBy(() -> cluster.advance(ofSeconds(20)))
+        .hasMessageContaining(home + " would have halted");
+    answer.complete(true);
+  }
+}
