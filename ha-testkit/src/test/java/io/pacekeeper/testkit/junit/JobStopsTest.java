@@ -10,6 +10,7 @@ import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.jobs.status.JobStatus.Result;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -110,5 +111,81 @@ class JobStopsTest {
     assertThatThrownBy(() -> cluster.advance(ofSeconds(20)))
         .hasMessageContaining(home + " would have halted");
     answer.complete(true);
+  }
+
+  private void cancellableQuery(JobRun run) throws Exception {
+    JobRun.Cancellation slow =
+        () -> {
+          answer.complete(true);
+          run.activation().timer().pause(ofMinutes(60));
+        };
+    try (var registration = run.onCancel(slow)) {
+      query(run);
+    }
+    if (run.attempt() == 1) {
+      throw new SQLException("cancelled");
+    }
+  }
+
+  @Test
+  void aCancellationSavesTheJvmAtTheEndOfTheLeaseAlthoughItBlocks() {
+    runOn("node2", daily(this::cancellableQuery));
+
+    cluster.cutOff("node2");
+
+    cluster.await(() -> runs.size() == 2);
+    assertThat(answer).isDone();
+  }
+
+  @Test
+  void onlyWorkThatIsStillRegisteredIsCancelled() {
+    List<String> cancelled = new CopyOnWriteArrayList<>();
+    runOn(
+        "node2",
+        daily(
+                run -> {
+                  run.onCancel(() -> cancelled.add("closed")).close();
+                  run.onCancel(() -> cancelled.add("open"));
+                  run.onCancel(
+                      () -> {
+                        throw new SQLException("gone");
+                      });
+                  query(run);
+                  run.onCancel(() -> cancelled.add("late"));
+                })
+            .timeout(ofSeconds(3)));
+
+    cluster.advance(ofSeconds(4));
+    answer.complete(true);
+    cluster.advance(ofSeconds(1));
+    cluster.admin().trigger("job").apply();
+    cluster.advance(ofSeconds(4));
+
+    assertThat(cancelled).containsExactly("open", "late");
+  }
+
+  @Test
+  void aTimeoutCancelsARunAndIsAFailure() {
+    runOn("node2", daily(this::cancellableQuery).timeout(ofSeconds(30)).retries(1));
+
+    JobStatus.Run first = cluster.advanceToNextRun("job");
+
+    assertThat(Duration.between(first.began(), first.ended()))
+        .isBetween(ofSeconds(30), ofSeconds(31));
+    assertThat(stored().setbacks().cause()).isEqualTo(JobStatus.Cause.TIMED_OUT);
+    assertThat(cluster.advanceToNextRun("job").result()).isEqualTo(Result.SUCCEEDED);
+  }
+
+  @Test
+  void aRunThatIgnoresItsTimeoutIsNamedAndMaySucceed() {
+    runOn("node2", daily(this::query).timeout(ofSeconds(30)));
+
+    cluster.advance(ofMinutes(1));
+    assertThat(warnings()).singleElement().asString().contains("goes on after its timeout");
+
+    answer.complete(true);
+    cluster.advance(ofSeconds(1));
+    assertThat(stored().last().result()).isEqualTo(Result.SUCCEEDED);
+    assertThat(warnings()).isEmpty();
   }
 }

@@ -50,6 +50,9 @@ public @interface HaJob {
   /** See {@link Job#retryDelay}. */
   String retryDelay() default "10s";
 
+  /** See {@link Job#timeout}. Empty for none. */
+  String timeout() default "";
+
   /** See {@link Job#stopTimeout}. */
   String stopTimeout() default "1min";
 

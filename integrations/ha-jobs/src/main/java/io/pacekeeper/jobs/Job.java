@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds a scheduled job, which is a {@link Resource}. It runs on one node at a time, and its runs
@@ -49,6 +50,7 @@ public final class Job {
   private Duration retryDelay = Duration.ofSeconds(10);
   private Duration stopTimeout = Duration.ofMinutes(1);
   private boolean mayOverlap;
+  private @Nullable Duration timeout;
 
   private Job(String id, Supplier<Schedule> schedule, Body body) {
     this.id = Names.requireValid("job", id);
@@ -129,6 +131,15 @@ public final class Job {
   }
 
   /**
+   * Sets after what time a run is interrupted and {@linkplain JobRun#onCancel cancelled}. If it
+   * then throws, it has failed. Default: never.
+   */
+  public Job timeout(Duration value) {
+    timeout = Objects.requireNonNull(value, "timeout");
+    return this;
+  }
+
+  /**
    * Sets how long a deployment or another stop waits for a run before it interrupts it. The end of
    * the lease interrupts it at once. Default one minute.
    */
@@ -193,7 +204,8 @@ public final class Job {
               retryDelay,
               stopTimeout,
               mayOverlap,
-              moveAfter(definition)));
+              moveAfter(definition),
+              timeout));
       return builder.checkpoints().build();
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("job " + id + ": " + e.getMessage(), e);

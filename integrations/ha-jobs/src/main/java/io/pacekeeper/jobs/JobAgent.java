@@ -182,7 +182,7 @@ final class JobAgent implements ResourceAgent {
         RunActivation run = new RunActivation(activation, begin.run());
         task = timer.schedule(Duration.ZERO, activation.withLogContext(() -> call(run)));
       } else if (effect instanceof JobMachine.Interrupt && current != null && task != null) {
-        current.revoke();
+        current.cancel();
         task.cancel(true);
       } else if (effect instanceof JobMachine.AskPermit) {
         host.askPermit(waited -> tell(() -> machine.permitted(waited)));
@@ -255,7 +255,7 @@ final class JobAgent implements ResourceAgent {
     }
 
     private void threw(RunActivation run, Throwable thrown, NodeObserver.Running observed) {
-      boolean gaveUp = run.givesUpWith(thrown);
+      boolean gaveUp = run.givesUpWith(thrown) && !hasTimedOut();
       String failure = describe(thrown);
       try {
         end(run, () -> machine.threw(gaveUp, failure, timer.now(), timer.nanoTime()));
@@ -270,6 +270,10 @@ final class JobAgent implements ResourceAgent {
         // Last, so that this line of the log has the trace id, too.
         observed.ended(gaveUp ? Outcome.INTERRUPTED : Outcome.FAILURE, thrown);
       }
+    }
+
+    private synchronized boolean hasTimedOut() {
+      return machine.hasTimedOut();
     }
 
     private void end(RunActivation run, Runnable result) {

@@ -122,6 +122,7 @@ public final class JobMethod {
       requireNoConstraints();
       HaJob set = method.getAnnotation(HaJob.class);
       return scheduled(set, text -> texts.apply(text).strip(), run -> run(call, run))
+          .map(job -> limited(job, texts.apply(set.timeout())))
           .map(
               job ->
                   job.catchUp(set.catchUp())
@@ -134,6 +135,10 @@ public final class JobMethod {
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(this + ": @HaJob: " + e.getMessage(), e);
     }
+  }
+
+  private static Job limited(Job job, String timeout) {
+    return timeout.isBlank() ? job : job.timeout(duration("timeout", timeout));
   }
 
   /** On a class that is a resource itself, such annotations are for that resource. */

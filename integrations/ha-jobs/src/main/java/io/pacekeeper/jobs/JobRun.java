@@ -44,4 +44,30 @@ public interface JobRun {
    * while a deployment waits for it.
    */
   Activation activation();
+
+  /**
+   * Registers what cancels work that ignores an interrupt, such as {@code statement::cancel}. It is
+   * called once, on another thread, when the run is interrupted or if it was already. Neither the
+   * run nor the node waits for that thread.
+   *
+   * @return what to close when the work has ended
+   */
+  default Registration onCancel(Cancellation action) {
+    return () -> {};
+  }
+
+  /** Cancels work of a run. */
+  @FunctionalInterface
+  interface Cancellation {
+    /** Makes the work end soon. An exception is logged. */
+    void cancel() throws Exception;
+  }
+
+  /** A registered {@link Cancellation}. */
+  @FunctionalInterface
+  interface Registration extends AutoCloseable {
+    /** Ends the registration, and does not wait for a call that has begun. */
+    @Override
+    void close();
+  }
 }

@@ -22,12 +22,25 @@ final class RunActivation implements JobRun, Activation {
   private final Activation job;
   private final JobStatus.Run run;
   private final Queue<Runnable> actions = new ConcurrentLinkedQueue<>();
+  private final Cancellations cancellations;
   private volatile boolean revoked;
   private volatile boolean knowsOfItsEnd;
 
   RunActivation(Activation job, JobStatus.Run run) {
     this.job = job;
     this.run = run;
+    this.cancellations = new Cancellations(job);
+  }
+
+  /** Ends the permission, and cancels the work. */
+  void cancel() {
+    revoke();
+    cancellations.cancel();
+  }
+
+  @Override
+  public Registration onCancel(Cancellation action) {
+    return cancellations.add(action);
   }
 
   /** Ends the permission. The actions run on another thread. */

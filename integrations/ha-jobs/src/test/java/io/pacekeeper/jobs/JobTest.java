@@ -120,4 +120,15 @@ class JobTest {
             () -> method.resource(text -> text.replace("ZONE", abbreviation), arguments -> {}))
         .hasMessageContaining("write " + zone);
   }
+
+  static class WithoutTime {
+    @HaJob(value = "report", cron = "@daily", timeout = "0s")
+    void write() {}
+  }
+
+  @Test
+  void aTimeoutOfZeroIsRefused() {
+    assertThatThrownBy(() -> Job.annotated(new WithoutTime()))
+        .hasMessageContainingAll("timeout is 0", "leave it out");
+  }
 }

@@ -98,6 +98,8 @@ public final class JobMachine {
   private @Nullable JobStatus saving;
   private @Nullable Unsaved unsaved;
   private @Nullable Long interruptAtNanos;
+  private long beganNanos;
+  private boolean timedOut;
   private long stopNanos;
 
   /** How far the stop timeout may be exceeded for a save. */
@@ -183,6 +185,11 @@ public final class JobMachine {
     return phase == Phase.RUNNING;
   }
 
+  /** Returns whether the last run was interrupted by its own timeout. */
+  public boolean hasTimedOut() {
+    return timedOut;
+  }
+
   /** The run has returned. */
   public void succeeded(Instant now) {
     if (isRunning()) {
@@ -195,8 +202,13 @@ public final class JobMachine {
   /** The run has thrown, perhaps because it was asked to end. */
   public void threw(boolean asked, String failure, Instant now, long nanos) {
     if (isRunning()) {
-      Cause cause = asked ? Cause.GAVE_UP : Cause.THREW;
-      status = rules.ended(status, cause, failure, now.truncatedTo(ChronoUnit.MILLIS));
+      Cause cause = timedOut ? Cause.TIMED_OUT : asked ? Cause.GAVE_UP : Cause.THREW;
+      status =
+          rules.ended(
+              status,
+              cause,
+              timedOut ? "it timed out: " + failure : failure,
+              now.truncatedTo(ChronoUnit.MILLIS));
       endUnsaved = true;
       phase = Phase.IDLE;
       releases =
@@ -240,6 +252,11 @@ public final class JobMachine {
         lease.isZero()
             ? Long.MAX_VALUE
             : interruptAtNanos == null ? Long.MIN_VALUE : nanos - interruptAtNanos;
+    if (phase == Phase.RUNNING && untilTimeout(nanos) <= 0) {
+      phase = Phase.INTERRUPTED;
+      timedOut = true;
+      effects.add(new Interrupt());
+    }
     if (interruptAtNanos == null && !lease.isZero()) {
       goOn(now, nanos, effects);
     } else {
@@ -254,8 +271,11 @@ public final class JobMachine {
       permit = null;
       effects.add(new ReturnPermit());
     }
-    warn(effects);
-    effects.add(new Wake(Duration.ofNanos(waitNanos(wall, nanos, lease, over))));
+    warn(nanos, effects);
+    long wait = waitNanos(wall, nanos, lease, over);
+    effects.add(
+        new Wake(
+            Duration.ofNanos(phase == Phase.RUNNING ? Math.min(wait, untilTimeout(nanos)) : wait)));
     if (unsaved != null && nanos - unsaved.sinceNanos() >= UNSAVED_TOO_LONG) {
       effects.add(new Fail("it cannot store its runs: " + unsaved.problem()));
     }
@@ -274,8 +294,17 @@ public final class JobMachine {
     return saving == null && status.equals(confirmed);
   }
 
-  private void warn(List<Effect> effects) {
-    String text = String.join(", and ", rules.warnings(status));
+  private long untilTimeout(long nanos) {
+    Duration timeout = rules.timeout();
+    return timeout == null ? Long.MAX_VALUE : beganNanos + timeout.toNanos() - nanos;
+  }
+
+  private void warn(long nanos, List<Effect> effects) {
+    List<String> all = new ArrayList<>(rules.warnings(status));
+    if (isRunning() && untilTimeout(nanos) <= -STOP_MARGIN.toNanos()) {
+      all.add("has a run that goes on after its timeout");
+    }
+    String text = String.join(", and ", all);
     if (!text.equals(warned)) {
       warned = text;
       effects.add(new Warn(text));
@@ -299,6 +328,8 @@ public final class JobMachine {
     }
     if (phase == Phase.CLAIMING && isSaved()) {
       phase = Phase.RUNNING;
+      beganNanos = nanos;
+      timedOut = false;
       effects.add(new Begin(Objects.requireNonNull(status.last())));
     }
   }

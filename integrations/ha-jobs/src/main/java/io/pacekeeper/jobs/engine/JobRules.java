@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The settings of a job, and how its status changes by them. All times are whole milliseconds.
  *
  * @param moveAfter after how many failures in a row another node gets a turn; 0 for never
+ * @param timeout how long a run may take; null for any time
  */
 public record JobRules(
     Schedule schedule,
@@ -28,7 +29,8 @@ public record JobRules(
     Duration retryDelay,
     Duration stopTimeout,
     boolean mayOverlap,
-    int moveAfter) {
+    int moveAfter,
+    @Nullable Duration timeout) {
   /** So many failures in a row are no accident. */
   public static final int SEVERAL = 3;
 
@@ -58,6 +60,11 @@ public record JobRules(
     if (retries < 0) {
       throw new IllegalArgumentException("retries is " + retries + ": make it 0 or more");
     }
+    if (timeout != null && timeout.compareTo(Duration.ofMillis(1)) < 0) {
+      throw new IllegalArgumentException(
+          "timeout is " + Durations.format(timeout) + ": make it 1ms or longer, or leave it out");
+    }
+    timeout = timeout == null ? null : checked("timeout", timeout);
     retryDelay = checked("retryDelay", retryDelay);
     stopTimeout = checked("stopTimeout", stopTimeout);
   }
@@ -83,7 +90,8 @@ public record JobRules(
             retryDelay,
             stopTimeout,
             mayOverlap,
-            moveAfter);
+            moveAfter,
+            timeout);
   }
 
   /** Returns the status with which an activation goes on from that of its predecessor. */
@@ -243,7 +251,7 @@ public record JobRules(
     boolean wanted = result == Result.FAILED ? retries > 0 : repeatInterrupted;
     boolean allowed =
         switch (cause) {
-          case THREW -> ofDueTime.thrown() <= retries;
+          case THREW, TIMED_OUT -> ofDueTime.thrown() <= retries;
           case CRASHED -> ofDueTime.crashed() < MAX_CRASHES;
           case GAVE_UP -> true;
         };
@@ -272,7 +280,7 @@ public record JobRules(
 
   private static Count plus(Count count, Cause cause) {
     return switch (cause) {
-      case THREW -> new Count(count.thrown() + 1, count.crashed());
+      case THREW, TIMED_OUT -> new Count(count.thrown() + 1, count.crashed());
       case CRASHED -> new Count(count.thrown(), count.crashed() + 1);
       case GAVE_UP -> count;
     };

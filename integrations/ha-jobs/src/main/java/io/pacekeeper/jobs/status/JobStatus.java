@@ -44,6 +44,8 @@ public record JobStatus(
   public enum Cause {
     /** It threw by itself. */
     THREW,
+    /** It threw after its timeout. */
+    TIMED_OUT,
     /** It threw or was left behind, because the cluster asked it to end. */
     GAVE_UP,
     /** Its end was never stored, because its JVM or its lease ended first. */

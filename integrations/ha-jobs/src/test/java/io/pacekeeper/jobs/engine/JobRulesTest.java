@@ -24,7 +24,7 @@ class JobRulesTest {
   private final JobStatus ran = nightly.succeeded(nightly.begun(due, THREE), THREE.plusSeconds(60));
 
   private static JobRules rules(Schedule schedule, int catchUp) {
-    return new JobRules(schedule, catchUp, true, 0, ofSeconds(10), ofMinutes(1), false, 3);
+    return new JobRules(schedule, catchUp, true, 0, ofSeconds(10), ofMinutes(1), false, 3, null);
   }
 
   private static JobRules cron(String expression, int catchUp) {
