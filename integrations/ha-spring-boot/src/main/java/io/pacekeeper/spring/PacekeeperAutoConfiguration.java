@@ -9,6 +9,7 @@ import io.pacekeeper.zookeeper.ZooKeeperNode;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
@@ -95,6 +96,21 @@ class PacekeeperAutoConfiguration {
   LifecycleGuard pacekeeperLifecycleGuard(
       ConfigurableListableBeanFactory factory, ResourceBeans resources) {
     return new LifecycleGuard(factory, resources);
+  }
+
+  /** Cancels the statements of runs. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(
+      name = {
+        "org.springframework.jdbc.datasource.ConnectionHolder",
+        "org.postgresql.PGConnection"
+      })
+  static class Statements {
+    /** Static, because Spring creates it before all other beans. */
+    @Bean
+    static BeanPostProcessor pacekeeperJobStatements() {
+      return new JobStatements();
+    }
   }
 
   /** The meters; Spring binds them to its registries. */

@@ -30,6 +30,8 @@ class ManualTest {
   private static final Path EXAMPLE_TESTS =
       ROOT.resolve("ha-examples/src/test/java/io/pacekeeper/examples/testing");
 
+  private static final String BILLING =
+      "lab/shop/src/test/java/io/pacekeeper/examples/billing/Billing.java";
   private static final Pattern JAVA_BLOCK =
       Pattern.compile("^```java\n(.*?)^```", Pattern.DOTALL | Pattern.MULTILINE);
   private static final Pattern TEST = Pattern.compile("`([A-Z]\\w+(?:Test|Contract))`");
@@ -169,9 +171,9 @@ class ManualTest {
         .allMatch(page::contains);
     assertThat(matches(JAVA_BLOCK, page + migration))
         .filteredOn(block -> !block.startsWith("// ShedLock"))
-        .hasSize(4)
+        .hasSize(5)
         .map(block -> withoutSpace(block.replace("// Pacekeeper", "")))
-        .allMatch(tests()::contains);
+        .allMatch((tests() + withoutSpace(Files.readString(ROOT.resolve(BILLING))))::contains);
   }
 
   private static String withoutSpace(String text) {

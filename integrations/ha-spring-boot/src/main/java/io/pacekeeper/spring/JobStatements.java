@@ -1,0 +1,110 @@
+package io.pacekeeper.spring;
+
+import io.pacekeeper.jobs.CurrentRun;
+import io.pacekeeper.jobs.JobRun;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.ConnectionProxy;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Cancels the statements of an interrupted run in its transactions on PostgreSQL. Without a proxy
+ * for the data source only the connection is known, and JDBC itself can cancel nothing by that.
+ */
+final class JobStatements implements TransactionExecutionListener, BeanPostProcessor {
+  private static final Logger LOG = LoggerFactory.getLogger(JobStatements.class);
+
+  /** A request that arrives between two statements has no effect. */
+  private static final Duration AGAIN = Duration.ofSeconds(1);
+
+  @Override
+  public Object postProcessBeforeInitialization(Object bean, String name) {
+    if (bean instanceof ConfigurableTransactionManager transactions) {
+      List<TransactionExecutionListener> all =
+          new ArrayList<>(transactions.getTransactionExecutionListeners());
+      all.add(this);
+      transactions.setTransactionExecutionListeners(all);
+    }
+    return bean;
+  }
+
+  @Override
+  public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+    JobRun run = CurrentRun.get();
+    if (run == null
+        || failure != null
+        || !transaction.isNewTransaction()
+        || !TransactionSynchronizationManager.isSynchronizationActive()) {
+      return;
+    }
+    for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
+      if (resource instanceof ConnectionHolder holder && holder.getConnectionHandle() != null) {
+        watch(run, holder);
+      }
+    }
+  }
+
+  private static void watch(JobRun run, ConnectionHolder holder) {
+    try {
+      Connection connection = holder.getConnection();
+      // A lazy proxy would choose its database too early.
+      if (!(connection instanceof ConnectionProxy) && connection.isWrapperFor(PGConnection.class)) {
+        TransactionSynchronizationManager.registerSynchronization(
+            new Watched(run, connection.unwrap(PGConnection.class)));
+      }
+    } catch (SQLException | RuntimeException e) {
+      // An exception here would leave the transaction open.
+      LOG.debug("job={} has a connection that cannot be cancelled", run.activation().resource(), e);
+    }
+  }
+
+  /** Its lock keeps a late request from the commit, and from the next user of the connection. */
+  private static final class Watched implements TransactionSynchronization {
+    private final JobRun run;
+    private final PGConnection connection;
+    private final JobRun.Registration registration;
+    private boolean over;
+
+    Watched(JobRun run, PGConnection connection) {
+      this.run = run;
+      this.connection = connection;
+      // A transaction that begins after the interrupt gets a moment to clean up.
+      Duration delay = run.activation().isValid() ? Duration.ZERO : AGAIN;
+      this.registration = run.onCancel(() -> cancelAfter(delay));
+    }
+
+    private void cancelAfter(Duration delay) {
+      var unused = run.activation().timer().schedule(delay, this::cancel);
+    }
+
+    private synchronized void cancel() {
+      if (!over) {
+        try {
+          connection.cancelQuery();
+          cancelAfter(AGAIN);
+        } catch (SQLException e) {
+          LOG.warn("job={} could not cancel its statement", run.activation().resource(), e);
+        }
+      }
+    }
+
+    @Override
+    public synchronized void beforeCompletion() {
+      over = true;
+      registration.close();
+    }
+  }
+}
