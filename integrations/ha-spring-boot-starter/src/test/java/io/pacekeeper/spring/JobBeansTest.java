@@ -122,7 +122,9 @@ class JobBeansTest {
         assertThat(ended(node, "report").result()).isEqualTo(JobStatus.Result.SUCCEEDED);
         assertThat(reports.calls).containsExactly("advice", "attempt 1");
         assertThat(ended(node, "async").failure()).contains("seen");
-        assertThat(ended(node, "locked").failure()).contains("its advice did not call it");
+        assertThat(ended(node, "locked").failure())
+            .contains("its advice did not call it")
+            .doesNotContain("take the method out");
       }
     }
   }

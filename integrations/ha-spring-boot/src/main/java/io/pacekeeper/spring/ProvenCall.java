@@ -61,7 +61,7 @@ final class ProvenCall {
       call.awaitBeginning();
     }
     call.end();
-    return call.outcome(answer);
+    return call.outcome(answer, timed);
   }
 
   /** Runs the real method. Advice that retries does that several times, and the last one counts. */
@@ -123,10 +123,15 @@ final class ProvenCall {
     }
   }
 
-  private synchronized @Nullable Object outcome(@Nullable Object answer) throws Throwable {
+  private synchronized @Nullable Object outcome(@Nullable Object answer, boolean timed)
+      throws Throwable {
     if (!begun) {
       throw new IllegalStateException(
-          method + ", but its advice did not call it: take the method out of that advice");
+          method
+              + ", but its advice did not call it"
+              + (timed
+                  ? ": take the method out of that advice"
+                  : "; with ShedLock, that is expected while its lock is held"));
     }
     if (thrown != null) {
       throw thrown;
