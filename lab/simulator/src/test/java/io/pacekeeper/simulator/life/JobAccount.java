@@ -1,0 +1,177 @@
+package io.pacekeeper.simulator.life;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.jobs.Job;
+import io.pacekeeper.jobs.JobRun;
+import io.pacekeeper.testkit.simulation.SeededRandom;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.MDC;
+
+/** A job with random settings, and what its code and the log have seen of each due time. */
+final class JobAccount {
+  private static final int MAX_CRASHES = 5;
+
+  enum End {
+    COMPLETED,
+    THREW,
+    GAVE_UP,
+    CRASHED
+  }
+
+  private static final class Attempt {
+    final String node = MDC.get("pacekeeper.node");
+    final Instant began;
+    Instant ended = Instant.MAX;
+    @Nullable End end;
+
+    Attempt(Instant began) {
+      this.began = began;
+    }
+  }
+
+  final String id;
+  private final int minutes;
+  private final int catchUp;
+  private final int retries;
+  private final boolean repeats;
+  private final NavigableMap<Instant, List<Attempt>> attempts = new TreeMap<>();
+  private final Set<Instant> reported = new HashSet<>();
+  private final NavigableMap<Instant, Instant> skipped = new TreeMap<>();
+  private final List<Instant> overlaps = new ArrayList<>();
+  private @Nullable Attempt last;
+
+  JobAccount(String id, SeededRandom random) {
+    this.id = id;
+    minutes = random.pick(List.of(2, 10, 30));
+    catchUp = random.pick(List.of(0, 1, 3, 1000));
+    retries = random.below(4);
+    repeats = random.chance(0.7);
+  }
+
+  /** Returns the job. Its work gives up with an {@link InterruptedException}. */
+  Job job(Job.Body work) {
+    return Job.cron(id, "*/" + minutes + " * * * *", ZoneOffset.UTC, run -> call(work, run))
+        .catchUp(catchUp)
+        .retries(retries)
+        .repeatInterrupted(repeats)
+        .stopTimeout(ofSeconds(20));
+  }
+
+  private void call(Job.Body work, JobRun run) throws Exception {
+    Attempt attempt = begin(run);
+    End end = End.THREW;
+    try {
+      work.run(run);
+      end = End.COMPLETED;
+    } catch (InterruptedException e) {
+      end = End.GAVE_UP;
+      throw e;
+    } finally {
+      end(attempt, end, run.activation().timer().now());
+    }
+  }
+
+  private synchronized Attempt begin(JobRun run) {
+    if (last != null && last.end == null) {
+      overlaps.add(run.dueTime());
+    }
+    Attempt attempt = new Attempt(run.activation().timer().now());
+    attempts.computeIfAbsent(run.dueTime(), due -> new ArrayList<>()).add(attempt);
+    last = attempt;
+    return attempt;
+  }
+
+  private synchronized void end(Attempt attempt, End end, Instant now) {
+    if (attempt.end == null) {
+      attempt.end = end;
+      attempt.ended = now;
+    }
+  }
+
+  /** The end of a run that has only just returned may not be stored yet. */
+  synchronized boolean hasJustEnded(Instant now) {
+    return last != null && last.end != null && last.ended.isAfter(now.minusMillis(500));
+  }
+
+  synchronized void crashes(String node, Instant now) {
+    if (last != null && last.node.equals(node)) {
+      end(last, End.CRASHED, now);
+    }
+  }
+
+  synchronized void logged(String pattern, List<Instant> times) {
+    if (pattern.contains("skips")) {
+      skipped.merge(times.get(0), times.get(1), (one, other) -> other);
+    } else {
+      reported.addAll(times);
+    }
+  }
+
+  /** Checks each due time between two moments, and returns what became of them. */
+  synchronized List<String> settle(Instant start, Instant until) {
+    assertThat(overlaps).as("overlaps of " + id).isEmpty();
+    assertThat(attempts.ceilingKey(until)).as("a run of " + id + " after the faults").isNotNull();
+    List<String> fates = new ArrayList<>();
+    for (Instant due = start.plus(ofMinutes(minutes));
+        due.isBefore(until);
+        due = due.plus(ofMinutes(minutes))) {
+      fates.add(attempts.containsKey(due) ? begun(due) : neverBegun(due));
+    }
+    return fates;
+  }
+
+  private String begun(Instant due) {
+    List<End> ends = attempts.get(due).stream().map(one -> one.end).toList();
+    for (int i = 1; i <= ends.size(); i++) {
+      assertThat(i < ends.size())
+          .as("%s begins again after %s", name(due), ends.subList(0, i))
+          .isEqualTo(isOwedAnother(ends.subList(0, i)));
+    }
+    if (ends.contains(End.COMPLETED)) {
+      return "completed";
+    }
+    assertThat(reported.contains(due)).as(name(due) + " is reported").isTrue();
+    return "reported";
+  }
+
+  private boolean isOwedAnother(List<End> ends) {
+    return switch (ends.get(ends.size() - 1)) {
+      case COMPLETED -> false;
+      case THREW -> Collections.frequency(ends, End.THREW) <= retries;
+      case GAVE_UP -> repeats;
+      case CRASHED -> repeats && Collections.frequency(ends, End.CRASHED) < MAX_CRASHES;
+    };
+  }
+
+  private String neverBegun(Instant due) {
+    if (reported.contains(due) && !repeats) {
+      return "reported"; // Its node crashed between the claim and the call.
+    }
+    Map.Entry<Instant, Instant> gap = skipped.floorEntry(due);
+    assertThat(gap != null && gap.getValue().isAfter(due))
+        .as(name(due) + " is logged as skipped")
+        .isTrue();
+    assertThat(attempts.higherEntry(due).getValue().get(0).began)
+        .as("the run after " + name(due))
+        .isAfterOrEqualTo(due.plus(ofMinutes((long) minutes * catchUp)));
+    return "skipped";
+  }
+
+  private String name(Instant due) {
+    return "%s for %s (catchUp %s, retries %s, repeats %s)"
+        .formatted(id, due, catchUp, retries, repeats);
+  }
+}
