@@ -170,4 +170,12 @@ public interface ClusterLayer extends AutoCloseable {
    */
   @Override
   void close();
+
+  /**
+   * Returns whether the store belongs to this node alone, and keeps other nodes out while it is
+   * open.
+   */
+  default boolean isStandalone() {
+    return false;
+  }
 }

@@ -193,6 +193,9 @@ final class NodeRun {
       loop.post(new Input.EligibilityChanged(obstacle));
     }
     loop.post(new Input.GuardChanged(companion.unguarded()));
+    if (layer.isStandalone()) {
+      loop.post(new Input.Standalone());
+    }
     companion.begin();
     loop.post(new Input.ProcessesEnded(companion.exchangeProofs(settings, process)));
     thread.start(loop);
@@ -320,7 +323,7 @@ final class NodeRun {
 
   /**
    * Waits until the run has ended, or until only the end of the JVM can end it. After the timeout,
-   * halts the JVM if resources are still active.
+   * halts the JVM if resources are still active. A standalone node goes on leaving instead.
    */
   void awaitEnded(Duration timeout) {
     long until = settings.clock().nanoTime() + timeout.toNanos();
@@ -331,6 +334,12 @@ final class NodeRun {
           return;
         }
         reportExits();
+      }
+      if (guard.isArmed() && layer.isStandalone()) {
+        LOG.warn(
+            "cluster={} this node is closed, but keeps its folder until the runs of its jobs have ended",
+            settings.cluster());
+        return;
       }
       if (guard.isArmed()) {
         guard.halt(

@@ -208,6 +208,9 @@ public sealed interface Input {
     }
   }
 
+  /** No other node can ever join, so nobody waits for what this one runs. */
+  record Standalone() implements Input {}
+
   /** The application wants the node to leave. */
   record LeaveRequested(String reason) implements Input {}
 

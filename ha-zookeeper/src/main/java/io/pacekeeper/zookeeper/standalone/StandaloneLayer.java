@@ -87,6 +87,11 @@ final class StandaloneLayer implements ClusterLayer {
   }
 
   @Override
+  public boolean isStandalone() {
+    return true;
+  }
+
+  @Override
   public String stack() {
     return "standalone";
   }

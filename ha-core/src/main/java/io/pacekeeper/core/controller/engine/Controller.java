@@ -95,6 +95,7 @@ public final class Controller {
   private final HealthMonitor healthMonitor;
   private final AgentDevices agentDevices;
   private @Nullable DesignatedController duties;
+  private boolean standalone;
 
   private long wakeAtNanos = Long.MAX_VALUE;
 
@@ -255,6 +256,8 @@ public final class Controller {
       }
     } else if (input instanceof Input.Proved proved) {
       requests.proved(proved, now);
+    } else if (input instanceof Input.Standalone) {
+      standalone = true;
     } else if (input instanceof Input.LeaveRequested leave) {
       if (lifecycle.leaveReason() == null) {
         lifecycle.setLeaveReason(leave.reason());
@@ -426,7 +429,7 @@ public final class Controller {
     return config != null
         && config.featureSet() >= FeatureSet.PROLONGED_STOPS
         && lifecycle.hasRight(now)
-        && !leaving.isOverdue(now);
+        && (standalone || !leaving.isOverdue(now));
   }
 
   private void takeOrders() {

@@ -62,6 +62,7 @@ class EveryInputTest {
           new Input.PermitAsked("ledger", 1),
           new Input.PermitReturned("ledger", 1),
           new Input.StopAwaitsRun("ledger", 1, Instant.EPOCH),
+          new Input.Standalone(),
           new Input.PromotionScoreSet("ledger", 1, 5),
           new Input.ResourceAdded(ResourceDefinition.ofDefaults("mail")),
           new Input.ResourceRemoved("mail"),
