@@ -4,8 +4,11 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.runtime.lease.OperationGuard;
 import io.pacekeeper.runtime.log.LogContext;
+import java.time.Duration;
+import java.util.function.Consumer;
 
 /**
  * Starts and stops a resource that does nothing, so that the JVM has compiled that code before the
@@ -19,19 +22,26 @@ public final class OperationWarmup {
 
   /** Runs on the caller's thread, and touches nothing of the real node. */
   public static void play(LogContext log) {
+    play(log, answer -> {});
+  }
+
+  static void play(LogContext log, Consumer<Input> answers) {
     Unlimited unlimited = new Unlimited();
     ThreadedOperationRunner runner =
         new ThreadedOperationRunner(
             log, unlimited, unlimited, new ActiveResources(() -> {}), new Observers());
     runner.add(Resource.whileOpen(ID, activation -> () -> {}).build());
     for (long token = 1; token <= TIMES; token++) {
-      runner.run(new Effect.RunOperation(token, Operation.START, ID, token, ID), answer -> {});
+      runner.run(new Effect.RunOperation(token, Operation.START, ID, token, ID), answers);
       runner.revoke(new Effect.RevokeActivation(ID, token));
-      runner.run(new Effect.RunOperation(token, Operation.STOP, ID, token, ID), answer -> {});
+      runner.run(new Effect.RunOperation(token, Operation.STOP, ID, token, ID), answers);
     }
   }
 
   private static final class Unlimited implements OperationGuard, TaskThreads {
+    /** Only its clock is read, so it starts no thread. */
+    private final ServiceTimer timer = new SystemTimer(ID, Duration.ZERO, Thread::start);
+
     @Override
     public boolean awaitOuterGuard() {
       return true;
@@ -60,7 +70,7 @@ public final class OperationWarmup {
 
     @Override
     public ServiceTimer timer() {
-      throw new UnsupportedOperationException("the warm-up has no timer");
+      return timer;
     }
 
     @Override
