@@ -41,9 +41,7 @@ final class LateStart {
   }
 
   private static boolean isOfStart(StackTraceElement frame) {
-    return frame.getMethodName().equals("startUp")
-        || frame.getMethodName().equals(CANCEL)
-        || isTask(frame, "doStart");
+    return frame.getMethodName().equals("startUp") || isTask(frame, "doStart");
   }
 
   private static boolean isAfterStart(StackTraceElement frame) {

@@ -85,21 +85,36 @@ class LateStartTest {
 
   @Test
   void aStartThatCanBeCancelledIsCancelled() throws Exception {
-    Service service =
-        new AbstractService() {
-          @Override
-          protected void doStart() {}
-
-          @Override
-          protected void doCancelStart() {
-            notifyFailed(new IllegalStateException("cancelled"));
-          }
-
-          @Override
-          protected void doStop() {}
-        };
+    Service service = cancelledBy(() -> {});
     stoppedWhileItStarts(service).stop();
-    assertThat(service.failureCause()).hasMessage("cancelled");
+    assertThat(service.state()).isEqualTo(Service.State.TERMINATED);
+  }
+
+  @Test
+  void aCancellationThatThrowsIsAFailedStopBecauseTheStartMayGoOn() {
+    ResourceAgent agent =
+        stoppedWhileItStarts(
+            cancelledBy(
+                () -> {
+                  throw new IllegalStateException("no connection yet");
+                }));
+    assertThatThrownBy(agent::stop).hasStackTraceContaining("no connection yet");
+  }
+
+  private static Service cancelledBy(Runnable cancellation) {
+    return new AbstractService() {
+      @Override
+      protected void doStart() {}
+
+      @Override
+      protected void doCancelStart() {
+        cancellation.run();
+        notifyStopped();
+      }
+
+      @Override
+      protected void doStop() {}
+    };
   }
 
   private ResourceAgent stoppedWhileItStarts(Service service) {
