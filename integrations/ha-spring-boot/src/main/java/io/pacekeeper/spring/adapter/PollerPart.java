@@ -33,14 +33,24 @@ final class PollerPart extends GatedPart {
   private static final Set<String> BROKER_SOURCES =
       Set.of("amqp:message-source", "kafka:message-source");
 
+  private static final String JMS_SOURCE = "jms:inbound-channel-adapter";
+
   private final AbstractPollingEndpoint poller;
   private final Fields fields;
   private final boolean fromBroker;
+
+  /** Whether a long poll is known to wait for a message. Another source may be at work. */
+  private final boolean onlyWaits;
+
+  private final MethodInterceptor outermost = this::poll;
 
   /**
    * The threads that poll and have no message yet. Those that ask a broker are outside the gate.
    */
   private final Set<Thread> empty = ConcurrentHashMap.newKeySet();
+
+  /** The threads whose message has an acknowledgement, which a failure would use to drop it. */
+  private final Set<Thread> undisturbed = ConcurrentHashMap.newKeySet();
 
   private final Waits receiving = new Waits();
   private final Waits handling = new Waits();
@@ -54,13 +64,11 @@ final class PollerPart extends GatedPart {
     this.poller = poller;
     this.fields = new Fields(poller, AbstractPollingEndpoint.class);
     this.fromBroker = BROKER_SOURCES.contains(String.valueOf(poller.getComponentType()));
-    // The first advice is the outermost, so no transaction begins behind a closed gate.
-    List<Advice> chain = new ArrayList<>();
-    chain.add((MethodInterceptor) this::poll);
-    for (Object own : fields.find("adviceChain", List.class).orElse(List.of())) {
-      chain.add((Advice) own);
-    }
-    poller.setAdviceChain(chain);
+    this.onlyWaits =
+        fromBroker
+            || poller instanceof PollingConsumer
+            || JMS_SOURCE.equals(poller.getComponentType());
+    installAdvice();
     // The error handler runs outside all advice.
     Fields own =
         new Fields(
@@ -74,6 +82,31 @@ final class PollerPart extends GatedPart {
             own.get("errorHandler", ErrorHandler.class)));
   }
 
+  /** The first advice is the outermost, so no transaction begins behind a closed gate. */
+  private void installAdvice() {
+    List<Advice> chain = new ArrayList<>();
+    for (Object own : fields.find("adviceChain", List.class).orElse(List.of())) {
+      chain.add((Advice) own);
+    }
+    if (!chain.contains(outermost)) {
+      chain.add(0, outermost);
+      chain.add((MethodInterceptor) this::failIfInterrupted);
+      poller.setAdviceChain(chain);
+    }
+  }
+
+  /** The poller takes an interrupted source for an empty one, and would commit what it has done. */
+  private @Nullable Object failIfInterrupted(MethodInvocation poll) throws Throwable {
+    Object message = poll.proceed();
+    Waits waits = empty.contains(Thread.currentThread()) ? receiving : handling;
+    if (message == null && waits.isInterrupted()) {
+      waits.end();
+      waits.begin(); // The rollback gets time of its own.
+      throw new InterruptedPollException();
+    }
+    return message;
+  }
+
   private @Nullable Object poll(MethodInvocation poll) throws Throwable {
     if (!gate.isOpen()) {
       return null;
@@ -85,6 +118,8 @@ final class PollerPart extends GatedPart {
     }
     try {
       return poll.proceed();
+    } catch (InterruptedPollException e) {
+      return null;
     } catch (Exception e) {
       boolean stopped = receiving.end() || (fromBroker && !gate.isOpen());
       if (stopped && empty.contains(Thread.currentThread())) {
@@ -94,6 +129,7 @@ final class PollerPart extends GatedPart {
     } finally {
       receiving.end();
       handling.end();
+      undisturbed.remove(Thread.currentThread());
       if (empty.remove(Thread.currentThread()) && fromBroker) {
         gate.enter();
       }
@@ -118,7 +154,17 @@ final class PollerPart extends GatedPart {
       throw new IllegalStateException(name + " has stopped");
     }
     empty.remove(Thread.currentThread());
-    handling.begin();
+    if (StaticMessageHeaderAccessor.getAcknowledgmentCallback(message) == null) {
+      handling.begin();
+    } else {
+      undisturbed.add(Thread.currentThread());
+    }
+  }
+
+  @Override
+  void allow() {
+    installAdvice();
+    super.allow();
   }
 
   @Override
@@ -164,7 +210,11 @@ final class PollerPart extends GatedPart {
   private void stopWithOwnCode() throws InterruptedException {
     gate.enter();
     try {
-      Until.await(() -> gate.count() == 1 || (impatient && handling.isEmpty()) || hadLastChance);
+      Until.await(
+          () ->
+              gate.count() == 1
+                  || (impatient && handling.isEmpty() && undisturbed.isEmpty())
+                  || hadLastChance);
       poller.stop();
     } finally {
       gate.leave();
@@ -182,10 +232,19 @@ final class PollerPart extends GatedPart {
 
   @Override
   void hurry(Patience patience) {
-    impatient = receiving.interrupt(patience::isOver);
-    if (!hadLastChance && patience.isLastChance()) {
+    boolean lastChance = patience.isLastChance();
+    impatient = (onlyWaits || lastChance) && receiving.interrupt(patience::isOver);
+    if (!hadLastChance && lastChance) {
       hadLastChance = true;
       handling.interrupt(since -> true);
+    }
+  }
+
+  private static final class InterruptedPollException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    InterruptedPollException() {
+      super("the stop of the resource has interrupted this poll");
     }
   }
 

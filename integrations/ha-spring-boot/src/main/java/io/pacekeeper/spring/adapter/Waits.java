@@ -40,6 +40,10 @@ final class Waits {
     return !interrupted.isEmpty();
   }
 
+  synchronized boolean isInterrupted() {
+    return interrupted.contains(Thread.currentThread());
+  }
+
   synchronized boolean isEmpty() {
     return since.isEmpty();
   }
