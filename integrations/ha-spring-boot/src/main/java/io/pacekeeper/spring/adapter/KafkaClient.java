@@ -3,6 +3,7 @@ package io.pacekeeper.spring.adapter;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.aopalliance.intercept.MethodInvocation;
@@ -28,9 +29,13 @@ final class KafkaClient {
   /** What has to be committed at a stop, beside the acknowledgements of the container. */
   enum LastCommit {
     NOTHING,
+    /** An earlier commit of the position may have covered records that are not handled. */
+    CORRECTIONS,
     /** With automatic commits, the client makes none when the container unsubscribes. */
     ALL_POSITIONS,
-    /** Without a committed offset, the next node would begin at the end of a partition. */
+    /**
+     * Corrections, and each partition without an offset, or the next node would begin at its end.
+     */
     FIRST_POSITIONS
   }
 
@@ -62,6 +67,7 @@ final class KafkaClient {
   private final Gate gate;
   private final Waits waits = new Waits();
   private final Map<TopicPartition, Long> firstUnhandled = new HashMap<>();
+  private final Map<TopicPartition, Long> lastFetched = new HashMap<>();
   private boolean hasPolled;
   private volatile boolean silent;
   private volatile boolean closed;
@@ -98,11 +104,7 @@ final class KafkaClient {
     Object result = WAITING.contains(method) ? awaitBroker(method, call) : call.proceed();
     if (result instanceof ConsumerRecords<?, ?> fetched) {
       hasPolled = true;
-      for (TopicPartition partition : fetched.partitions()) {
-        fetched.records(partition).stream()
-            .findFirst()
-            .ifPresent(first -> firstUnhandled.putIfAbsent(partition, first.offset()));
-      }
+      unhandled(fetched);
     }
     return result;
   }
@@ -165,6 +167,16 @@ final class KafkaClient {
         new TopicPartition(record.topic(), record.partition()), record.offset() + 1);
   }
 
+  void unhandled(ConsumerRecords<?, ?> records) {
+    for (TopicPartition partition : records.partitions()) {
+      var some = records.records(partition);
+      if (!some.isEmpty()) {
+        firstUnhandled.merge(partition, some.get(0).offset(), Math::min);
+        lastFetched.merge(partition, some.get(some.size() - 1).offset(), Math::max);
+      }
+    }
+  }
+
   /**
    * Goes back to the first record that is not handled. So no commit of the position skips one: that
    * of {@code fixTxOffsets}, of the client, or of the application.
@@ -175,29 +187,39 @@ final class KafkaClient {
       firstUnhandled.forEach(client::seek);
       if (hasPolled && lastCommit == LastCommit.ALL_POSITIONS) {
         proxy.commitSync();
-      } else if (lastCommit == LastCommit.FIRST_POSITIONS) {
-        commitFirstPositions();
+      } else if (lastCommit != LastCommit.NOTHING) {
+        commitWhatWouldBeSkipped();
       }
     } catch (RuntimeException e) {
       LOG.warn("The position of {} was not committed: {}", name, e.toString());
     }
   }
 
-  private void commitFirstPositions() {
-    Set<TopicPartition> partitions = client.assignment();
+  private void commitWhatWouldBeSkipped() {
+    boolean beginsAtTheEnd = lastCommit == LastCommit.FIRST_POSITIONS;
+    Set<TopicPartition> partitions = new HashSet<>(client.assignment());
+    partitions.removeIf(partition -> !beginsAtTheEnd && !isHandedBack(partition));
     if (partitions.isEmpty()) {
       return;
     }
     Map<TopicPartition, OffsetAndMetadata> committed = proxy.committed(partitions);
-    Map<TopicPartition, OffsetAndMetadata> first = new HashMap<>();
+    Map<TopicPartition, OffsetAndMetadata> positions = new HashMap<>();
     for (TopicPartition partition : partitions) {
-      if (committed.get(partition) == null) {
-        first.put(partition, new OffsetAndMetadata(proxy.position(partition)));
+      OffsetAndMetadata next = committed.get(partition);
+      if (next == null
+          ? beginsAtTheEnd
+          : isHandedBack(partition) && next.offset() > proxy.position(partition)) {
+        positions.put(partition, new OffsetAndMetadata(proxy.position(partition)));
       }
     }
-    if (!first.isEmpty()) {
-      proxy.commitSync(first);
+    if (!positions.isEmpty()) {
+      proxy.commitSync(positions);
     }
+  }
+
+  private boolean isHandedBack(TopicPartition partition) {
+    Long last = lastFetched.get(partition);
+    return last != null && proxy.position(partition) <= last;
   }
 
   void hurry(Patience patience) {

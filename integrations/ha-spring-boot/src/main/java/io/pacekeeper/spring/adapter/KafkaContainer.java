@@ -10,8 +10,6 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.context.ApplicationEventPublisher;
@@ -22,13 +20,10 @@ import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.event.ConsumerStartingEvent;
 import org.springframework.kafka.event.ConsumerStoppingEvent;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
-import org.springframework.kafka.listener.BatchInterceptor;
-import org.springframework.kafka.listener.CompositeBatchInterceptor;
-import org.springframework.kafka.listener.CompositeRecordInterceptor;
 import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.DelegatingMessageListener;
+import org.springframework.kafka.listener.KafkaMessageListenerContainer;
 import org.springframework.kafka.listener.MessageListenerContainer;
-import org.springframework.kafka.listener.RecordInterceptor;
 import org.springframework.kafka.listener.adapter.AsyncRepliesAware;
 
 /**
@@ -43,6 +38,7 @@ final class KafkaContainer<K, V> implements ListenerContainer {
   private final String name;
   private final AbstractMessageListenerContainer<K, V> container;
   private final Gate gate;
+  private final KafkaProgress<K, V> progress;
 
   /** By the proxy that the container has. */
   private final Map<Object, KafkaClient> clients =
@@ -52,6 +48,7 @@ final class KafkaContainer<K, V> implements ListenerContainer {
     this.name = name;
     this.container = container;
     this.gate = gate;
+    this.progress = new KafkaProgress<>(container, this::client);
     ContainerProperties properties = container.getContainerProperties();
     if (returnsEarly(properties.getMessageListener())) {
       throw Library.asynchronous(name);
@@ -63,9 +60,7 @@ final class KafkaContainer<K, V> implements ListenerContainer {
         gate.counting(
             own == null ? new SimpleAsyncTaskExecutor(container.getListenerId() + "-C-") : own);
     properties.setListenerTaskExecutor(threads::execute);
-    Fields fields = new Fields(container, AbstractMessageListenerContainer.class);
-    wrapClients(fields);
-    noteHandledRecords(fields);
+    wrapClients(new Fields(container, AbstractMessageListenerContainer.class));
     ApplicationEventPublisher events = container.getApplicationEventPublisher();
     container.setApplicationEventPublisher(
         event -> {
@@ -141,20 +136,7 @@ final class KafkaContainer<K, V> implements ListenerContainer {
     return !leftToTheApplication
             && settings.getOrDefault("auto.offset.reset", "latest").equals("latest")
         ? KafkaClient.LastCommit.FIRST_POSITIONS
-        : KafkaClient.LastCommit.NOTHING;
-  }
-
-  @SuppressWarnings("unchecked") // They are this container's own.
-  private void noteHandledRecords(Fields fields) {
-    Progress progress = new Progress();
-    RecordInterceptor<K, V> ofRecords =
-        fields.find("recordInterceptor", RecordInterceptor.class).orElse(null);
-    BatchInterceptor<K, V> ofBatches =
-        fields.find("batchInterceptor", BatchInterceptor.class).orElse(null);
-    container.setRecordInterceptor(
-        ofRecords == null ? progress : new CompositeRecordInterceptor<>(progress, ofRecords));
-    container.setBatchInterceptor(
-        ofBatches == null ? progress : new CompositeBatchInterceptor<>(progress, ofBatches));
+        : KafkaClient.LastCommit.CORRECTIONS;
   }
 
   private void hear(Object event) {
@@ -162,6 +144,9 @@ final class KafkaContainer<K, V> implements ListenerContainer {
     if (event instanceof ConsumerStartingEvent && !gate.isOpen()) {
       Part.warnOfStray(name);
       stop();
+    } else if (event instanceof ConsumerStartingEvent starting
+        && starting.getSource() instanceof KafkaMessageListenerContainer<?, ?> child) {
+      progress.watchErrorHandler(child);
     } else if (event instanceof ConsumerStoppingEvent stopping) {
       client(stopping.getConsumer()).ifPresent(KafkaClient::handBack);
     }
@@ -176,11 +161,11 @@ final class KafkaContainer<K, V> implements ListenerContainer {
     return container;
   }
 
-  /** A start that fails leaves a client that nobody closes. */
   @Override
   public void prepare() {
+    progress.install();
     if (gate.isEmpty()) {
-      clients.clear();
+      clients.clear(); // A start that fails leaves a client that nobody closes.
     }
   }
 
@@ -197,27 +182,5 @@ final class KafkaContainer<K, V> implements ListenerContainer {
   @Override
   public void hurry(Patience patience) {
     clients.values().forEach(client -> client.hurry(patience));
-  }
-
-  private final class Progress implements RecordInterceptor<K, V>, BatchInterceptor<K, V> {
-    @Override
-    public ConsumerRecord<K, V> intercept(ConsumerRecord<K, V> record, Consumer<K, V> consumer) {
-      return record;
-    }
-
-    @Override
-    public ConsumerRecords<K, V> intercept(ConsumerRecords<K, V> records, Consumer<K, V> consumer) {
-      return records;
-    }
-
-    @Override
-    public void success(ConsumerRecord<K, V> record, Consumer<K, V> consumer) {
-      client(consumer).ifPresent(client -> client.handled(record));
-    }
-
-    @Override
-    public void success(ConsumerRecords<K, V> records, Consumer<K, V> consumer) {
-      client(consumer).ifPresent(client -> records.forEach(client::handled));
-    }
   }
 }
