@@ -31,13 +31,16 @@ import org.springframework.util.ErrorHandler;
 final class RabbitCalls {
   private static final Logger LOG = LoggerFactory.getLogger(RabbitCalls.class);
   private static final Duration LONGEST_AT_THE_GATE = Duration.ofMinutes(10);
+  private static final Duration UNTIL_THE_STOP_BEGINS = Duration.ofMillis(500);
   private static final long ANY_TAG = -1;
   private static final long NO_TAG = -2;
 
   private final String name;
   private final AbstractMessageListenerContainer container;
   private final Gate gate;
-  private final ErrorHandler errors;
+  private final ErrorHandler guardedErrors = this::handleError;
+  private final MethodInterceptor outermost = this::call;
+  private final MethodInterceptor innermost = this::attempt;
   private final @Nullable GatedTransactions transactions;
   private final Waits retries = new Waits();
 
@@ -50,13 +53,14 @@ final class RabbitCalls {
   /** The application's {@code batchSize} while a stop has replaced it, or 0. */
   private int ownBatchSize;
 
+  private volatile ErrorHandler errors = failure -> {};
+  private volatile boolean givesBack;
+
   RabbitCalls(String name, AbstractMessageListenerContainer container, Gate gate) {
     this.name = name;
     this.container = container;
     this.gate = gate;
     Fields fields = new Fields(container, AbstractMessageListenerContainer.class);
-    errors = fields.find("errorHandler", ErrorHandler.class).orElse(failure -> {});
-    container.setErrorHandler(this::handleError);
 
     // The commit of a transaction that only the broker has is an acknowledgement.
     transactions =
@@ -85,11 +89,26 @@ final class RabbitCalls {
           midway.remove(Thread.currentThread());
           acknowledgements.onComplete(success, tag, cause);
         });
+    install();
+  }
 
+  /** The application may set its own error handler or advice at any time. */
+  private void install() {
+    Fields fields = new Fields(container, AbstractMessageListenerContainer.class);
+    fields
+        .find("errorHandler", ErrorHandler.class)
+        .filter(own -> !own.equals(guardedErrors))
+        .ifPresent(own -> errors = own);
+    container.setErrorHandler(guardedErrors);
     List<Advice> chain = new ArrayList<>(List.of(fields.get("adviceChain", Advice[].class)));
-    chain.add(0, (MethodInterceptor) this::call);
-    chain.add((MethodInterceptor) this::attempt);
-    container.setAdviceChain(chain.toArray(Advice[]::new));
+    if (!chain.contains(outermost)) {
+      chain.add(0, outermost);
+      chain.add(innermost);
+      container.setAdviceChain(chain.toArray(Advice[]::new));
+      // Only then does it read its advice again.
+      fields.set("initialized", false);
+      container.initialize();
+    }
   }
 
   private @Nullable Object call(MethodInvocation call) throws Throwable {
@@ -132,7 +151,10 @@ final class RabbitCalls {
         throw e;
       }
     }
-    // Advice can take an interrupted pause for the last attempt, and drop the message.
+    // Advice can take an interrupted pause for the last attempt, and drop the message. An active
+    // container would answer the rejection with a new consumer, which its stop can miss.
+    givesBack = true;
+    Until.await(() -> !container.isActive(), UNTIL_THE_STOP_BEGINS);
     throw new MessageRejectedWhileStoppingException();
   }
 
@@ -207,11 +229,18 @@ final class RabbitCalls {
         && !message.getMessageProperties().isLastInBatch();
   }
 
+  /** Returns whether a call has given up its attempts, and waits for the container to stop. */
+  boolean givesBack() {
+    return givesBack;
+  }
+
   boolean isMidway() {
     return !midway.isEmpty();
   }
 
   synchronized void reset() {
+    install();
+    givesBack = false;
     midway.clear();
     if (ownBatchSize > 0) {
       ((SimpleMessageListenerContainer) container).setBatchSize(ownBatchSize);

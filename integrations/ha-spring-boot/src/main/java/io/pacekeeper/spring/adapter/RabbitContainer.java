@@ -21,10 +21,17 @@ final class RabbitContainer implements ListenerContainer {
   /** Longer than a consumer needs to look up from its wait for a message. */
   private static final Duration TO_NOTICE = Duration.ofMillis(1500);
 
+  /**
+   * Each stop gives the prefetched messages back, and a quorum queue drops one after 20 times. With
+   * so few, a message has its turn before that.
+   */
+  private static final int PREFETCH = 10;
+
   private final AbstractMessageListenerContainer container;
   private final Gate gate;
   private final Fields fields;
   private final RabbitCalls calls;
+  private final boolean requeuesEachRollback;
 
   /** Counts the container's threads. Each closes its channel at its end. */
   private final Gate threads = new Gate();
@@ -41,6 +48,7 @@ final class RabbitContainer implements ListenerContainer {
     this.container = container;
     this.gate = gate;
     this.fields = new Fields(container, AbstractMessageListenerContainer.class);
+    this.requeuesEachRollback = fields.get("alwaysRequeueWithTxManagerRollback", Boolean.class);
     this.calls = new RabbitCalls(name, container, gate);
     container.setTaskExecutor(threads.counting(fields.get("taskExecutor", Executor.class)));
     if (container instanceof SimpleMessageListenerContainer simple
@@ -52,9 +60,11 @@ final class RabbitContainer implements ListenerContainer {
         simple.setReceiveTimeout(SimpleMessageListenerContainer.DEFAULT_RECEIVE_TIMEOUT);
       }
     }
-    // Only then does it read its advice again.
-    fields.set("initialized", false);
-    container.initialize();
+    if (!container.getAcknowledgeMode().isManual()
+        && fields.get("prefetchCount", Integer.class)
+            == AbstractMessageListenerContainer.DEFAULT_PREFETCH_COUNT) {
+      container.setPrefetchCount(PREFETCH);
+    }
   }
 
   static Optional<ListenerContainer> guard(String name, Object object, Gate gate) {
@@ -84,6 +94,7 @@ final class RabbitContainer implements ListenerContainer {
   @Override
   public void prepare() {
     calls.reset();
+    container.setAlwaysRequeueWithTxManagerRollback(requeuesEachRollback);
   }
 
   @Override
@@ -91,8 +102,13 @@ final class RabbitContainer implements ListenerContainer {
     if (container instanceof SimpleMessageListenerContainer) {
       // Only force ends a consumer that gathers a batch, so the calls have to end first.
       Until.await(
-          () -> gate.lockIfQuiet(since -> !calls.isMidway() || Until.hasPassed(TO_NOTICE, since)));
-      stop(true);
+          () ->
+              calls.givesBack()
+                  || gate.lockIfQuiet(
+                      since -> !calls.isMidway() || Until.hasPassed(TO_NOTICE, since)));
+      // The end of such a consumer rolls its transaction back, which is no fault of the messages.
+      container.setAlwaysRequeueWithTxManagerRollback(true);
+      stop(!calls.givesBack());
       Until.await(threads::isEmpty, TO_NOTICE);
     } else {
       // Its calls run on threads that all listeners of the connection share. None may wait long.
