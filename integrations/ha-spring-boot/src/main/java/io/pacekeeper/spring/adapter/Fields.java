@@ -1,6 +1,7 @@
 package io.pacekeeper.spring.adapter;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
@@ -23,14 +24,28 @@ record Fields(Object target, Class<?> type) {
     ReflectionUtils.setField(field(name), target, value);
   }
 
+  /** Calls a protected method without arguments. */
+  void call(String name) {
+    Method method = ReflectionUtils.findMethod(type, name);
+    if (method == null) {
+      throw missing("method", name);
+    }
+    method.setAccessible(true);
+    ReflectionUtils.invokeMethod(method, target);
+  }
+
   private Field field(String name) {
     Field field = ReflectionUtils.findField(type, name);
     if (field == null) {
-      throw new IllegalStateException(
-          "this version of %s has no field '%s', which the adapter needs: use the version that Spring Boot manages"
-              .formatted(type.getName(), name));
+      throw missing("field", name);
     }
     field.setAccessible(true);
     return field;
+  }
+
+  private IllegalStateException missing(String kind, String name) {
+    return new IllegalStateException(
+        "this version of %s has no %s '%s', which the adapter needs: use the version that Spring Boot manages"
+            .formatted(type.getName(), kind, name));
   }
 }

@@ -47,8 +47,8 @@ abstract class GatedPart extends Part {
   }
 
   /** Starts on the other thread, and waits for that. */
-  final void startAside() throws InterruptedException {
-    callAside(lifecycle::start);
+  final void startAside(Runnable start) throws InterruptedException {
+    callAside(start);
     await(lastCall::isDone, "has not started: check whether its broker answers");
     rethrowFailure();
   }

@@ -4,7 +4,10 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.Session;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -12,6 +15,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jms.connection.JmsTransactionManager;
 import org.springframework.jms.listener.AbstractMessageListenerContainer;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
+import org.springframework.jms.listener.SimpleMessageListenerContainer;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.ErrorHandler;
 
@@ -23,20 +27,23 @@ final class JmsCalls {
   private final String name;
   private final AbstractMessageListenerContainer container;
   private final Gate gate;
-  private final @Nullable ErrorHandler errors;
+  private final ErrorHandler guardedErrors = this::handleError;
   private final @Nullable GatedTransactions transactions;
 
   /** Whether the application has a mode in which a message that fails does not come again. */
   private final boolean acknowledgesFailures;
 
+  /** The threads whose last failure the application's error handler has had already. */
+  private final Set<Thread> handled =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+  private volatile @Nullable ErrorHandler errors;
   private @Nullable Object guarded;
 
   JmsCalls(String name, AbstractMessageListenerContainer container, Gate gate) {
     this.name = name;
     this.container = container;
     this.gate = gate;
-    errors = container.getErrorHandler();
-    container.setErrorHandler(this::handleError);
     transactions =
         container instanceof DefaultMessageListenerContainer polling
             ? gateTransactions(polling, gate)
@@ -67,8 +74,12 @@ final class JmsCalls {
     return gated.orElse(null);
   }
 
-  /** An application may set the listener late. */
+  /** An application may set the listener or its error handler late. */
   void guardListener() {
+    if (!guardedErrors.equals(container.getErrorHandler())) {
+      errors = container.getErrorHandler();
+      container.setErrorHandler(guardedErrors);
+    }
     Object listener = container.getMessageListener();
     if (listener != null && listener != guarded) {
       guarded =
@@ -87,19 +98,37 @@ final class JmsCalls {
         throw new NotActiveException();
       }
     }
-    boolean failed = true;
+    boolean dropped = false;
     try {
       if (transactions != null) {
         transactions.stayInside();
       }
-      Object result = call.proceed();
-      failed = false;
-      return result;
+      return call.proceed();
+    } catch (Throwable failure) {
+      dropped = acknowledgesFailures && !isWantedAgain(failure);
+      throw failure;
     } finally {
       gate.leave();
-      if (failed && acknowledgesFailures && call.getArguments()[0] instanceof Message message) {
+      if (dropped && call.getArguments()[0] instanceof Message message) {
         acknowledge(message);
       }
+    }
+  }
+
+  /** The simple container leaves a message to the broker if its error handler throws. */
+  private boolean isWantedAgain(Throwable failure) {
+    if (!(container instanceof SimpleMessageListenerContainer)) {
+      return false;
+    }
+    handled.remove(Thread.currentThread());
+    try {
+      handleError(failure);
+      return false;
+    } catch (RuntimeException e) {
+      LOG.warn("The error handler of {} has thrown, so the message comes again", name, e);
+      return true;
+    } finally {
+      handled.add(Thread.currentThread());
     }
   }
 
@@ -112,15 +141,16 @@ final class JmsCalls {
   }
 
   private void handleError(Throwable failure) {
-    if (failure instanceof NotActiveException) {
+    if (handled.remove(Thread.currentThread()) || failure instanceof NotActiveException) {
       return;
     }
-    if (errors == null || !gate.enterToFinish()) {
+    ErrorHandler own = errors;
+    if (own == null || !gate.enterToFinish()) {
       LOG.warn("A call of {} has failed", name, failure);
       return;
     }
     try {
-      errors.handleError(failure);
+      own.handleError(failure);
     } finally {
       gate.leave();
     }

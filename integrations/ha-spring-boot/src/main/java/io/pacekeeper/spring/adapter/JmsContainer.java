@@ -14,9 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.jms.connection.CachingConnectionFactory;
 import org.springframework.jms.connection.DelegatingConnectionFactory;
+import org.springframework.jms.listener.AbstractJmsListeningContainer;
 import org.springframework.jms.listener.AbstractMessageListenerContainer;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
 import org.springframework.jms.listener.SimpleMessageListenerContainer;
@@ -29,11 +31,13 @@ import org.springframework.jms.support.JmsUtils;
 final class JmsContainer implements ListenerContainer {
   private static final Logger LOG = LoggerFactory.getLogger(JmsContainer.class);
 
+  private final String name;
   private final AbstractMessageListenerContainer container;
   private final Gate gate;
   private final JmsCalls calls;
 
   private JmsContainer(String name, AbstractMessageListenerContainer container, Gate gate) {
+    this.name = name;
     this.container = container;
     this.gate = gate;
     if (container instanceof SimpleMessageListenerContainer simple) {
@@ -106,6 +110,28 @@ final class JmsContainer implements ListenerContainer {
     calls.guardListener();
     if (container instanceof SimpleMessageListenerContainer && !container.isActive()) {
       container.initialize();
+    }
+  }
+
+  /** The default container ignores a connection that fails to start, and then gets no message. */
+  @Override
+  public void connect() {
+    if (container instanceof DefaultMessageListenerContainer polling
+        && polling.getCacheLevel() >= DefaultMessageListenerContainer.CACHE_CONNECTION
+        && !polling.isRunning()) {
+      Fields fields = new Fields(polling, AbstractJmsListeningContainer.class);
+      fields.set("sharedConnectionStarted", true);
+      try {
+        fields.call("refreshSharedConnection");
+      } catch (RuntimeException e) {
+        // Without a connection, it keeps trying by itself.
+        if (fields.find("sharedConnection", Object.class).isPresent()) {
+          throw new IllegalStateException(
+              "the connection of %s has not started: %s"
+                  .formatted(name, NestedExceptionUtils.getMostSpecificCause(e)),
+              e);
+        }
+      }
     }
   }
 

@@ -9,6 +9,9 @@ interface ListenerContainer {
   /** Comes before each start that the cluster orders. */
   default void prepare() {}
 
+  /** Comes right before the start. May wait for the broker. */
+  default void connect() {}
+
   default boolean works() {
     return lifecycle().isRunning();
   }

@@ -44,7 +44,11 @@ final class ListenerPart extends GatedPart {
 
   @Override
   void start() throws InterruptedException {
-    startAside();
+    startAside(
+        () -> {
+          containers.forEach(ListenerContainer::connect);
+          lifecycle.start();
+        });
     requireRunning();
   }
 
