@@ -40,11 +40,12 @@ final class Instance {
   final String name;
   final String queue;
   final int port;
+  final OrderBook book;
 
-  private final OrderBook book;
   private final Set<Thread> hadTheOrderInHand = ConcurrentHashMap.newKeySet();
   private final Resource resource;
   private AnnotationConfigApplicationContext context;
+  private Runnable lateChange = () -> {};
   private ResourceAgent agent;
   private volatile boolean active;
   private volatile Instant stopEnds;
@@ -68,6 +69,12 @@ final class Instance {
           beans.accept(this);
         });
     resource = contexts.resources().get(contexts.resources().size() - 1);
+    lateChange.run();
+  }
+
+  /** Makes a change when the context has started, before the resource does. */
+  void onceStarted(Runnable change) {
+    lateChange = change;
   }
 
   AnnotationConfigApplicationContext context() {
@@ -159,6 +166,7 @@ final class Instance {
         book.busy.countDown();
       }
       if (book.place == Place.ERROR_HANDLER
+          || (book.place == Place.ERROR_HANDLER_THAT_THROWS && book.busy.getCount() > 0)
           || (book.place == Place.RETRY && name.equals("node1"))) {
         throw new IllegalStateException("planted");
       }

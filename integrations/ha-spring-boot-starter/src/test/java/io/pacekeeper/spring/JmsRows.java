@@ -2,11 +2,16 @@ package io.pacekeeper.spring;
 
 import io.pacekeeper.api.annotation.HaResource;
 import io.pacekeeper.spring.OrderBook.Place;
+import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSException;
 import jakarta.jms.Session;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.springframework.aop.MethodBeforeAdvice;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.integration.jms.dsl.Jms;
 import org.springframework.jms.annotation.EnableJms;
 import org.springframework.jms.annotation.JmsListener;
@@ -14,6 +19,7 @@ import org.springframework.jms.config.AbstractJmsListenerContainerFactory;
 import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
 import org.springframework.jms.config.SimpleJmsListenerContainerFactory;
 import org.springframework.jms.connection.CachingConnectionFactory;
+import org.springframework.jms.connection.DelegatingConnectionFactory;
 import org.springframework.jms.connection.JmsTransactionManager;
 import org.springframework.jms.core.JmsTemplate;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
@@ -31,6 +37,8 @@ final class JmsRows {
                         "no cache",
                         it -> it.polling.setCacheLevel(DefaultMessageListenerContainer.CACHE_NONE))
                     .alsoWithSilence(),
+                row(true, "an error handler that throws", Setup::throwingErrorHandler)
+                    .in(Place.ERROR_HANDLER_THAT_THROWS),
                 row("long polls", it -> it.polling.setReceiveTimeout(60_000L)),
                 row("endless polls", it -> it.polling.setReceiveTimeout(0L)),
                 row(
@@ -125,6 +133,33 @@ final class JmsRows {
       connections = app.bean("cache", new CachingConnectionFactory(broker));
       app.context().register(Neighbour.class);
       listener = Three.class;
+    }
+
+    void throwingErrorHandler() {
+      factory.setErrorHandler(
+          failure -> {
+            app.pass(Place.ERROR_HANDLER_THAT_THROWS);
+            throw new IllegalStateException(failure);
+          });
+    }
+
+    /** ActiveMQ Classic does that if its broker is silent for a while. */
+    void connectionsThatFailToStart(BooleanSupplier fails) {
+      connections =
+          new DelegatingConnectionFactory() {
+            @Override
+            public Connection createConnection() throws JMSException {
+              var proxy = new ProxyFactory(broker.createConnection());
+              proxy.addAdvice(
+                  (MethodBeforeAdvice)
+                      (method, arguments, target) -> {
+                        if (method.getName().equals("start") && fails.getAsBoolean()) {
+                          throw new JMSException("no answer");
+                        }
+                      });
+              return (Connection) proxy.getProxy();
+            }
+          };
     }
 
     void endpoint(boolean gateway) {

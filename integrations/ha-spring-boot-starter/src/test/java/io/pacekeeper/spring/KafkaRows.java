@@ -19,12 +19,16 @@ import org.springframework.integration.kafka.inbound.KafkaMessageSource;
 import org.springframework.kafka.annotation.EnableKafka;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 import org.springframework.kafka.core.DefaultKafkaProducerFactory;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.ConsumerAwareRebalanceListener;
 import org.springframework.kafka.listener.ConsumerProperties;
 import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.ContainerProperties.AckMode;
+import org.springframework.kafka.listener.DefaultAfterRollbackProcessor;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.KafkaMessageListenerContainer;
 import org.springframework.kafka.support.Acknowledgment;
@@ -98,6 +102,36 @@ final class KafkaRows {
                         new DefaultErrorHandler(
                             (record, e) -> it.app.recover(), new FixedBackOff(0, 0))))
             .longIn(Place.ERROR_HANDLER),
+        row(
+                "an error handler, with automatic commits",
+                it -> it.recoverer(true).client.put("enable.auto.commit", true))
+            .in(Place.ERROR_HANDLER),
+        row(
+                "an error handler without seeks, and a commit of the position",
+                it -> it.recoverer(false).commitAtRebalance())
+            .in(Place.ERROR_HANDLER),
+        row("a recoverer after a rollback", Setup::recovererInTransactions).in(Place.ERROR_HANDLER),
+        row("a listener that commits the position", Setup::ownCommits).forEveryChange(),
+        row(
+                "a listener that commits the position, with retries",
+                it -> {
+                  it.ownCommits();
+                  it.quickRetries(true);
+                })
+            .retrying(),
+        row(
+                "fixTxOffsets, with retries without seeks",
+                it -> {
+                  it.quickRetries(false);
+                  it.container.setFixTxOffsets(true);
+                })
+            .retrying()
+            .afterAttempts(3),
+        row(
+            "an interceptor that is set late",
+            it ->
+                it.app.onceStarted(
+                    () -> it.created().setRecordInterceptor((record, consumer) -> record))),
         row("retries", it -> it.retries(true)).retrying(),
         row("retries without seeks", it -> it.retries(false)).retrying(),
         row("retries of a batch", it -> it.of(Batches.class).retries(true)).retrying(),
@@ -176,6 +210,44 @@ final class KafkaRows {
       commitAtRebalance();
     }
 
+    void quickRetries(boolean seek) {
+      var handler = new DefaultErrorHandler(new FixedBackOff(100, FixedBackOff.UNLIMITED_ATTEMPTS));
+      handler.setSeekAfterError(seek);
+      factory.setCommonErrorHandler(handler);
+    }
+
+    /** No record follows the failed one in its poll, so the handler has no reason to seek. */
+    Setup recoverer(boolean seek) {
+      var handler = new DefaultErrorHandler((record, e) -> app.recover(), new FixedBackOff(0, 0));
+      handler.setSeekAfterError(seek);
+      factory.setCommonErrorHandler(handler);
+      client.put("max.poll.records", 1);
+      return this;
+    }
+
+    void recovererInTransactions() {
+      transactions();
+      var manager = (KafkaTransactionManager<?, ?>) container.getKafkaAwareTransactionManager();
+      factory.setAfterRollbackProcessor(
+          new DefaultAfterRollbackProcessor<>(
+              (record, e) -> app.recover(),
+              new FixedBackOff(0, 0),
+              new KafkaTemplate<>(manager.getProducerFactory()),
+              true));
+      client.put("max.poll.records", 1);
+    }
+
+    void ownCommits() {
+      of(Committing.class).container.setAckMode(AckMode.MANUAL);
+    }
+
+    AbstractMessageListenerContainer<?, ?> created() {
+      return (AbstractMessageListenerContainer<?, ?>)
+          app.context()
+              .getBean(KafkaListenerEndpointRegistry.class)
+              .getListenerContainer(app.queue);
+    }
+
     void commitAtRebalance() {
       container.setConsumerRebalanceListener(
           new ConsumerAwareRebalanceListener() {
@@ -216,6 +288,15 @@ final class KafkaRows {
     @KafkaListener(id = "${queue}", topics = "${queue}")
     void receive(String order) {
       app.receive(order);
+    }
+  }
+
+  @HaResource("orders")
+  record Committing(Instance app) {
+    @KafkaListener(id = "${queue}", topics = "${queue}")
+    void receive(String order, org.apache.kafka.clients.consumer.Consumer<?, ?> consumer) {
+      app.receive(order);
+      consumer.commitSync();
     }
   }
 

@@ -2,6 +2,7 @@ package io.pacekeeper.spring;
 
 import static io.pacekeeper.spring.Contexts.WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.spring.OrderBook.Place;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -182,9 +184,51 @@ class ListenerMovesTest {
     awaitAllBooked();
   }
 
+  @Test
+  void aRabbitBatchThatIsStillBeingGatheredGoesBackToItsQueue() throws Exception {
+    setUp(
+        RabbitRows.row(
+            "gathering",
+            it -> {
+              it.batches(50, 1000);
+              it.database();
+            }));
+    send(5);
+    first.start();
+    await().atMost(WAIT).until(() -> book.delivered.size() == 5);
+    first.stop();
+    second.start();
+    awaitAllBooked();
+    assertEachBookedOnce();
+  }
+
+  @Test
+  void aRabbitListenerFetchesFewerMessagesAheadThanAQuorumQueueAllowsReturns() throws Exception {
+    setUp(RabbitRows.row("backlog", it -> {}));
+    send(40);
+    first.start();
+    book.awaitBusy();
+    assertLasts(
+        "few are fetched",
+        Duration.ofMillis(500),
+        () -> book.delivered.size() - book.booked.size() < 20);
+  }
+
+  @Test
+  void aJmsListenerWhoseConnectionDoesNotStartFailsToStartAndCanTryAgain() throws Exception {
+    AtomicBoolean fails = new AtomicBoolean(true);
+    setUp(JmsRows.row("deaf", it -> it.connectionsThatFailToStart(fails::get)));
+    send(5);
+    assertThatThrownBy(first::start).hasMessageContainingAll("has not started", "no answer");
+    first.stop();
+    fails.set(false);
+    first.start();
+    awaitAllBooked();
+  }
+
   private void setUp(Row given) throws Exception {
     row = given;
-    book = new OrderBook(row.place);
+    book = new OrderBook(row.place, row.attempts);
     synchronized (BROKERS) {
       if (!BROKERS.containsKey(row.broker)) {
         Broker.quieten();

@@ -14,6 +14,8 @@ final class OrderBook {
   enum Place {
     LISTENER,
     ERROR_HANDLER,
+    /** The listener fails once, and its error handler asks for the message again. */
+    ERROR_HANDLER_THAT_THROWS,
     COMMIT,
     REBALANCE,
     /** The listener fails, and the library pauses before it tries again. */
@@ -24,12 +26,18 @@ final class OrderBook {
   static final String IN_HAND = "order 6";
 
   final List<String> booked = new CopyOnWriteArrayList<>();
+  final List<String> delivered = new CopyOnWriteArrayList<>();
   final List<String> faults = new CopyOnWriteArrayList<>();
-  final CountDownLatch busy = new CountDownLatch(1);
+  final CountDownLatch busy;
   final CountDownLatch proceed = new CountDownLatch(1);
   final Place place;
 
   OrderBook(Place place) {
+    this(place, 1);
+  }
+
+  OrderBook(Place place, int attempts) {
+    this.busy = new CountDownLatch(attempts);
     this.place = place;
   }
 

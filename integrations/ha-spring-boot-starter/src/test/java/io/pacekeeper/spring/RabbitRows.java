@@ -1,6 +1,9 @@
 package io.pacekeeper.spring;
 
+import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Command;
+import com.rabbitmq.client.TrafficListener;
 import io.pacekeeper.api.annotation.HaResource;
 import io.pacekeeper.spring.OrderBook.Place;
 import java.io.IOException;
@@ -42,6 +45,7 @@ final class RabbitRows {
                       it.simple.setConcurrentConsumers(3);
                       it.simple.setTaskExecutor(it.app.pool(3));
                     }),
+                row("advice that is set late", Setup::lateAdvice).longIn(Place.LISTENER),
                 row("three direct consumers", it -> it.direct().setConsumersPerQueue(3)),
                 row("one acknowledgement for many", it -> it.simple.setBatchSize(50)),
                 row("one direct acknowledgement for many", it -> it.direct().setMessagesPerAck(50)),
@@ -71,6 +75,7 @@ final class RabbitRows {
         row(direct, "defaults", it -> {}).forEveryChange().alsoWithSilence(),
         row(direct, "forceStop", it -> it.factory.setForceStop(true)).longIn(Place.LISTENER),
         row(direct, "no prefetch", it -> it.factory.setPrefetchCount(1)),
+        row(direct, "a large prefetch", it -> it.factory.setPrefetchCount(500)),
         row(direct, "no requeue of failures", it -> it.factory.setDefaultRequeueRejected(false)),
         row(direct, "manual acknowledgements", it -> it.listener = Manual.class),
         row(direct, "a transacted channel", it -> it.factory.setChannelTransacted(true))
@@ -119,6 +124,7 @@ final class RabbitRows {
     Setup(Instance app) {
       this.app = app;
       connections = app.bean("connections", new CachingConnectionFactory("127.0.0.1", app.port));
+      connections.getRabbitConnectionFactory().setTrafficListener(new Wire(app.book));
     }
 
     DirectRabbitListenerContainerFactory direct() {
@@ -138,6 +144,7 @@ final class RabbitRows {
     /** With a rule that would commit a message which the gate has turned away. */
     void database() {
       factory.setTransactionManager(app.database());
+      factory.setDefaultRequeueRejected(false);
       var rules = new RuleBasedTransactionAttribute();
       rules.setRollbackRules(List.of(new NoRollbackRuleAttribute(RuntimeException.class)));
       factory.setContainerCustomizer(container -> container.setTransactionAttribute(rules));
@@ -171,6 +178,16 @@ final class RabbitRows {
               message -> app.receive(new String(message.getBody(), StandardCharsets.UTF_8)));
     }
 
+    void lateAdvice() {
+      bean();
+      app.onceStarted(
+          () -> {
+            var container = app.context().getBean(SimpleMessageListenerContainer.class);
+            container.setAdviceChain(RetryInterceptorBuilder.stateless().build());
+            container.stop(); // It reads its advice again after a stop.
+          });
+    }
+
     @SuppressWarnings("removal") // The older version has no other constructor.
     void endpoint() {
       var endpoint = new AmqpInboundChannelAdapter(container());
@@ -180,6 +197,24 @@ final class RabbitRows {
     void poller() {
       app.poller(app.bean("source", new AmqpMessageSource(connections, app.queue)));
       listener = null;
+    }
+  }
+
+  /** Qpid delivers a message again where RabbitMQ would drop it, so this looks at the commands. */
+  private record Wire(OrderBook book) implements TrafficListener {
+    @Override
+    public void read(Command command) {
+      if (command.getMethod() instanceof AMQP.Basic.Deliver) {
+        book.delivered.add(new String(command.getContentBody(), StandardCharsets.UTF_8));
+      }
+    }
+
+    @Override
+    public void write(Command command) {
+      if ((command.getMethod() instanceof AMQP.Basic.Reject reject && !reject.getRequeue())
+          || (command.getMethod() instanceof AMQP.Basic.Nack nack && !nack.getRequeue())) {
+        book.faults.add("a message is dropped by " + command.getMethod());
+      }
     }
   }
 

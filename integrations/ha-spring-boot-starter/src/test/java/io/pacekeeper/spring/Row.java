@@ -10,6 +10,7 @@ final class Row {
   final Consumer<Instance> beans;
   Place place = Place.LISTENER;
   Duration busyFor = Duration.ofMillis(500);
+  int attempts = 1;
   boolean everyChange;
   boolean silence;
   boolean packed;
@@ -31,8 +32,17 @@ final class Row {
     return this;
   }
 
+  Row in(Place where) {
+    place = where;
+    return this;
+  }
+
   Row retrying() {
-    place = Place.RETRY;
+    return in(Place.RETRY);
+  }
+
+  Row afterAttempts(int count) {
+    attempts = count;
     return this;
   }
 
