@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** The ways to compare a node's attribute with a value. Every rule is evaluated by one of them. */
 @ToolApi
 public enum Comparison {
-  /** That of a {@link Rule}: as numbers if both are decimal numbers, or else as exact text. */
+  /** That of a {@link Rule}: as numbers, or else as exact text. 7d is below 30d, but not 7f. */
   NUMBER_OR_TEXT,
   /** Pacemaker's {@code string}: as text, in which case does not matter. */
   STRING,
@@ -58,8 +58,11 @@ public enum Comparison {
 
   private static int numberOrText(String left, String right) {
     try {
-      // As doubles, the zones 1d and 1f would be equal, and so would long serial numbers.
-      return new BigDecimal(left.trim()).compareTo(new BigDecimal(right.trim()));
+      int order = Double.compare(Double.parseDouble(left), Double.parseDouble(right));
+      // As doubles, the zones 1d and 1f are equal, and so are long serial numbers.
+      return order != 0
+          ? order
+          : new BigDecimal(left.trim()).compareTo(new BigDecimal(right.trim()));
     } catch (NumberFormatException notBothNumbers) {
       return left.compareTo(right);
     }

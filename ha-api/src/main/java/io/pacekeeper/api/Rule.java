@@ -25,7 +25,7 @@ public record Rule(Join join, List<Expression> expressions) {
     OR
   }
 
-  /** A comparison operator. Values are compared as numbers if both are decimal numbers. */
+  /** A comparison operator. Values are compared as numbers if both are numbers. */
   public enum Operator {
     /** Equal to the value. */
     EQ,

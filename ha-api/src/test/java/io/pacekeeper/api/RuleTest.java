@@ -114,4 +114,11 @@ class RuleTest {
   void anEmptyRuleIsRefused() {
     assertThatThrownBy(() -> Rule.parse("")).isInstanceOf(IllegalArgumentException.class);
   }
+
+  @ParameterizedTest
+  @CsvSource({"7d, 30d", "7, 30d", "9.5f, 10", "-Infinity, -5", "1d, 1f", "30s, 7s"})
+  void whatJavaReadsAsDifferentNumbersIsOrderedBySizeAndTheRestAsText(String less, String more) {
+    assertThat(Rule.parse("kept gt " + less).matches(Map.of("kept", more))).isTrue();
+    assertThat(Rule.parse("kept gte " + more).matches(Map.of("kept", less))).isFalse();
+  }
 }
