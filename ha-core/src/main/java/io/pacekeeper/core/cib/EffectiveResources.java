@@ -2,6 +2,7 @@ package io.pacekeeper.core.cib;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.LocationConstraint;
+import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.ResourceHandling;
 import io.pacekeeper.api.Role;
@@ -129,11 +130,13 @@ public record EffectiveResources(
     List<String> warnings = new ArrayList<>();
     SortedMap<String, ResourceDefinition> definitions = new TreeMap<>();
     Map<String, String> owners = new HashMap<>();
+    Map<String, ResourceConstraints> inCode = new HashMap<>();
     for (Map.Entry<String, Application> application : config.applications().entrySet()) {
       for (ResourceDefinition definition : application.getValue().resources().values()) {
         String owner = owners.putIfAbsent(definition.id(), application.getKey());
         if (owner == null) {
           boolean made = application.getKey().equals(ConfigDocument.ADMINISTRATOR);
+          inCode.put(definition.id(), made ? ResourceConstraints.NONE : definition.constraints());
           definitions.put(
               definition.id(), made ? Overrides.withDefaults(definition, config) : definition);
         } else {
@@ -177,7 +180,8 @@ public record EffectiveResources(
     }
     InstanceLimit.apply(definitions, warnings);
     StartOrder order = StartOrder.of(definitions);
-    ConstraintGraph graph = ConstraintGraph.of(order.definitions(), config.overrides(), now);
+    ConstraintGraph graph =
+        ConstraintGraph.of(order.definitions(), inCode, config.overrides(), now);
     warnings.addAll(graph.warnings());
     warnings.addAll(order.warnings());
     nextEnd = Claim.earlier(nextEnd, graph.nextChange());

@@ -55,13 +55,17 @@ public record ActionOrder(
 
   /** Returns the same as code would declare it, or null if code cannot. */
   public @Nullable OrderConstraint plain() {
-    return others.size() == 1 && activates(first) && then == Operation.START
+    return isPlain()
         ? new OrderConstraint(
             others.get(0),
             kind,
             symmetrical,
             first == Operation.PROMOTE ? Role.PROMOTED : Role.STARTED)
         : null;
+  }
+
+  boolean isPlain() {
+    return others.size() == 1 && activates(first) && then == Operation.START;
   }
 
   public ActionOrder withOthers(List<String> names) {

@@ -11,6 +11,7 @@ import io.pacekeeper.api.ColocationConstraint;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.OrderConstraint;
+import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.core.constraint.Edge.Act;
@@ -32,6 +33,7 @@ import java.util.TreeMap;
 /** Builds the parts of a {@link ConstraintGraph}. What cannot hold is left out, with a warning. */
 final class ConstraintAssembly {
   final Map<String, ResourceDefinition> definitions;
+  final Map<String, ResourceConstraints> inCode;
   final Map<String, ? extends Map<String, String>> overrides;
   final Instant now;
   final Groups groups;
@@ -53,9 +55,11 @@ final class ConstraintAssembly {
 
   ConstraintAssembly(
       Map<String, ResourceDefinition> given,
+      Map<String, ResourceConstraints> inCode,
       Map<String, ? extends Map<String, String>> overrides,
       Instant now) {
     this.definitions = ImmutableSortedMap.copyOf(given);
+    this.inCode = inCode;
     this.overrides = overrides;
     this.now = now;
     this.groups = new Groups(definitions);
@@ -80,20 +84,24 @@ final class ConstraintAssembly {
   }
 
   private void addOrders(ResourceDefinition one) {
+    List<OrderConstraint> declared = new ArrayList<>(declared(one).orders());
     for (OrderConstraint order : one.constraints().orders()) {
+      Origin origin = declared.remove(order) ? Origin.DEFINITION : Origin.ADMINISTRATOR;
       if (holds(one, "starts after", order.first(), order.firstRole())) {
         orders.put(one.id(), order);
-        edges.addAll(waits(groups.unit(one.id()), ActionOrder.of(order), Origin.DEFINITION));
+        edges.addAll(waits(groups.unit(one.id()), ActionOrder.of(order), origin));
       }
     }
   }
 
   private void addColocations(ResourceDefinition one) {
+    List<ColocationConstraint> declared = new ArrayList<>(declared(one).colocations());
     for (ColocationConstraint basic : one.constraints().colocations()) {
       List<DetailedColocation> left = details.get(one.id());
       boolean detailed = !left.isEmpty() && left.get(0).basic().equals(basic);
       DetailedColocation source = detailed ? left.remove(0) : new DetailedColocation(basic);
-      Origin origin = detailed ? Origin.ADMINISTRATOR : Origin.DEFINITION;
+      Origin origin =
+          !detailed && declared.remove(basic) ? Origin.DEFINITION : Origin.ADMINISTRATOR;
       if (holds(one, "is colocated with", basic.with(), basic.withRole())) {
         colocations.put(one.id(), source);
         for (String with : members(basic.with())) {
@@ -105,6 +113,10 @@ final class ConstraintAssembly {
         }
       }
     }
+  }
+
+  private ResourceConstraints declared(ResourceDefinition one) {
+    return inCode.getOrDefault(one.id(), one.constraints());
   }
 
   /** Returns whether a constraint of a definition counts, and warns of what is wrong with it. */
@@ -255,11 +267,11 @@ final class ConstraintAssembly {
   ListMultimap<String, String> laterStops() {
     ListMultimap<String, String> stops = ArrayListMultimap.create();
     List<Wait> waits = Lists.newArrayList(Iterables.filter(edges, Wait.class));
-    waits.sort(Comparator.comparing(Wait::origin).thenComparing(wait -> wait.first().resource()));
+    waits.sort(Comparator.comparing(Wait::isExtended).thenComparing(one -> one.first().resource()));
     for (Wait wait : waits) {
       String first = wait.first().resource();
       String then = wait.then().resource();
-      if (wait.ends() && !(wait.origin() == Origin.ADMINISTRATOR && leads(stops, then, first))) {
+      if (wait.ends() && !(wait.isExtended() && leads(stops, then, first))) {
         stops.put(first, then);
       }
     }

@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
 import io.pacekeeper.api.OrderConstraint;
+import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.constraint.Edge.Act;
 import io.pacekeeper.core.constraint.Edge.Origin;
@@ -47,22 +48,27 @@ public final class ConstraintGraph {
 
   /** Returns the graph of definitions alone, which are given by id. */
   public static ConstraintGraph of(Map<String, ResourceDefinition> definitions) {
-    return of(definitions, Map.of(), Instant.EPOCH);
+    return of(definitions, Map.of(), Map.of(), Instant.EPOCH);
   }
 
-  /** Returns the same with the extended constraints among the overrides of a configuration. */
+  /**
+   * Returns the same with the extended constraints among the overrides of a configuration.
+   *
+   * @param inCode those constraints of each definition that code declares; by default all
+   */
   public static ConstraintGraph of(
       Map<String, ResourceDefinition> definitions,
+      Map<String, ResourceConstraints> inCode,
       Map<String, ? extends Map<String, String>> overrides,
       Instant now) {
-    return new ConstraintGraph(new ConstraintAssembly(definitions, overrides, now));
+    return new ConstraintGraph(new ConstraintAssembly(definitions, inCode, overrides, now));
   }
 
   /** Returns the graph of other definitions, with the same extended constraints. */
   public ConstraintGraph over(Map<String, ResourceDefinition> definitions) {
     return shapes(definitions).equals(shapes(parts.definitions))
         ? this
-        : of(definitions, parts.overrides, parts.now);
+        : of(definitions, parts.inCode, parts.overrides, parts.now);
   }
 
   private static Map<String, List<?>> shapes(Map<String, ResourceDefinition> definitions) {

@@ -11,9 +11,9 @@ public sealed interface Edge {
   /** Where an edge comes from. */
   enum Origin {
     GROUP,
-    /** A constraint that code declares, or that an administrator has added in the same form. */
+    /** A constraint that code declares. */
     DEFINITION,
-    /** An {@link ExtendedConstraint}. */
+    /** A constraint that an administrator has added, in whatever form. */
     ADMINISTRATOR
   }
 
@@ -101,6 +101,11 @@ public sealed interface Edge {
     /** Returns whether both actions are stops or demotions. */
     public boolean ends() {
       return !first.activates() && !then.activates();
+    }
+
+    /** Returns whether the order has a form that code cannot declare. */
+    public boolean isExtended() {
+      return !source.isPlain();
     }
 
     public boolean serializes() {

@@ -177,7 +177,7 @@ final class PendingStepFilter {
    * An extended order serializes the two actions that it names, and any other order all actions.
    */
   private boolean isOthersTurn(Wait wait, Act own) {
-    if (wait.origin() == Origin.ADMINISTRATOR) {
+    if (wait.isExtended()) {
       return wait.first().equals(own) && hasBegun(wait.then().action(), wait.then().resource());
     }
     ResourceStatus other = history.of(decisionIndex.resource(wait.other(own.resource())));

@@ -15,6 +15,7 @@ import io.pacekeeper.api.ResourceNeeds;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.core.constraint.Edge;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
@@ -48,6 +49,24 @@ class EffectiveResourcesTest {
 
     assertThat(resources.definitions()).containsOnlyKeys("cart", "ledger", "search");
     assertThat(resources.warnings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"after db", "with db", "colocation db influence=false"})
+  void theGraphTellsWhatAnAdministratorAddedFromWhatCodeDeclares(String added) {
+    ResourceDefinition web =
+        Overrides.apply(ResourceDefinition.ofDefaults("web"), "constraint.own", added);
+    ConfigDocument config =
+        config(
+            ImmutableSortedMap.of(
+                "data",
+                application("db"),
+                "shop",
+                new Application(1, ImmutableSortedMap.of("web", web))),
+            ImmutableSortedMap.of("web", overrides("constraint.more", added)));
+
+    assertThat(EffectiveResources.of(config).graph().followers("db", Edge.class).map(Edge::origin))
+        .containsExactlyInAnyOrder(Edge.Origin.DEFINITION, Edge.Origin.ADMINISTRATOR);
   }
 
   @Test

@@ -277,7 +277,7 @@ public final class Scenario {
         tickets,
         Set.of(),
         ShardPlacement.NONE,
-        ConstraintGraph.of(starts.definitions(), extended, NOW));
+        ConstraintGraph.of(starts.definitions(), Map.of(), extended, NOW));
   }
 
   private PlacementOptions placement() {
