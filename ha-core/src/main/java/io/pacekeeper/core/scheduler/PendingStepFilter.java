@@ -423,6 +423,10 @@ final class PendingStepFilter {
     }
     long started = places.stream().filter(place -> isStarted(first, place)).count();
     boolean enough = cloning != null && cloning.min() > 0 && started >= cloning.min();
+    if (cloning != null && cloning.min() == 0 && started > 0) {
+      // A blocked instance waits for an administrator, while the others serve.
+      places.removeIf(place -> place.phase() == Phase.BLOCKED);
+    }
     return started < places.size() && !enough;
   }
 }

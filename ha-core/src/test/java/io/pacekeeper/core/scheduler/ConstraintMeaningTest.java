@@ -7,6 +7,8 @@ import io.pacekeeper.core.scheduler.Transition.ResourceAction;
 import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A constraint means the same to the engine, to what holds its steps back, and to explanations. */
 class ConstraintMeaningTest {
@@ -75,5 +77,16 @@ class ConstraintMeaningTest {
     assertThat(actions(cib(both))).containsExactly("START b");
     assertThat(actions(cib(both).withResources(cib(both, "colocate b a INFINITY").resources())))
         .isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "b", "g", "a optional"})
+  void aBlockedInstanceHoldsUpNoStartWhileAnotherOneServes(String first) {
+    String cluster = CLONED + "\nresource web\nafter web " + first;
+    String blocked = "state a n1 started\nstate b n1 failed failed=monitor:block";
+    String other = "node n2\nstate a n2 started\nstate b n2 ";
+    assertThat(actions(cib(cluster, blocked, other + "started"))).containsExactly("START web");
+    assertThat(actions(cib(cluster, blocked, other + "starting"))).isEmpty();
+    assertThat(actions(cib(cluster, blocked))).isEmpty();
   }
 }
