@@ -46,6 +46,7 @@ final class ConstraintAssembly {
   final Set<String> attributes = new HashSet<>();
   final List<String> warnings = new ArrayList<>();
   private final List<HeldLocation> locations = new ArrayList<>();
+  private final Set<List<?>> shared = new HashSet<>();
 
   /** The further options of colocations, by the resource whose definition has the basic ones. */
   private final ListMultimap<String, DetailedColocation> details = ArrayListMultimap.create();
@@ -89,7 +90,10 @@ final class ConstraintAssembly {
       Origin origin = declared.remove(order) ? Origin.DEFINITION : Origin.ADMINISTRATOR;
       if (holds(one, "starts after", order.first(), order.firstRole())) {
         orders.put(one.id(), order);
-        edges.addAll(waits(groups.unit(one.id()), ActionOrder.of(order), origin));
+        if (isNew(
+            one, order.first(), origin, order.kind(), order.symmetrical(), order.firstRole())) {
+          edges.addAll(waits(groups.unit(one.id()), ActionOrder.of(order), origin));
+        }
       }
     }
   }
@@ -104,6 +108,10 @@ final class ConstraintAssembly {
           !detailed && declared.remove(basic) ? Origin.DEFINITION : Origin.ADMINISTRATOR;
       if (holds(one, "is colocated with", basic.with(), basic.withRole())) {
         colocations.put(one.id(), source);
+        if (!detailed
+            && !isNew(one, basic.with(), origin, basic.score(), basic.role(), basic.withRole())) {
+          continue;
+        }
         for (String with : members(basic.with())) {
           Act first = Act.reaching(with, basic.withRole() == Role.PROMOTED);
           for (String id : groups.unit(one.id())) {
@@ -113,6 +121,12 @@ final class ConstraintAssembly {
         }
       }
     }
+  }
+
+  /** A constraint of a cloned group has edges to all members, and each member may repeat it. */
+  private boolean isNew(ResourceDefinition one, String other, Object... options) {
+    List<String> unit = groups.unit(one.id());
+    return unit.size() == 1 || shared.add(List.of(unit, members(other), List.of(options)));
   }
 
   private ResourceConstraints declared(ResourceDefinition one) {
@@ -267,11 +281,12 @@ final class ConstraintAssembly {
   ListMultimap<String, String> laterStops() {
     ListMultimap<String, String> stops = ArrayListMultimap.create();
     List<Wait> waits = Lists.newArrayList(Iterables.filter(edges, Wait.class));
+    waits.removeIf(wait -> !wait.ends());
     waits.sort(Comparator.comparing(Wait::isExtended).thenComparing(one -> one.first().resource()));
     for (Wait wait : waits) {
       String first = wait.first().resource();
       String then = wait.then().resource();
-      if (wait.ends() && !(wait.isExtended() && leads(stops, then, first))) {
+      if (!wait.isExtended() || !leads(stops, then, first)) {
         stops.put(first, then);
       }
     }

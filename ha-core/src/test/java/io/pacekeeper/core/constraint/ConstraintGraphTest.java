@@ -94,4 +94,20 @@ class ConstraintGraphTest {
     assertThat(graph.warnings()).isEmpty();
     assertThat(graph.stopRanks()).isEqualTo(Map.of("db", 0, "ip", 1));
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"after %s c", "colocate %s c INFINITY"})
+  void whatTheMembersOfAClonedGroupRepeatHasItsEdgesOnce(String line) {
+    String cloned = GROUP.replace("group", "cloned group");
+    ConstraintGraph graph = graph(cloned, line.formatted("a"), line.formatted("b"));
+    assertThat(graph.followers("c", Edge.class).map(Edge::then))
+        .containsExactly(start("a"), start("b"));
+  }
+
+  @Test
+  void aStrongerOrderOfAnotherMemberIsNoRepetition() {
+    String cloned = GROUP.replace("group", "cloned group");
+    assertThat(graph(cloned, "after a c optional", "after b c").needs(start("a")))
+        .containsExactly(List.of(start("c")));
+  }
 }
