@@ -179,9 +179,9 @@ public record EffectiveResources(
       definitions.replaceAll((id, definition) -> withoutFullPolicy(definition, config, warnings));
     }
     InstanceLimit.apply(definitions, warnings);
-    StartOrder order = StartOrder.of(definitions);
-    ConstraintGraph graph =
-        ConstraintGraph.of(order.definitions(), inCode, config.overrides(), now);
+    ConstraintGraph given = ConstraintGraph.of(definitions, inCode, config.overrides(), now);
+    StartOrder order = StartOrder.of(definitions, given);
+    ConstraintGraph graph = given.over(order.definitions());
     warnings.addAll(graph.warnings());
     warnings.addAll(order.warnings());
     nextEnd = Claim.earlier(nextEnd, graph.nextChange());

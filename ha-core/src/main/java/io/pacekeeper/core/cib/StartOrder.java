@@ -44,7 +44,11 @@ public record StartOrder(
 
   /** Returns the order of these resources. */
   public static StartOrder of(SortedMap<String, ResourceDefinition> definitions) {
-    Search search = new Search(definitions);
+    return of(definitions, ConstraintGraph.of(definitions));
+  }
+
+  static StartOrder of(SortedMap<String, ResourceDefinition> definitions, ConstraintGraph graph) {
+    Search search = new Search(definitions, graph);
     if (!search.hasCircle()) {
       return new StartOrder(definitions, new TreeMap<>(), List.of());
     }
@@ -64,9 +68,9 @@ public record StartOrder(
     private final SortedMap<String, String> circles = new TreeMap<>();
     private final List<String> warnings = new ArrayList<>();
 
-    Search(SortedMap<String, ResourceDefinition> definitions) {
+    Search(SortedMap<String, ResourceDefinition> definitions, ConstraintGraph declared) {
       this.definitions.putAll(definitions);
-      declared = ConstraintGraph.of(definitions);
+      this.declared = declared;
       graph = groupOrders();
     }
 

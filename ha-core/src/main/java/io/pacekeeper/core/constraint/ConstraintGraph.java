@@ -1,5 +1,6 @@
 package io.pacekeeper.core.constraint;
 
+import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
@@ -37,6 +38,8 @@ public final class ConstraintGraph {
   private final ConstraintAssembly parts;
   private final ListMultimap<String, Edge> into;
   private final ListMultimap<String, Edge> outOf;
+  private final ListMultimap<Act, Wait> waits = ArrayListMultimap.create();
+  private final ListMultimap<String, Wait> turns = ArrayListMultimap.create();
   private final ListMultimap<String, String> laterStops;
 
   private ConstraintGraph(ConstraintAssembly parts) {
@@ -44,6 +47,14 @@ public final class ConstraintGraph {
     this.into = Multimaps.index(parts.edges, edge -> edge.then().resource());
     this.outOf = Multimaps.index(parts.edges, edge -> edge.first().resource());
     this.laterStops = parts.laterStops();
+    // Each step of each instance asks for these, however many resources follow it.
+    for (Wait wait : Iterables.filter(parts.edges, Wait.class)) {
+      waits.put(wait.then(), wait);
+      if (wait.serializes()) {
+        turns.put(wait.first().resource(), wait);
+        turns.put(wait.then().resource(), wait);
+      }
+    }
   }
 
   /** Returns the graph of definitions alone, which are given by id. */
@@ -149,7 +160,12 @@ public final class ConstraintGraph {
 
   /** Returns what an action comes after. */
   public Stream<Wait> waitsOf(Act act) {
-    return only(Wait.class, into.get(act.resource())).filter(wait -> wait.then().equals(act));
+    return waits.get(act).stream();
+  }
+
+  /** Returns the orders of the kind serialize at which a resource is at either end. */
+  public Stream<Wait> turnsOf(String id) {
+    return turns.get(id).stream();
   }
 
   /** Returns what an action needs to be done directly before it: one of each list. */
@@ -240,6 +256,11 @@ public final class ConstraintGraph {
       waiting.addAll(laterStops.get(id));
     }
     return waiting;
+  }
+
+  /** Returns these resources, and all that are stopped after them, directly or through others. */
+  public Set<String> keptWith(Collection<String> ids) {
+    return reach(ids, id -> laterStops.get(id).stream());
   }
 
   /** Numbers the resources so that each has a higher rank than all that are stopped before it. */

@@ -168,9 +168,7 @@ final class PendingStepFilter {
     Act act = new Act(decisionIndex.graphId(step.resource()), step.operation());
     // The members of a group wait instance by instance, see startWaits.
     return graph.waitsOf(act).anyMatch(wait -> wait.origin() != Origin.GROUP && isOpen(wait, step))
-        || graph
-            .ties(act.resource(), Wait.class)
-            .anyMatch(wait -> wait.serializes() && isOthersTurn(wait, act));
+        || graph.turnsOf(act.resource()).anyMatch(wait -> isOthersTurn(wait, act));
   }
 
   /**

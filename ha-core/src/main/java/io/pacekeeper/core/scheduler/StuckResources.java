@@ -56,8 +56,9 @@ final class StuckResources {
 
   /** The same for an order. */
   boolean staysWithout(HeldOrder held) {
-    return decisionIndex.members(held.holder()).stream()
-        .anyMatch(r -> held.order().others().stream().allMatch(one -> staysWithout(r, one)));
+    return !staying.isEmpty()
+        && decisionIndex.members(held.holder()).stream()
+            .anyMatch(r -> held.order().others().stream().allMatch(one -> staysWithout(r, one)));
   }
 
   private void hold() {

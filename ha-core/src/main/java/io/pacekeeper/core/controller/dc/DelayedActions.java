@@ -12,7 +12,6 @@ import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.constraint.Edge.Act;
-import io.pacekeeper.core.constraint.Edge.Wait;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.PromotionState.Stage;
@@ -253,8 +252,7 @@ final class DelayedActions {
       if (isChanging(place.state())) {
         String id = InstanceName.resource(place.name());
         graph
-            .ties(id, Wait.class)
-            .filter(Wait::serializes)
+            .turnsOf(id)
             .map(wait -> wait.other(id))
             .filter(places::containsKey)
             .forEach(names::add);

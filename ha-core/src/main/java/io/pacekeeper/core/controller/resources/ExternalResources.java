@@ -257,13 +257,10 @@ public final class ExternalResources {
     }
     EffectiveResources effective = Objects.requireNonNull(duties.effective());
     ConstraintGraph graph = effective.graph();
-    if (!effective.definitions().keySet().containsAll(active.keySet())) {
-      // What a release has removed may still run, with the constraints that it had.
-      Map<String, ResourceDefinition> all = new HashMap<>(active);
-      all.putAll(effective.definitions());
-      graph = graph.over(all);
-    }
-    return graph.stoppedAfter(active.keySet()).contains(definition.id());
+    // What a release has removed may still run, with the constraints that it had.
+    return graph.stoppedAfter(active.keySet()).contains(definition.id())
+        || (!effective.definitions().keySet().containsAll(active.keySet())
+            && graph.over(active).stoppedAfter(active.keySet()).contains(definition.id()));
   }
 
   private void probe(

@@ -5,7 +5,6 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.Tickets;
-import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
@@ -52,8 +51,7 @@ public final class KeptResources {
     leftAlone = alone;
     duties = external.duties();
     EffectiveResources effective = documents.effective();
-    immovable =
-        ConstraintGraph.reach(alone, id -> effective.graph().stoppedAfter(Set.of(id)).stream());
+    immovable = effective.graph().keptWith(alone);
     kept = new HashSet<>(alone);
     for (ResourceDefinition one : external.duties().runnable()) {
       // A revoked ticket ends the lease just so that its resource stops.
