@@ -250,7 +250,28 @@ final class Explainer {
                 .filter(Assigned::promoted)
                 .map(place -> decisionIndex.nodeName(place.node()))
                 .toList()),
-        cases.waiting());
+        running.size() < assigned.size() ? waiting() : cases.waiting());
+  }
+
+  /** The engine does not know what a member waits for if an order holds back its whole group. */
+  private @Nullable Cause waiting() {
+    Cause known = cases.waiting();
+    return known != null
+        ? known
+        : decisionIndex
+            .graph
+            .waitsOf(Act.reaching(decisionIndex.graphId(resource), false))
+            .filter(wait -> wait.needed() && wait.failsWithout(this::staysDown))
+            .filter(wait -> staysDown(wait.first()))
+            .map(wait -> new Cause("for " + wait.first().resource() + ", which cannot start", null))
+            .findFirst()
+            .orElse(null);
+  }
+
+  private boolean staysDown(Act act) {
+    int r = decisionIndex.resource(act.resource());
+    return history.of(r).active().isEmpty()
+        && decision.steps().stream().noneMatch(step -> step.resource() == r);
   }
 
   private String summaryOfOne() {
@@ -287,7 +308,7 @@ final class Explainer {
     List<Place> active = active();
     String node = target == Decision.NOWHERE ? null : decisionIndex.nodeName(target);
     if (active.isEmpty()) {
-      Cause cause = cases.waiting();
+      Cause cause = waiting();
       return node == null
           ? "runs nowhere: " + reasons.forNowhere(resource, name)
           : PlaceWords.waiting(

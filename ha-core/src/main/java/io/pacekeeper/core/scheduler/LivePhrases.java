@@ -88,8 +88,11 @@ final class LivePhrases implements Phrases {
     }
     String words =
         location.rule() == null ? "location " + location.node() : "rule " + location.rule();
+    boolean own = decisionIndex.resources.get(number(resource)).locations().contains(location);
+    List<String> members = own ? List.of() : decisionIndex.graph.groups().around(name);
     for (ResourceLocation directive : directives) {
-      if (InstanceName.isOf(name(resource), directive.resource())
+      if ((InstanceName.isOf(name(resource), directive.resource())
+              || members.contains(directive.resource()))
           && directive.location().equals(location)) {
         String remedy = directive.id().equals(Releases.ID) ? "cleanup" : "clear";
         return new Cause(
@@ -132,14 +135,14 @@ final class LivePhrases implements Phrases {
             "remove the cause and clean up " + InstanceName.resource(name) + ", or disable it");
       }
     }
-    if (banned.isEmpty()
-        || banned.stream()
-            .anyMatch(name -> decisionIndex.nodes.get(n).resource(name).failcount() > 0)) {
+    boolean failed =
+        banned.stream().anyMatch(name -> decisionIndex.nodes.get(n).resource(name).failcount() > 0);
+    if (banned.isEmpty() || (failed && banned.contains(name(primitive)))) {
       return null;
     }
     String names = String.join(" and ", banned);
     return new Cause(
-        "avoided after repeated failed starts of " + names,
+        (failed ? "failcount INFINITY of " : "avoided after repeated failed starts of ") + names,
         "clean up " + names + " on " + node.name());
   }
 

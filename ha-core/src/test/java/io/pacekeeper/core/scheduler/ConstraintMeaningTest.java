@@ -2,7 +2,10 @@ package io.pacekeeper.core.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.api.LocationConstraint;
+import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
 import java.util.Comparator;
 import java.util.List;
@@ -88,5 +91,35 @@ class ConstraintMeaningTest {
     assertThat(actions(cib(cluster, blocked, other + "started"))).containsExactly("START web");
     assertThat(actions(cib(cluster, blocked, other + "starting"))).isEmpty();
     assertThat(actions(cib(cluster, blocked))).isEmpty();
+  }
+
+  @Test
+  void theExplanationOfAClonedGroupNamesWhatAnyMemberNeeds() {
+    assertThat(explain("a", CLONED, "resource db stopped", "after b db"))
+        .contains("waits for db, which cannot start");
+    assertThat(explain("a", CLONED, "resource db", "after b db")).doesNotContain("cannot start");
+  }
+
+  @Test
+  void theExplanationOfAClonedGroupNamesTheMemberThatIsBanned() {
+    LocationConstraint away = LocationConstraint.onNode("n1", -Score.INFINITY);
+    List<ResourceLocation> bans = List.of(new ResourceLocation("ban", "b", away, null));
+    assertThat(Scheduler.explain(cib(CLONED).with(bans), "a", Scenario.NOW, bans).toText())
+        .contains("pk resource clear b");
+  }
+
+  @Test
+  void theExplanationOfAClonedGroupNamesTheMemberThatHasFailed() {
+    String failed = "state b n1 stopped failed=start:restart failcount=INFINITY";
+    assertThat(explain("b", CLONED, "node n2", failed))
+        .contains("clean up b on n1")
+        .doesNotContain("clean up a");
+  }
+
+  @Test
+  void theExplanationOfWhatFollowsAGroupNamesTheMemberThatItLacks() {
+    String group = "resource a group=g:1\nresource b group=g:2 stopped";
+    assertThat(explain("web", group, "resource web", "colocate web g INFINITY"))
+        .contains("only with group g, which lacks b");
   }
 }

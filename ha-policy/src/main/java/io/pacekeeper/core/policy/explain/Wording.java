@@ -114,6 +114,15 @@ final class Wording {
     if (reason.score() > -Score.INFINITY) {
       return new Cause("with " + what + reference, null);
     }
+    if (primary instanceof WorkingGroup && !places.isEmpty()) {
+      for (WorkingResource member : primary.children()) {
+        if (member.assigned() == null) {
+          String name = phrases.name(member);
+          return new Cause(
+              "only with " + what + ", which lacks " + name + reference, "have " + name + " run");
+        }
+      }
+    }
     String where = places.isEmpty() ? "nowhere" : "on " + places;
     return new Cause(
         "only with " + what + ", which is " + where + reference, "have " + what + " run there");
