@@ -88,7 +88,8 @@ final class ClonedGroups {
       }
     }
     for (ResourceDefinition member : members) {
-      if (!with(member, first.cloning()).equals(member)) {
+      if (!ClonePolicy.DEFAULTS.equals(member.cloning())
+          && !with(member, first.cloning()).equals(member)) {
         warnings.add(
             "group %s has members that are cloned in different ways: what %s says holds, not what %s does; let them say the same"
                 .formatted(group, first.id(), member.id()));

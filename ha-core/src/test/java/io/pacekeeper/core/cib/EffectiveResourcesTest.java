@@ -323,6 +323,12 @@ class EffectiveResourcesTest {
   }
 
   @Test
+  void aLaterMemberNeedNotRepeatTheSettingsOfTheClone() {
+    assertThat(of(FeatureSet.CLONED_GROUPS, member("a", 1, 2), member("b", 2, 0)).warnings())
+        .isEmpty();
+  }
+
+  @Test
   void whereMembersAreClonedInDifferentWaysTheFirstOnesHolds() {
     EffectiveResources resources =
         of(FeatureSet.CLONED_GROUPS, member("a", 2, 3), member("b", 1, 2));
