@@ -7,6 +7,8 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.runs.RunLog;
+import io.pacekeeper.core.runs.RunLog.Run;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -51,10 +54,34 @@ final class ReportComparison {
       seen.keySet()
           .retainAll(reports.stream().map(one -> one.key().node()).collect(Collectors.toSet()));
     }
+    if (!begun) {
+      findLaterRuns();
+    }
     // Failures from before this node became DC are already in the history.
     List<Note> told = begun ? failures : List.of();
     begun = true;
     return told;
+  }
+
+  /** A new DC may find the last report of a lost node, whose resources have run elsewhere since. */
+  private void findLaterRuns() {
+    Map<String, Instant> latest = new HashMap<>();
+    homes.forEach(
+        (resource, home) -> {
+          RunLog log = Objects.requireNonNull(seen.get(home.node())).log();
+          if (log != null && log.stamp() != null) {
+            latest.put(resource, log.stamp().at());
+          }
+        });
+    seen.forEach(
+        (node, report) -> {
+          for (Run run : report.log() == null ? List.<Run>of() : report.log().runs()) {
+            if (run.from().isAfter(latest.getOrDefault(run.resource(), Instant.MAX))) {
+              latest.put(run.resource(), run.from());
+              homes.put(run.resource(), new Home(node, lastToken(run.resource())));
+            }
+          }
+        });
   }
 
   private void compare(

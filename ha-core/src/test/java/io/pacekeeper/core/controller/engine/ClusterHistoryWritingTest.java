@@ -151,6 +151,22 @@ class ClusterHistoryWritingTest {
   }
 
   @Test
+  void aNewDcDoesNotTakeANodeThatWasLostEarlierForTheSourceOfAMove() {
+    threeNodes(Resource.of("a", () -> null).prefers("n2", 9).prefers("n1", 5).build().definition());
+    die("n2");
+    standby("n3", true);
+    pass(14_000);
+    cluster.node("n1").tell(new Input.LeaveRequested("test"));
+    pass(5000);
+    standby("n3", false);
+    pass(3000);
+    assertThat(texts(HistoryDocument.Kind.MOVE))
+        .last()
+        .asString()
+        .startsWith("a moves from n1 to n3 in transition 2.");
+  }
+
+  @Test
   void theDcRecordsTheFailuresThatOtherNodesReport() {
     threeNodes(a);
     standby("n1", true);
