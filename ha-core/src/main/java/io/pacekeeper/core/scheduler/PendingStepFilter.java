@@ -228,6 +228,9 @@ final class PendingStepFilter {
     return wait.failsWithout(
         act -> {
           int one = decisionIndex.resource(act.resource());
+          if (!wait.needed() && isBlockedEverywhere(history.of(one))) {
+            return false;
+          }
           return isAwaited(one, role, here, step.node()) || (wait.needed() && isMissing(one, role));
         });
   }
@@ -318,6 +321,11 @@ final class PendingStepFilter {
       }
     }
     return false;
+  }
+
+  private static boolean isBlockedEverywhere(ResourceStatus status) {
+    return !status.isUnsure()
+        && status.active().stream().allMatch(place -> place.phase() == Phase.BLOCKED);
   }
 
   private static boolean isUnderWay(Place place) {

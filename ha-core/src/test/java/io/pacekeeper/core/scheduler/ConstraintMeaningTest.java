@@ -90,7 +90,16 @@ class ConstraintMeaningTest {
     String other = "node n2\nstate a n2 started\nstate b n2 ";
     assertThat(actions(cib(cluster, blocked, other + "started"))).containsExactly("START web");
     assertThat(actions(cib(cluster, blocked, other + "starting"))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "b", "g"})
+  void onlyAMandatoryOrderWaitsForWhatIsBlockedEverywhere(String first) {
+    String cluster = CLONED + "\nresource web\nafter web " + first;
+    String blocked = "state a n1 started\nstate b n1 failed failed=monitor:block";
     assertThat(actions(cib(cluster, blocked))).isEmpty();
+    assertThat(actions(cib(cluster + " optional", blocked))).containsExactly("START web");
+    assertThat(actions(cib(cluster + " serialize", blocked))).containsExactly("START web");
   }
 
   @Test
