@@ -2,6 +2,7 @@ package io.pacekeeper.spring.adapter;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -49,11 +50,15 @@ final class PollerPart extends GatedPart {
    */
   private final Set<Thread> empty = ConcurrentHashMap.newKeySet();
 
-  /** The threads whose message has an acknowledgement, which a failure would use to drop it. */
-  private final Set<Thread> undisturbed = ConcurrentHashMap.newKeySet();
+  /**
+   * The threads whose message has an acknowledgement, which a failure would use to drop it. Each
+   * has the depth of its sends, since a flow can lead back to its channel.
+   */
+  private final Map<Thread, Integer> undisturbed = new ConcurrentHashMap<>();
 
   private final Waits receiving = new Waits();
   private final Waits handling = new Waits();
+  private final Waits acknowledging = new Waits();
   private final ChannelInterceptor arrivals = new Arrivals();
   private volatile @Nullable InterceptableChannel watched;
   private volatile boolean impatient;
@@ -97,7 +102,14 @@ final class PollerPart extends GatedPart {
 
   /** The poller takes an interrupted source for an empty one, and would commit what it has done. */
   private @Nullable Object failIfInterrupted(MethodInvocation poll) throws Throwable {
-    Object message = poll.proceed();
+    Object message;
+    try {
+      message = poll.proceed();
+    } finally {
+      if (acknowledging.end()) {
+        warnOfSilence(name);
+      }
+    }
     Waits waits = empty.contains(Thread.currentThread()) ? receiving : handling;
     if (message == null && waits.isInterrupted()) {
       waits.end();
@@ -157,7 +169,7 @@ final class PollerPart extends GatedPart {
     if (StaticMessageHeaderAccessor.getAcknowledgmentCallback(message) == null) {
       handling.begin();
     } else {
-      undisturbed.add(Thread.currentThread());
+      undisturbed.put(Thread.currentThread(), 1);
     }
   }
 
@@ -232,6 +244,7 @@ final class PollerPart extends GatedPart {
 
   @Override
   void hurry(Patience patience) {
+    acknowledging.interrupt(patience::isOver);
     boolean lastChance = patience.isLastChance();
     impatient = (onlyWaits || lastChance) && receiving.interrupt(patience::isOver);
     if (!hadLastChance && lastChance) {
@@ -252,8 +265,19 @@ final class PollerPart extends GatedPart {
   private final class Arrivals implements ChannelInterceptor {
     @Override
     public Message<?> preSend(Message<?> message, MessageChannel channel) {
+      undisturbed.computeIfPresent(Thread.currentThread(), (thread, depth) -> depth + 1);
       arrived(message);
       return message;
+    }
+
+    @Override
+    public void afterSendCompletion(
+        Message<?> message, MessageChannel channel, boolean sent, @Nullable Exception failure) {
+      Integer left =
+          undisturbed.computeIfPresent(Thread.currentThread(), (thread, depth) -> depth - 1);
+      if (left != null && left == 0) {
+        acknowledging.begin();
+      }
     }
 
     @Override
