@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param stoodBy what version 0.3.0 noted of a forgotten node: the incarnations of another kind
  *     that it has outlived. It is kept as it was read, and decides nothing
  * @param witnesses whose promises can extend it; nobody once it is over
+ * @param declared a hash of the ids of the resources of a forgotten node, or 0. Needs feature set
+ *     11
  */
 public record LeaseDocument(
     State state,
@@ -33,7 +35,8 @@ public record LeaseDocument(
     @Nullable String replacedBy,
     long renewed,
     SortedMap<String, Integer> stoodBy,
-    Witnesses witnesses)
+    Witnesses witnesses,
+    long declared)
     implements Document {
   /** The holder of a lease that replaces a missing one. */
   private static final String NOBODY = "unknown";
@@ -121,6 +124,20 @@ public record LeaseDocument(
     this(state, incarnation, length, margin, host, replacedBy, renewed, stoodBy, Witnesses.NONE);
   }
 
+  /** Creates a lease that does not say what its node declared. */
+  public LeaseDocument(
+      State state,
+      String incarnation,
+      Duration length,
+      Duration margin,
+      Host host,
+      @Nullable String replacedBy,
+      long renewed,
+      SortedMap<String, Integer> stoodBy,
+      Witnesses witnesses) {
+    this(state, incarnation, length, margin, host, replacedBy, renewed, stoodBy, witnesses, 0);
+  }
+
   public LeaseDocument {
     stoodBy = ImmutableSortedMap.copyOfSorted(stoodBy);
     length = Durations.atMostTenYears(length);
@@ -191,7 +208,9 @@ public record LeaseDocument(
         known,
         replacedBy,
         renewed,
-        stoodBy);
+        stoodBy,
+        Witnesses.NONE,
+        declared);
   }
 
   /**
@@ -207,7 +226,15 @@ public record LeaseDocument(
         Host.OFF,
         replacement == null ? replacedBy : replacement,
         0,
-        stoodBy);
+        stoodBy,
+        Witnesses.NONE,
+        declared);
+  }
+
+  /** Returns the same lease of a node whose resources had this hash. */
+  public LeaseDocument withDeclared(long hash) {
+    return new LeaseDocument(
+        state, incarnation, length, margin, host, replacedBy, renewed, stoodBy, witnesses, hash);
   }
 
   /** Returns the same lease of a node that has stood by these incarnations, too. */

@@ -104,6 +104,9 @@ public final class FeatureSet {
   /** The first feature set in which checkpoints say since when nobody declares their job. */
   public static final int FORMER_JOBS = 11;
 
+  /** The first feature set in which the lease of a forgotten node says what it declared. */
+  public static final int SLOW_ROLLOUTS = 11;
+
   /** The first feature set in which no DC takes the wait for a run for a wedged node. */
   public static final int PROLONGED_STOPS = 11;
 

@@ -195,6 +195,7 @@ final class NodeFormats {
         .flag("kept", kept, false)
         .text("replacedBy", lease.replacedBy())
         .number("renewed", lease.renewed(), 0)
+        .number("declared", lease.declared(), 0)
         .numbers("stoodBy", lease.stoodBy());
     Witnesses witnesses = lease.witnesses();
     if (!witnesses.equals(Witnesses.NONE)) {
@@ -237,7 +238,8 @@ final class NodeFormats {
         fields.textOrNull("replacedBy"),
         fields.number("renewed", 0),
         fields.integers("stoodBy"),
-        witnesses(witnesses));
+        witnesses(witnesses),
+        fields.number("declared", 0));
   }
 
   static void write(JsonWriter out, TermDocument term) {

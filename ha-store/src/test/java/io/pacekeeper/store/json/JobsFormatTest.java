@@ -1,9 +1,11 @@
 package io.pacekeeper.store.json;
 
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.ReportDocument;
 import java.util.List;
@@ -28,5 +30,17 @@ class JobsFormatTest {
   void whatAnOlderVersionHasCarriedOverDoesNotCount() {
     assertThat(read(DocumentFormat.write(report).put("incarnation", "i2")).jobs())
         .isEqualTo(ReportDocument.Jobs.NONE);
+  }
+
+  @Test
+  void theLeaseOfAForgottenNodeKeepsWhatItDeclared() {
+    LeaseDocument lease =
+        new LeaseDocument(LeaseDocument.State.RELEASED, "i1", ofSeconds(8), ofSeconds(1))
+            .forgotten("next")
+            .withDeclared(Long.MIN_VALUE + 1);
+
+    assertThat(
+            DocumentFormat.read(DocumentKey.Kind.LEASE, JsonReader.of(DocumentFormat.write(lease))))
+        .isEqualTo(lease);
   }
 }

@@ -9,9 +9,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +27,9 @@ final class Headcount {
   /** Nodes that have run side by side for longer than this may be of different kinds. */
   private static final Duration ROLLOUT = Duration.ofMinutes(15);
 
+  /** How long blue and green may run side by side. */
+  private static final Duration BLUE_GREEN = Duration.ofDays(1);
+
   /** Nodes that arrive within this time were started together. */
   private static final Duration TOGETHER = Duration.ofMinutes(1);
 
@@ -36,8 +39,8 @@ final class Headcount {
   /** The transactions that ended leases. */
   private final List<Long> departures = new ArrayList<>();
 
-  /** The names that are counted for a node, whether that is forgotten or still listed. */
-  private final Set<String> counted = new HashSet<>();
+  /** The names that are counted for a node, forgotten or listed, with the hash of its resources. */
+  private final Map<String, Long> counted = new HashMap<>();
 
   private final Map<String, KnownNode> replacements = new HashMap<>();
 
@@ -59,7 +62,7 @@ final class Headcount {
       if (stored.document() instanceof LeaseDocument lease && lease.state().isOver()) {
         departures.add(stored.modified());
         if (lease.replacedBy() != null) {
-          counted.add(lease.replacedBy());
+          counted.put(lease.replacedBy(), lease.declared());
         }
       }
     }
@@ -77,12 +80,12 @@ final class Headcount {
     // An older version has kept every name that left, so there may be hundreds. One does for all.
     boolean exclusive = !node.hasLeftUndeclared();
     for (KnownNode other : known) {
-      if (!(exclusive && counted.contains(other.name()))
+      if (!(exclusive && counted.containsKey(other.name()))
           && isNewFor(other, node)
           && other.isOfTheApplicationOf(node)) {
         replacements.put(node.name(), other);
         if (exclusive && !node.runs()) {
-          counted.add(other.name());
+          counted.put(other.name(), node.resourcesHash());
         }
         return;
       }
@@ -117,7 +120,8 @@ final class Headcount {
         || (startedApart(other, node)
             && (node.hasCrashed()
                 ? other.cameAfterTheLastRenewalOf(node)
-                : (other.hasPartOf(node) || cameAfter(other, ends.apply(node).minus(STEP)))));
+                : cameAfter(
+                    other, ends.apply(node).minus(other.hasPartOf(node) ? BLUE_GREEN : STEP))));
   }
 
   /**
@@ -136,27 +140,32 @@ final class Headcount {
     }
     Instant end = ends.apply(node);
     boolean whole = replacement != null && !cameAfter(replacement, end.plus(STEP));
-    if (whole && running.stream().allMatch(other -> hasTakenAPlace(other, node))) {
+    // One node beside one other is too weak a sign: that is also a worker beside a web node.
+    if (whole
+        && running.stream().allMatch(other -> hasTakenAPlace(other, node))
+        && (running.size() > 1 || cameWithRollout(running.get(0), node))) {
       return true;
     }
     Instant arrival = replacement == null ? null : replacement.arrival();
-    whole &= arrival == null || arrival.isAfter(end.minus(ROLLOUT));
+    whole &= arrival == null || arrival.isAfter(end.minus(STEP));
     if (running.stream().allMatch(node::hasAnotherVersionThan)) {
       // A canary was added to the others, so they are as many as before.
-      return whole || (!counted.contains(node.name()) && node.hasOnlyBeenAddedTo(running));
+      return whole || (!counted.containsKey(node.name()) && node.hasOnlyBeenAddedTo(running));
     }
     return whole && running.stream().allMatch(other -> cameWithRollout(other, node));
   }
 
-  /** If this holds for all that run, the application was replaced one for one, however slowly. */
+  /** Returns whether another node has replaced one with the same services as this one. */
   private boolean hasTakenAPlace(KnownNode other, KnownNode node) {
-    return other.isYoungerThan(node) && counted.contains(other.name()) && other.hasPartOf(node);
+    return other.isYoungerThan(node)
+        && Objects.equals(counted.get(other.name()), node.resourcesHash())
+        && other.hasPartOf(node);
   }
 
   private boolean cameWithRollout(KnownNode other, KnownNode node) {
     return other.isYoungerThan(node)
         && cameAfter(other, ends.apply(node).minus(ROLLOUT))
-        && (counted.contains(other.name()) || startedApart(other, node));
+        && (counted.containsKey(other.name()) || startedApart(other, node));
   }
 
   /** Returns whether a younger node came a while after another, or a third has ended in between. */

@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller.roster;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import com.google.common.hash.Hashing;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
@@ -22,6 +23,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,6 +157,13 @@ record KnownNode(
   /** Returns the ids of the resources that it declared last. */
   Set<String> resources() {
     return declared == null ? Set.of() : declared.declarations().resources().keySet();
+  }
+
+  /** Returns a number that is the same in every JVM for nodes with the same resources. */
+  long resourcesHash() {
+    return Hashing.farmHashFingerprint64()
+        .hashUnencodedChars(String.join(" ", new TreeSet<>(resources())))
+        .asLong();
   }
 
   /** Returns the cluster properties, fencing devices and topologies that it declared last. */

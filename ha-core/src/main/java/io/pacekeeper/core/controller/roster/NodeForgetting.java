@@ -159,7 +159,11 @@ public final class NodeForgetting {
       // If it made up for a node that stays listed, its own replacement has to do so now.
       boolean usesUp = !node.hasLeftUndeclared() && !count.isOwed(node, due.keySet());
       String why = node.hasCrashed() ? replacement + " has replaced it" : "it has left";
-      forget(node, node.lease().forgotten(usesUp ? replacement : null), why, forgotten);
+      LeaseDocument lease = node.lease().forgotten(usesUp ? replacement : null);
+      if (usesUp && replacement != null && config.featureSet() >= FeatureSet.SLOW_ROLLOUTS) {
+        lease = lease.withDeclared(node.resourcesHash());
+      }
+      forget(node, lease, why, forgotten);
     }
     settled = forgotten.steps().isEmpty() && wakeAtNanos == Long.MAX_VALUE ? basis : List.of();
     if (!forgotten.steps().isEmpty()) {

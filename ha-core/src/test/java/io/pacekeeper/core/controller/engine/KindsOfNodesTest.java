@@ -7,15 +7,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.core.controller.engine.Deployments.Release;
 import io.pacekeeper.core.document.DocumentKey;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** While the only worker of an application is down, new web nodes do not take its place. */
 class KindsOfNodesTest {
   private static final Release WEB = release(service("cache"));
   private static final Release WORKER = release(service("billing"), service("legacy"));
+  private static final Release SHARING = release(service("cache"), service("billing"));
 
   private final Deployments shop = new Deployments();
 
@@ -75,7 +78,7 @@ class KindsOfNodesTest {
   @Test
   void aWorkerThatLeavesWhileASharedDefinitionDiffersIsMissedUntilItIsDeleted() {
     shop.start(WEB, "web1", "web2");
-    shop.start(release(service("cache"), service("billing")), "worker");
+    shop.start(SHARING, "worker");
     shop.roll(release(service("cache", it -> it.stickiness(7))), "web1", "web2");
 
     shop.leave("worker");
@@ -163,12 +166,57 @@ class KindsOfNodesTest {
 
   @Test
   void notIfTheyCameLaterAndShareAServiceWithIt() {
-    shop.start(release(service("cache"), service("billing")), "worker");
+    shop.start(SHARING, "worker");
     shop.pass(70);
     shop.start(WEB, "web1", "web2");
     shop.pass(910);
 
     shop.leave("worker");
+    shop.pass(35);
+
+    assertThatTheWorkerIsMissed();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 0", "3, 1000", "2, 600"})
+  void notIfTheyWereRolledOutAndThenScaledUp(long version, int secondsBefore) {
+    Release next = new Release("shop", version, WEB.resources());
+    shop.start(WEB, "web1");
+    shop.start(new Release("shop", 3, SHARING.resources()), "worker");
+    shop.pass(70);
+    shop.start(next, "web2");
+    shop.leave("web1");
+    shop.pass(910);
+    shop.start(next, "web3");
+    shop.pass(secondsBefore);
+
+    shop.leave("worker");
+    shop.pass(35);
+
+    assertThatTheWorkerIsMissed();
+  }
+
+  @Test
+  void notIfTheOnlyOneHasStoodBesideItForLong() {
+    shop.start(SHARING, "worker");
+    shop.pass(70);
+    shop.start(WEB, "web1");
+    shop.pass(910);
+
+    shop.leave("worker");
+    shop.pass(35);
+
+    assertThatTheWorkerIsMissed();
+  }
+
+  @Test
+  void notIfAsManyHaveStoodBesideTheWorkersForADay() {
+    shop.start(SHARING, "other", "worker");
+    shop.pass(70);
+    shop.start(WEB, "web1", "web2");
+    shop.cluster.start = shop.cluster.start.plus(Duration.ofHours(25));
+
+    List.of("other", "worker").forEach(shop::leave);
     shop.pass(35);
 
     assertThatTheWorkerIsMissed();
