@@ -37,6 +37,11 @@ public interface JobHost {
     given.accept(Duration.ZERO);
   }
 
+  /** Returns whether, as of the last permit, a move of the job may restart other resources. */
+  default boolean isTied() {
+    return false;
+  }
+
   /** Leaves the room to another job. The stop of the job does that, too. */
   default void returnPermit() {}
 

@@ -238,8 +238,14 @@ public sealed interface Effect {
   /** An administrator has cleaned up a job that has a warning. */
   record JobCleanedUp(String resource, long token) implements ToJob {}
 
-  /** A job may begin a run, after it has waited this long for room. */
-  record RunPermitted(String resource, long token, Duration waited) implements ToJob {}
+  /**
+   * A job may begin a run.
+   *
+   * @param waited how long it has waited for room
+   * @param tied whether other resources may have to stop or move if it moves
+   */
+  record RunPermitted(String resource, long token, Duration waited, boolean tied)
+      implements ToJob {}
 
   /** Interrupt an operation. It is still answered when it returns. */
   record InterruptOperation(long id) implements Effect {}

@@ -19,6 +19,7 @@ final class HostedJob implements JobHost {
   private final Consumer<? super Input> mailbox;
   private volatile @Nullable Runnable cleanup;
   private volatile @Nullable Consumer<Duration> asking;
+  private volatile boolean tied;
 
   HostedJob(
       String id,
@@ -50,6 +51,11 @@ final class HostedJob implements JobHost {
   }
 
   @Override
+  public boolean isTied() {
+    return tied;
+  }
+
+  @Override
   public void returnPermit() {
     mailbox.accept(new Input.PermitReturned(id, token));
   }
@@ -71,6 +77,7 @@ final class HostedJob implements JobHost {
     if (news instanceof Effect.JobCleanedUp && action != null) {
       threads.execute(action);
     } else if (news instanceof Effect.RunPermitted permit && given != null) {
+      tied = permit.tied();
       threads.execute(() -> given.accept(permit.waited()));
     }
   }

@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.Score;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.JobRun;
 import java.io.IOException;
@@ -12,10 +13,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each reason for the end of a run has its own rule. */
 class JobSetbacksTest {
@@ -164,17 +167,57 @@ class JobSetbacksTest {
     assertThat(warnings()).isEmpty();
   }
 
-  @Test
-  void aFailingJobDoesNotRestartItsGroup() {
-    cluster.start(
-        node ->
-            node.resource(Resource.whileOpen("ledger", it -> () -> {}).group("shop", 1).build())
-                .resource(failing(ofSeconds(10)).resource(it -> it.group("shop", 2)).build()));
+  @ParameterizedTest
+  @ValueSource(strings = {"group", "colocation", "order"})
+  void aFailingJobRestartsATiedServiceOnceAndLate(String tie) {
+    AtomicInteger starts = new AtomicInteger();
+    Resource.Builder ledger =
+        Resource.whileOpen(
+            "ledger",
+            it -> {
+              starts.incrementAndGet();
+              return () -> {};
+            });
+    Job job = failing(ofSeconds(30));
+    switch (tie) {
+      case "group" -> {
+        ledger.group("shop", 1);
+        job.resource(it -> it.group("shop", 2));
+      }
+      case "colocation" -> ledger.colocate("job", Score.INFINITY);
+      default -> ledger.after("job");
+    }
+    cluster.start(node -> node.resource(ledger.build()).resource(job.build()));
 
-    cluster.advance(ofMinutes(2));
-
-    assertThat(turns()).isOne();
+    cluster.advance(ofMinutes(9));
+    assertThat(starts).hasValue(1);
     assertThat(warnings()).singleElement().asString().contains("keeps failing");
+
+    cluster.advance(ofMinutes(15));
+    assertThat(turns()).isEqualTo(2);
+    assertThat(starts).hasValue(2);
+  }
+
+  @Test
+  void anotherNodeGetsATurnAlthoughARareJobPrefersTheBrokenOne() {
+    Job working = every(ofMinutes(15), run -> {});
+    Job broken =
+        every(
+            ofMinutes(15),
+            run -> {
+              throw new IOException("no disk");
+            });
+    Stream.of(working, broken)
+        .forEach(job -> job.retries(2).resource(it -> it.prefers("node1", 100)));
+    start(working);
+    cluster.node("node1").leave();
+    cluster.restart("node1", node -> node.resource(broken.build()));
+
+    cluster.advance(ofMinutes(16));
+    assertThat(completed).hasValue(1);
+
+    cluster.advance(ofMinutes(15));
+    assertThat(completed).hasValue(2);
   }
 
   @Test

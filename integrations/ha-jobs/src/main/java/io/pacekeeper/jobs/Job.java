@@ -174,7 +174,6 @@ public final class Job {
    */
   public Resource build() {
     try {
-
       OperationDefinition stop =
           new OperationDefinition(
               JobRules.checked("stopTimeout", stopTimeout).plus(JobMachine.STOP_MARGIN),
@@ -204,19 +203,11 @@ public final class Job {
               retryDelay,
               stopTimeout,
               mayOverlap,
-              moveAfter(definition),
+              definition.migrationThreshold(),
               timeout));
       return builder.checkpoints().build();
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("job " + id + ": " + e.getMessage(), e);
     }
-  }
-
-  /** A failing job must not restart the services that would have to move with it. */
-  private static int moveAfter(ResourceDefinition job) {
-    if (job.migrationThreshold() > 0) {
-      return job.migrationThreshold();
-    }
-    return job.group() == null && job.constraints().colocations().isEmpty() ? JobRules.SEVERAL : 0;
   }
 }

@@ -161,6 +161,7 @@ final class JobAgent implements ResourceAgent {
 
     private synchronized List<JobMachine.Effect> step(Runnable news) {
       news.run();
+      machine.setTied(host.isTied());
       List<JobMachine.Effect> effects =
           machine.step(timer.now(), timer.nanoTime(), activation.untilForcedStop());
       if (wake != null) {

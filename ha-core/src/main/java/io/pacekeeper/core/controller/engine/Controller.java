@@ -390,7 +390,13 @@ public final class Controller {
       takeOrders();
       forbidden.drop(now);
       services.advance(now, conditions(now));
-      services.jobs().permitRuns(self.options.settings().jobThreads(), now, conditions(now));
+      services
+          .jobs()
+          .permitRuns(
+              self.options.settings().jobThreads(),
+              () -> documents.effective().graph(),
+              now,
+              conditions(now));
       forbidden.confirm();
       removed.advance();
       healthMonitor.advance(now);

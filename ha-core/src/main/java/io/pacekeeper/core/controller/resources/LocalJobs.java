@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.resources;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What this node knows of its active jobs, beyond what it knows of any service. */
@@ -63,7 +65,8 @@ public final class LocalJobs {
    * Decides which runs may begin. A pause counts at once, because the stop that it causes may wait
    * for other resources, or for the end of maintenance.
    */
-  public void permitRuns(int room, Moment now, LocalResources.Conditions given) {
+  public void permitRuns(
+      int room, Supplier<ConstraintGraph> graph, Moment now, LocalResources.Conditions given) {
     for (var all = asking.entrySet().iterator(); all.hasNext(); ) {
       Map.Entry<LocalResource, @Nullable Long> entry = all.next();
       LocalResource job = entry.getKey();
@@ -76,7 +79,11 @@ public final class LocalJobs {
         all.remove();
         permitted.add(job);
         table.out.add(
-            new Effect.RunPermitted(job.id, job.token(), Duration.ofNanos(now.nanos() - since)));
+            new Effect.RunPermitted(
+                job.id,
+                job.token(),
+                Duration.ofNanos(now.nanos() - since),
+                graph.get().affectedBy(job.resource).findAny().isPresent()));
       }
     }
   }

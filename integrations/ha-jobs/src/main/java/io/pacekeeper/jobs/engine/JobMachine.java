@@ -109,7 +109,6 @@ public final class JobMachine {
   private boolean endUnsaved;
 
   private boolean triggered;
-  private boolean releases;
   private boolean asking;
 
   /** How long the permit has waited for room; null without a permit. */
@@ -144,6 +143,11 @@ public final class JobMachine {
   public void permitted(Duration waited) {
     asking = false;
     permit = waited;
+  }
+
+  /** Sets whether a move of the job may restart other resources. */
+  public void setTied(boolean tied) {
+    turn.setTied(tied);
   }
 
   /** The job is to stop. */
@@ -211,9 +215,9 @@ public final class JobMachine {
               now.truncatedTo(ChronoUnit.MILLIS));
       endUnsaved = true;
       phase = Phase.IDLE;
-      releases =
-          cause != Cause.GAVE_UP
-              && turn.endsWithFailure(status.setbacks().inARow().thrown(), nanos);
+      if (cause != Cause.GAVE_UP) {
+        turn.failed(status.setbacks().inARow().thrown(), nanos);
+      }
     }
   }
 
@@ -312,8 +316,12 @@ public final class JobMachine {
   }
 
   private void goOn(Instant now, long nanos, List<Effect> effects) {
-    if (releases) {
-      releases = false;
+    if (phase == Phase.IDLE
+        && !triggered
+        && !asking
+        && permit == null
+        && turn.ends(
+            status.setbacks().inARow().thrown(), Duration.between(now, status.nextRun()), nanos)) {
       effects.add(new Release());
     }
     // The end of a run is stored first, or a job that is behind would never show a result.

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of a job, and how its status changes by them. All times are whole milliseconds.
  *
- * @param moveAfter after how many failures in a row another node gets a turn; 0 for never
+ * @param moveAfter after how many failures in a row another node gets a turn; 0 for the default
  * @param timeout how long a run may take; null for any time
  */
 public record JobRules(

@@ -92,7 +92,7 @@ public final class SimulatedJobs {
     Duration brief = Duration.ofMillis(500);
     Schedule cron = CronSchedule.parse("*/" + period.toSeconds() + " * * * * *", ZoneOffset.UTC);
     if (losesNothing(id)) {
-      return new JobRules(cron, ALL, true, 0, brief, brief, false, 0, null);
+      return new JobRules(cron, ALL, true, 0, brief, brief, false, Integer.MAX_VALUE, null);
     }
     Schedule schedule =
         random.pick(List.of(cron, new Schedule.Rate(period), new Schedule.Delay(period)));
@@ -104,7 +104,7 @@ public final class SimulatedJobs {
         brief,
         brief,
         false,
-        0,
+        Integer.MAX_VALUE,
         null);
   }
 
