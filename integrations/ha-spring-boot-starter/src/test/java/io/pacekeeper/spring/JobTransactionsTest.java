@@ -2,9 +2,11 @@ package io.pacekeeper.spring;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.Resource;
 import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.JobRun;
@@ -37,11 +39,20 @@ class JobTransactionsTest {
       new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
   private final JdbcTemplate db = new JdbcTemplate(source);
   private final CompletableFuture<Boolean> charged = new CompletableFuture<>();
+  private final CompletableFuture<Charges> service = new CompletableFuture<>();
+  private final ApplicationContextRunner runner = new ApplicationContextRunner();
 
   @TempDir Path folder;
 
   @EnableTransactionManagement
   static class WithTransactions {}
+
+  static class Charges {
+    @Transactional
+    public void inTransaction(Job.Body body, JobRun run) throws Exception {
+      body.run(run);
+    }
+  }
 
   static class Billing {
     private final Job.Body body;
@@ -59,24 +70,42 @@ class JobTransactionsTest {
 
   /** Pauses a job that has charged one customer, and returns the stored result. */
   private Result pauseDuring(String stopTimeout, Job.Body rest) {
+    return pause(
+        runner
+            .withPropertyValues("stop=" + stopTimeout)
+            .withBean(Billing.class, () -> new Billing(afterACharge(rest))));
+  }
+
+  private Job.Body afterACharge(Job.Body rest) {
+    return run -> {
+      db.update("insert into charge values (1)");
+      charged.complete(true);
+      rest.run(run);
+    };
+  }
+
+  private void inService(Job.Body body, JobRun run) throws Exception {
+    service.get().inTransaction(body, run);
+  }
+
+  private static void giveUp(JobRun run) throws IOException {
+    await().atMost(WAIT).until(run::isAskedToEnd);
+    throw new IOException("asked to end");
+  }
+
+  private Result pause(ApplicationContextRunner withJob) {
     db.execute("create table charge (customer int)");
-    Billing billing =
-        new Billing(
-            run -> {
-              db.update("insert into charge values (1)");
-              charged.complete(true);
-              rest.run(run);
-            });
     Map<String, String> stored = new HashMap<>();
-    new ApplicationContextRunner()
+    withJob
         .withConfiguration(AutoConfigurations.of(PacekeeperAutoConfiguration.class))
-        .withPropertyValues("pacekeeper.standalone-folder=" + folder, "stop=" + stopTimeout)
+        .withPropertyValues("pacekeeper.standalone-folder=" + folder)
         .withUserConfiguration(WithTransactions.class)
         .withBean(
             DataSourceTransactionManager.class, () -> new DataSourceTransactionManager(source))
-        .withBean(Billing.class, () -> billing)
+        .withBean(Charges.class)
         .run(
             context -> {
+              service.complete(context.getBean(Charges.class));
               HaNode node = context.getBean(HaNode.class);
               assertThat(charged).succeedsWithin(WAIT);
               node.admin().disable("billing").applyAndWait(WAIT);
@@ -114,6 +143,48 @@ class JobTransactionsTest {
   @Test
   void aRunThatReturnsCommitsAlthoughItWasAskedToEnd() {
     Result result = pauseDuring("1min", run -> await().atMost(WAIT).until(run::isAskedToEnd));
+
+    assertThat(charges()).containsExactly(1);
+    assertThat(result).isEqualTo(Result.SUCCEEDED);
+  }
+
+  private Result pauseWithoutOwnTransaction(Job.Body body) {
+    return pause(
+        runner.withBean(Resource.class, Job.fixedRate("billing", Duration.ofDays(1), body)::build));
+  }
+
+  @Test
+  void aRunThatGivesUpInAnotherBeanRollsBackThere() {
+    Result result =
+        pauseWithoutOwnTransaction(
+            run -> inService(afterACharge(JobTransactionsTest::giveUp), run));
+
+    assertThat(charges()).isEmpty();
+    assertThat(result).isEqualTo(Result.INTERRUPTED);
+  }
+
+  @Test
+  void aRunThatFailsByItselfKeepsTheRulesOfSpring() {
+    pauseWithoutOwnTransaction(
+        run ->
+            inService(
+                afterACharge(
+                    same -> {
+                      throw new IOException("declined");
+                    }),
+                run));
+
+    assertThat(charges()).containsExactly(1);
+  }
+
+  @Test
+  void aRunThatCatchesTheExceptionOfAnotherBeanCommits() {
+    Result result =
+        pauseDuring(
+            "1min",
+            run ->
+                assertThatIOException()
+                    .isThrownBy(() -> inService(JobTransactionsTest::giveUp, run)));
 
     assertThat(charges()).containsExactly(1);
     assertThat(result).isEqualTo(Result.SUCCEEDED);

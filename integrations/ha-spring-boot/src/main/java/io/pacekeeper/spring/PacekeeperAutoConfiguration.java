@@ -25,6 +25,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 
 /** Gives an application a node, unless it has a bean of that type. */
 @AutoConfiguration(after = ApplicationAvailabilityAutoConfiguration.class)
@@ -96,6 +97,17 @@ class PacekeeperAutoConfiguration {
   LifecycleGuard pacekeeperLifecycleGuard(
       ConfigurableListableBeanFactory factory, ResourceBeans resources) {
     return new LifecycleGuard(factory, resources);
+  }
+
+  /** Rolls back the transactions of runs that give up. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(TransactionAspectSupport.class)
+  static class Rollbacks {
+    @Bean
+    SmartInitializingSingleton pacekeeperJobRollbacks(
+        ObjectProvider<TransactionAspectSupport> advice) {
+      return () -> advice.forEach(JobRollbacks::addTo);
+    }
   }
 
   /** Cancels the statements of runs. */
