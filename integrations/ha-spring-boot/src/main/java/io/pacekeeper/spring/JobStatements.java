@@ -4,6 +4,7 @@ import io.pacekeeper.jobs.CurrentRun;
 import io.pacekeeper.jobs.JobRun;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,10 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.jdbc.datasource.ConnectionHolder;
-import org.springframework.jdbc.datasource.ConnectionProxy;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -59,13 +60,9 @@ final class JobStatements implements TransactionExecutionListener, BeanPostProce
 
   private static void watch(JobRun run, ConnectionHolder holder) {
     try {
-      Connection connection = holder.getConnection();
-      // A lazy proxy would choose its database too early.
-      if (!(connection instanceof ConnectionProxy) && connection.isWrapperFor(PGConnection.class)) {
-        TransactionSynchronizationManager.registerSynchronization(
-            new Watched(run, connection.unwrap(PGConnection.class)));
-      }
-    } catch (SQLException | RuntimeException e) {
+      TransactionSynchronizationManager.registerSynchronization(
+          new Watched(run, holder.getConnection()));
+    } catch (RuntimeException e) {
       // An exception here would leave the transaction open.
       LOG.debug("job={} has a connection that cannot be cancelled", run.activation().resource(), e);
     }
@@ -74,11 +71,11 @@ final class JobStatements implements TransactionExecutionListener, BeanPostProce
   /** Its lock keeps a late request from the commit, and from the next user of the connection. */
   private static final class Watched implements TransactionSynchronization {
     private final JobRun run;
-    private final PGConnection connection;
+    private final Connection connection;
     private final JobRun.Registration registration;
     private boolean over;
 
-    Watched(JobRun run, PGConnection connection) {
+    Watched(JobRun run, Connection connection) {
       this.run = run;
       this.connection = connection;
       // A transaction that begins after the interrupt gets a moment to clean up.
@@ -93,11 +90,35 @@ final class JobStatements implements TransactionExecutionListener, BeanPostProce
     private synchronized void cancel() {
       if (!over) {
         try {
-          connection.cancelQuery();
+          if (isOpenToPostgres()) {
+            connection.unwrap(PGConnection.class).cancelQuery();
+          }
           cancelAfter(AGAIN);
         } catch (SQLException e) {
           LOG.warn("job={} could not cancel its statement", run.activation().resource(), e);
         }
+      }
+    }
+
+    /** Any other question would make a lazy proxy choose its database, on the wrong thread. */
+    private boolean isOpenToPostgres() throws SQLException {
+      return !connection.toString().contains("Lazy Connection proxy")
+          && connection.isWrapperFor(PGConnection.class);
+    }
+
+    /** After a cancelled statement PostgreSQL answers a commit with a rollback, and no error. */
+    @Override
+    public synchronized void beforeCommit(boolean readOnly) {
+      try {
+        if (!readOnly && !run.activation().isValid() && isOpenToPostgres()) {
+          try (Statement probe = connection.createStatement()) {
+            probe.execute("select 1");
+          }
+        }
+      } catch (SQLException e) {
+        throw new UnexpectedRollbackException(
+            "the interrupted run cannot commit, because one of its statements was cancelled or has failed",
+            e);
       }
     }
 
