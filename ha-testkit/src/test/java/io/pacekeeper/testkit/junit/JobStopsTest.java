@@ -188,4 +188,21 @@ class JobStopsTest {
     assertThat(stored().last().result()).isEqualTo(Result.SUCCEEDED);
     assertThat(warnings()).isEmpty();
   }
+
+  @Test
+  void aCancellationThatBlocksDoesNotKeepTheOthersFromBeingCalled() {
+    runOn(
+        "node2",
+        daily(
+                run -> {
+                  run.onCancel(() -> answer.complete(true));
+                  run.onCancel(() -> run.activation().timer().pause(ofMinutes(60)));
+                  query(run);
+                })
+            .timeout(ofSeconds(3)));
+
+    cluster.advance(ofSeconds(5));
+
+    assertThat(answer).isDone();
+  }
 }

@@ -12,6 +12,9 @@ import org.slf4j.LoggerFactory;
 final class Cancellations {
   private static final Logger LOG = LoggerFactory.getLogger(Job.class);
 
+  /** How long a cancellation that blocks holds up the others. */
+  private static final Duration PATIENCE = Duration.ofSeconds(1);
+
   private final Activation job;
 
   /** The newest is first, because the run most likely waits for that. */
@@ -34,12 +37,17 @@ final class Cancellations {
   /** Returns at once, because a cancellation may block. */
   void cancel() {
     cancelled = true;
+    callAfter(Duration.ZERO);
+  }
+
+  private void callAfter(Duration delay) {
     if (!open.isEmpty()) {
-      var unused = job.timer().schedule(Duration.ZERO, job.withLogContext(this::callAll));
+      var unused = job.timer().schedule(delay, job.withLogContext(this::callAll));
     }
   }
 
   private void callAll() {
+    callAfter(PATIENCE);
     for (var action = open.poll(); action != null; action = open.poll()) {
       try {
         action.cancel();
