@@ -2,6 +2,7 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.ClusterStatus.Membership;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
+import io.pacekeeper.api.ClusterStatus.Phase;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.cib.NodeState;
@@ -72,7 +73,11 @@ public record AskNodes(
               .distinct()
               .toList();
       if (homes.isEmpty()) {
-        throw Refusals.notPossible(id + " is not active: pk resource explain " + id + " says why");
+        boolean stopping =
+            Activities.of(view, id).stream().anyMatch(one -> one.phase() == Phase.STOPPING);
+        throw Refusals.notPossible(
+            "%s is %s: pk resource explain %s says why"
+                .formatted(id, stopping ? "being stopped" : "not active", id));
       }
       AskNodes asked = new AskNodes(NodeRequest.Kind.RUN, id, null, "trigger");
       return new Round(asked, homes, List.of(id), 0, List.of()).plan(view, caller);
@@ -165,7 +170,9 @@ public record AskNodes(
               (later, by) -> withdraw(later, by).then(afterwards(answers(later, by))))
           .undoneBy(
               this::withdraw,
-              "the request was withdrawn",
+              asked.kind == NodeRequest.Kind.RUN
+                  ? "the request was withdrawn, but its work may have begun: check that before you repeat it"
+                  : "the request was withdrawn",
               "the nodes may still carry out the request for "
                   + Durations.format(AdministratorRequests.MAX_AGE));
     }

@@ -205,4 +205,26 @@ class JobStopsTest {
 
     assertThat(answer).isDone();
   }
+
+  @Test
+  void aTriggerWithoutAnAnswerSaysThatTheRunMayHaveBegun() {
+    runOn("node2", daily(runs::add));
+    cluster.advance(ofSeconds(1));
+
+    cluster.cutOff("node2");
+
+    assertThatThrownBy(cluster.admin().trigger("job")::apply)
+        .hasMessageContaining("may have begun");
+  }
+
+  @Test
+  void aTriggerDuringAStopSaysSo() {
+    runOn("node2", daily(this::query));
+    cluster.admin().disable("job").apply();
+    cluster.advance(ofSeconds(1));
+
+    assertThatThrownBy(cluster.admin().trigger("job")::apply)
+        .hasMessageContaining("is being stopped");
+    answer.complete(true);
+  }
 }
