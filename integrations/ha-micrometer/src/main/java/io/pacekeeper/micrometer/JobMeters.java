@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.TimeGauge;
+import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.NodeObserver.Outcome;
 import io.pacekeeper.jobs.engine.JobOverview;
@@ -34,6 +35,9 @@ final class JobMeters implements AutoCloseable {
   private final Map<Outcome, Counter> runs = new EnumMap<>(Outcome.class);
   private boolean closed;
 
+  /** The node no longer shows it once the stop begins, which may wait long for a run. */
+  private volatile @Nullable Activation untilStopped;
+
   private record Seen(JobStatus status, Instant now) {}
 
   JobMeters(MeterRegistry registry, Tags tags, HaNode node, String id) {
@@ -44,9 +48,14 @@ final class JobMeters implements AutoCloseable {
   }
 
   synchronized void addIfJob() {
-    if (!closed && own.isEmpty() && isJob()) {
+    if (!closed && isJob()) {
+      untilStopped = node.activation(id).orElse(null);
       add();
     }
+  }
+
+  synchronized void stopped() {
+    untilStopped = null;
   }
 
   /** The first run can end before the start of its job has returned. */
@@ -102,6 +111,7 @@ final class JobMeters implements AutoCloseable {
 
   private Optional<Seen> seen() {
     return node.activation(id)
+        .or(() -> Optional.ofNullable(untilStopped))
         .flatMap(
             active ->
                 JobStatus.of(JobOverview.checkpoints(active))

@@ -250,6 +250,14 @@ final class NodeMeters implements AutoCloseable {
     }
   }
 
+  /** A stop has ended. */
+  void stopped(String resource) {
+    ResourceMeters meters = resources.get(resource);
+    if (meters != null) {
+      meters.stopped();
+    }
+  }
+
   /** The node has decided, as the DC. */
   void decided(Duration took) {
     decisions.record(took);

@@ -99,6 +99,8 @@ public final class PacekeeperMetrics implements MeterBinder, AutoCloseable {
         long took = System.nanoTime() - begun;
         if (operation == Operation.START && outcome == Outcome.SUCCESS) {
           tell(meters -> meters.started(resource));
+        } else if (operation == Operation.STOP) {
+          tell(meters -> meters.stopped(resource));
         }
         if (observed != null && observed.end(outcome, thrown)) {
           tell(meters -> meters.observed(resource));

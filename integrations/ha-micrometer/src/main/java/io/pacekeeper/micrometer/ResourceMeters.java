@@ -175,6 +175,10 @@ final class ResourceMeters implements AutoCloseable {
     job.addIfJob();
   }
 
+  void stopped() {
+    job.stopped();
+  }
+
   void ran(Outcome outcome) {
     job.ran(outcome);
   }

@@ -76,4 +76,27 @@ class JobMetersTest {
           .containsExactlyInAnyOrder("failed 2.0", "succeeded 1.0", "interrupted 1.0");
     }
   }
+
+  @Test
+  void theGaugesShowARunThatAStopWaitsFor() {
+    Job report =
+        Job.fixedRate(
+            "report",
+            Duration.ofHours(1),
+            run -> run.activation().timer().pause(Duration.ofSeconds(50)));
+    try (TestCluster cluster = TestCluster.inMemory(1)) {
+      cluster.start(node -> {});
+      new PacekeeperMetrics(cluster.node("node1")).bindTo(registry);
+      cluster.node("node1").add(report.build());
+      cluster.awaitActive("report");
+
+      cluster.admin().disable("report").apply();
+      cluster.advance(Duration.ofSeconds(30));
+      assertThat(value("running")).isOne();
+      assertThat(value("duration")).isBetween(29.0, 32.0);
+
+      cluster.advance(Duration.ofSeconds(30));
+      assertThat(value("running")).isNaN();
+    }
+  }
 }
