@@ -25,7 +25,14 @@ import javax.tools.ToolProvider;
 /** The library of an earlier commit, compiled from the history in git and kept below target. */
 final class ReleasedLibrary {
   private static final List<String> MODULES =
-      List.of("ha-api", "ha-policy", "ha-core", "ha-runtime", "ha-store", "ha-zookeeper");
+      List.of(
+          "ha-api",
+          "ha-policy",
+          "ha-core",
+          "ha-runtime",
+          "ha-store",
+          "ha-zookeeper",
+          "integrations/ha-jobs");
 
   private ReleasedLibrary() {}
 
@@ -34,7 +41,7 @@ final class ReleasedLibrary {
    * test skipped if the commit is not there.
    */
   static String classPath(String commit) throws Exception {
-    Path folder = Files.createDirectories(Path.of("target", "released").toAbsolutePath());
+    Path folder = Files.createDirectories(Path.of("target", "releases").toAbsolutePath());
     Path classes = folder.resolve(commit);
     if (!Files.isDirectory(classes)) {
       Path sources = folder.resolve(commit + ".zip");
@@ -48,6 +55,7 @@ final class ReleasedLibrary {
         File.pathSeparator,
         classes.toString(),
         moduleOf(EvidenceNode.class),
+        moduleOf(ReleasedLibrary.class),
         moduleOf(Ledger.class),
         foreignJars());
   }
@@ -60,7 +68,7 @@ final class ReleasedLibrary {
     List<String> command =
         new ArrayList<>(List.of("git", "-C", "..", "archive", "-o", zip.toString(), commit));
     // A pattern, because not every commit has all modules.
-    command.add(":(glob)ha-*/src/main/**");
+    command.add(":(glob)**/ha-*/src/main/**");
     Path log = zip.resolveSibling("git.log");
     Process git =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
