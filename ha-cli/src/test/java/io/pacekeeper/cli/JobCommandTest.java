@@ -41,14 +41,15 @@ class JobCommandTest {
           "every 24h",
           "failed after",
           "no disk",
+          "its due time: ",
           "in a row: 1 failed");
 
       shop.done("job", "pause", "report", "--wait");
-      shows(shop, "report: paused");
+      shows(shop, "report: paused", "if it is resumed");
       assertThat(shop.refused("job", "run", "report")).contains("report is not active");
       assertThat(shop.refused("job", "pause", "ledger")).contains("ledger is no job");
 
-      shop.done("job", "resume", "report");
+      shop.done("job", "resume", "report", "--wait");
       shows(shop, "report: waiting");
       shop.done("job", "run", "report");
       shows(shop, "succeeded");

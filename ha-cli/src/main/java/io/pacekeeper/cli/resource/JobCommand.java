@@ -104,10 +104,14 @@ public final class JobCommand extends CommandGroup {
       JobStatus.Run last = status.last();
       out.println("  schedule: " + status.schedule());
       out.println("  last run: " + (last == null ? "none" : text(last, job.node() != null)));
+      if (last != null) {
+        out.println("  its due time: " + DisplayText.time(last.dueTime()));
+      }
       out.println(
           "  next run: "
               + DisplayText.time(status.nextRun())
-              + (status.retryAt() == null ? "" : ", a retry"));
+              + (status.retryAt() == null ? "" : ", a retry")
+              + (job.state() == JobOverview.State.PAUSED ? ", if it is resumed" : ""));
       JobStatus.Count inARow = status.setbacks().inARow();
       if (!inARow.equals(JobStatus.Count.ZERO)) {
         out.println(
@@ -197,9 +201,17 @@ public final class JobCommand extends CommandGroup {
   static final class Resume extends OfOneJob {
     @Mixin private ReleaseOptions options;
 
+    @Option(
+        names = "--wait",
+        paramLabel = "DURATION",
+        arity = "0..1",
+        fallbackValue = ResourceMove.TIMEOUT,
+        description = "Waits until it has started, for 2m by default.")
+    private @Nullable String timeout;
+
     @Override
     public Integer call() {
-      return run(options.verb(Claimable.DISABLED, List.of(job)), null);
+      return run(options.verb(Claimable.DISABLED, List.of(job)), timeout);
     }
   }
 }
