@@ -2,6 +2,7 @@ package io.pacekeeper.programs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.pacekeeper.api.ToolApi;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A main that runs in a JVM of its own, with its output in a file. */
+@ToolApi
 public final class ChildJvm implements AutoCloseable {
   public static final String JAVA =
       Path.of(System.getProperty("java.home"), "bin", "java").toString();
