@@ -126,7 +126,7 @@ class SecuredEndpointTest {
     return new SpringApplicationBuilder(Application.class)
         .run(
             "--server.port=0",
-            "--spring.autoconfigure.exclude=",
+            "--spring.autoconfigure.exclude=${tests.brokers}",
             "--pacekeeper.servers=" + server.connectString(),
             "--pacekeeper.node=node1",
             "--pacekeeper.companion=off",
