@@ -161,7 +161,7 @@ record KnownNode(
 
   /** Returns a number that is the same in every JVM for nodes with the same resources. */
   long resourcesHash() {
-    return Hashing.farmHashFingerprint64()
+    return Hashing.murmur3_128()
         .hashUnencodedChars(String.join(" ", new TreeSet<>(resources())))
         .asLong();
   }
