@@ -44,6 +44,7 @@ import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
@@ -58,6 +59,8 @@ class KafkaAdapterTest {
   static class Clients {
     final BlockingQueue<String> topic = new LinkedBlockingQueue<>();
     final List<String> received = new CopyOnWriteArrayList<>();
+    final List<ConcurrentMessageListenerContainer<String, String>> containers =
+        new CopyOnWriteArrayList<>();
     final Semaphore proceed = new Semaphore(0);
     final AtomicInteger polls = new AtomicInteger();
     final AtomicInteger open = new AtomicInteger();
@@ -66,6 +69,7 @@ class KafkaAdapterTest {
     ConcurrentKafkaListenerContainerFactory<String, String> kafkaListenerContainerFactory() {
       var factory = new ConcurrentKafkaListenerContainerFactory<String, String>();
       factory.setConcurrency(2);
+      factory.setContainerCustomizer(containers::add);
       factory.getContainerProperties().setShutdownTimeout(1);
       factory.setConsumerFactory(
           new DefaultKafkaConsumerFactory<String, String>(Map.of("group.id", "shop")) {
@@ -148,6 +152,14 @@ class KafkaAdapterTest {
 
   private void assertStopsAfterTheRecordInHand(ResourceAgent agent) throws Exception {
     contexts.assertStopWaits(agent, "still has a thread at work");
+    // Another thread tells the consumers of the stop. Until then, they may begin a record.
+    await()
+        .atMost(WAIT)
+        .until(
+            () ->
+                ledger.containers.stream()
+                    .flatMap(one -> one.getContainers().stream())
+                    .noneMatch(MessageListenerContainer::isRunning));
     ledger.proceed.release(2);
     agent.stop();
     assertThat(ledger.open).hasValue(0);
