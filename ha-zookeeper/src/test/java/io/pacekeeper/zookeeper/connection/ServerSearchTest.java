@@ -10,6 +10,10 @@ import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import io.pacekeeper.zookeeper.fixture.LayerUser;
 import io.pacekeeper.zookeeper.fixture.TcpProxy;
 import io.pacekeeper.zookeeper.fixture.TlsServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +30,7 @@ class ServerSearchTest {
   @TempDir Path folder;
 
   @Test
-  void aClientGoesStraightToTheServerThatServes() {
+  void aClientGoesStraightToTheServerThatServes() throws IOException {
     try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder)) {
       server.start();
       assertThat(reconnects(server.connectString(), Map.of(), 1)).hasSize(1);
@@ -87,16 +91,22 @@ class ServerSearchTest {
   }
 
   /** One address works at times, one is silent, and one refuses. Returns sorted milliseconds. */
-  private static List<Long> reconnects(String server, Map<String, String> properties, int count) {
+  private static List<Long> reconnects(String server, Map<String, String> properties, int count)
+      throws IOException {
     try (TcpProxy good = new TcpProxy(server);
         TcpProxy silent = new TcpProxy(server);
-        TcpProxy dead = new TcpProxy(server)) {
+        Socket dead = new Socket()) {
       silent.freeze();
-      dead.refuse();
+      // It keeps the port from the servers of other tests, and accepts nothing.
+      dead.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       // A cold server may answer too late, and the client would then try any.
       await().atMost(Duration.ofMinutes(1)).until(() -> !properties.isEmpty() || answers(server));
       String all =
-          String.join(",", good.connectString(), silent.connectString(), dead.connectString());
+          String.join(
+              ",",
+              good.connectString(),
+              silent.connectString(),
+              "127.0.0.1:" + dead.getLocalPort());
       ZooKeeperOptions options = ZooKeeperOptions.of(all, "shop").withPeers(Duration.ofSeconds(3));
       for (Map.Entry<String, String> property : properties.entrySet()) {
         options = options.withProperty(property.getKey(), property.getValue());
