@@ -107,6 +107,30 @@ class ListenerDeclarationsTest {
   }
 
   @Test
+  void aLowerPrefetchThanTheListenerMayRelyOnIsLoggedOnce() {
+    contexts.with("mode=MANUAL").start(Factories.class, Annotated.class);
+    assertThat(contexts.warnings())
+        .singleElement()
+        .asString()
+        .contains(
+            "prefetch of the Rabbit listener orders is lowered from 250 to 10", "max-prefetch");
+  }
+
+  @Test
+  void aLimitOfThePrefetchThatCannotApplyIsRefused() {
+    contexts.with("pacekeeper.resources.orders.max-prefetch=50");
+    assertThat(contexts.refusal(KafkaAdapterTest.Clients.class, KafkaAdapterTest.Orders.class))
+        .endsWith("it has max-prefetch, but no Rabbit listener: remove the property");
+  }
+
+  @Test
+  void aLimitOfThePrefetchMustBePositive() {
+    contexts.with("pacekeeper.resources.shop.max-prefetch=0");
+    assertThat(contexts.refusal(Factories.class, Annotated.class))
+        .endsWith("max-prefetch is 0: use a number from 1 to 65535");
+  }
+
+  @Test
   void whatWouldLoseOrDoubleWorkIsRefusedByName() {
     assertThat(contexts.refusal(Factories.class, Nameless.class))
         .endsWith("a @JmsListener without an id: give it one");

@@ -202,9 +202,30 @@ class ListenerMovesTest {
     assertEachBookedOnce();
   }
 
+  static Stream<Row> rowsThatFetchMany() {
+    return Stream.of(
+        RabbitRows.row("defaults", it -> {}),
+        RabbitRows.row("by hand", it -> it.listener = RabbitRows.Manual.class),
+        RabbitRows.row("prefetch", it -> it.simple.setPrefetchCount(500)),
+        RabbitRows.row("no limit", it -> it.direct().setPrefetchCount(0)),
+        RabbitRows.row("batchSize", it -> it.simple.setBatchSize(50)),
+        RabbitRows.row("messagesPerAck", it -> it.direct().setMessagesPerAck(50)));
+  }
+
   @Test
-  void aRabbitListenerFetchesFewerMessagesAheadThanAQuorumQueueAllowsReturns() throws Exception {
-    setUp(RabbitRows.row("backlog", it -> {}));
+  void aRabbitListenerFetchesAsManyMessagesAsItsResourceAllows() throws Exception {
+    setUp(RabbitRows.row("backlog", RabbitRows.Setup::largePrefetch));
+    send(40);
+    first.start();
+    book.awaitBusy();
+    await().atMost(WAIT).until(() -> book.delivered.size() == 40);
+  }
+
+  @ParameterizedTest
+  @MethodSource("rowsThatFetchMany")
+  void aRabbitListenerFetchesFewerMessagesAheadThanAQuorumQueueAllowsReturns(Row given)
+      throws Exception {
+    setUp(given);
     send(40);
     first.start();
     book.awaitBusy();

@@ -75,7 +75,7 @@ final class RabbitRows {
         row(direct, "defaults", it -> {}).forEveryChange().alsoWithSilence(),
         row(direct, "forceStop", it -> it.factory.setForceStop(true)).longIn(Place.LISTENER),
         row(direct, "no prefetch", it -> it.factory.setPrefetchCount(1)),
-        row(direct, "a large prefetch", it -> it.factory.setPrefetchCount(500)),
+        row(direct, "a large prefetch", Setup::largePrefetch),
         row(direct, "no requeue of failures", it -> it.factory.setDefaultRequeueRejected(false)),
         row(direct, "manual acknowledgements", it -> it.listener = Manual.class),
         row(direct, "a transacted channel", it -> it.factory.setChannelTransacted(true))
@@ -131,6 +131,11 @@ final class RabbitRows {
       var direct = new DirectRabbitListenerContainerFactory();
       factory = direct;
       return direct;
+    }
+
+    void largePrefetch() {
+      app.set("pacekeeper.resources.orders.max-prefetch=500");
+      factory.setPrefetchCount(500);
     }
 
     void batches(int size, long waitMillis) {

@@ -14,12 +14,14 @@ import org.jspecify.annotations.Nullable;
 final class Adapter {
   private final List<Part> named;
   private final @Nullable LeaderRole role;
+  private final int maxPrefetch;
   private final ReentrantLock lock = new ReentrantLock();
 
   /** The agent that has begun a start, and has not finished a stop. */
   private @Nullable Agent owner;
 
-  Adapter(List<Part> named, @Nullable LeaderRole role) {
+  Adapter(List<Part> named, @Nullable LeaderRole role, int maxPrefetch) {
+    this.maxPrefetch = maxPrefetch;
     this.named = named;
     this.role = role;
   }
@@ -90,6 +92,7 @@ final class Adapter {
         stopParts(new Patience(null));
         for (Part part : parts()) {
           part.prepare();
+          part.limitPrefetch(maxPrefetch); // The application may have raised it since.
         }
         if (role == null) {
           startParts();

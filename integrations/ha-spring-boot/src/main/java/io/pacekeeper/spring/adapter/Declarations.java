@@ -100,6 +100,18 @@ final class Declarations {
     return factory.getBean(name);
   }
 
+  private void limitPrefetch(Adapter adapter, Settings settings) {
+    // A role can get its members later, and an application without a node may lack some.
+    boolean needed = settings.role() != null || !hasNode;
+    for (Part part : adapter.parts()) {
+      needed |= part.limitPrefetch(settings.prefetchLimit());
+    }
+    if (!needed && settings.maxPrefetch() != null) {
+      throw new IllegalArgumentException(
+          "it has max-prefetch, but no Rabbit listener: remove the property");
+    }
+  }
+
   private void add(String id, Settings settings, @Nullable String annotated) {
     Set<String> beans = new LinkedHashSet<>(settings.beans());
     Class<?> type = null;
@@ -136,7 +148,8 @@ final class Declarations {
               : type.getName()
                   + " has no method with @Start: add @Start and @Stop, implement SmartLifecycle, or add a listener for Kafka, Rabbit or JMS");
     }
-    Adapter adapter = new Adapter(parts, role);
+    Adapter adapter = new Adapter(parts, role, settings.prefetchLimit());
+    limitPrefetch(adapter, settings);
     adapter.parts().forEach(part -> claim(id, part));
     Resource resource = settings.resource(id, adapter);
     if (type != null) {

@@ -9,6 +9,11 @@ interface ListenerContainer {
   /** Comes before each start that the cluster orders. */
   default void prepare() {}
 
+  /** Limits the messages that it fetches ahead. Returns whether its library needs that. */
+  default boolean limitPrefetch(int limit) {
+    return false;
+  }
+
   /** Comes right before the start. May wait for the broker. */
   default void connect() {}
 

@@ -37,6 +37,15 @@ final class ListenerPart extends GatedPart {
   }
 
   @Override
+  boolean limitPrefetch(int limit) {
+    boolean needed = false;
+    for (ListenerContainer container : containers) {
+      needed |= container.limitPrefetch(limit);
+    }
+    return needed;
+  }
+
+  @Override
   void allow() {
     containers.forEach(ListenerContainer::prepare);
     super.allow();

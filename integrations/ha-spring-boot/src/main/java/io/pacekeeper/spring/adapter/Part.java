@@ -76,6 +76,11 @@ class Part {
   /** Comes before any part of the resource starts, because one may start another. */
   void prepare() throws InterruptedException {}
 
+  /** Limits the messages that it fetches ahead. Returns whether its library needs that. */
+  boolean limitPrefetch(int limit) {
+    return false;
+  }
+
   /** Lets it work once it runs. */
   void allow() {}
 

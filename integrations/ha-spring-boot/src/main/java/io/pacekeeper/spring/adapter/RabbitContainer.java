@@ -21,12 +21,7 @@ final class RabbitContainer implements ListenerContainer {
   /** Longer than a consumer needs to look up from its wait for a message. */
   private static final Duration TO_NOTICE = Duration.ofMillis(1500);
 
-  /**
-   * Each stop gives the prefetched messages back, and a quorum queue drops one after 20 times. With
-   * so few, a message has its turn before that.
-   */
-  private static final int PREFETCH = 10;
-
+  private final String name;
   private final AbstractMessageListenerContainer container;
   private final Gate gate;
   private final Fields fields;
@@ -45,6 +40,7 @@ final class RabbitContainer implements ListenerContainer {
           name
               + " has the acknowledge mode NONE, so each stop would lose what the broker has sent ahead: use AUTO");
     }
+    this.name = name;
     this.container = container;
     this.gate = gate;
     this.fields = new Fields(container, AbstractMessageListenerContainer.class);
@@ -59,11 +55,6 @@ final class RabbitContainer implements ListenerContainer {
       if (own < 0 || own > SimpleMessageListenerContainer.DEFAULT_RECEIVE_TIMEOUT) {
         simple.setReceiveTimeout(SimpleMessageListenerContainer.DEFAULT_RECEIVE_TIMEOUT);
       }
-    }
-    if (!container.getAcknowledgeMode().isManual()
-        && fields.get("prefetchCount", Integer.class)
-            == AbstractMessageListenerContainer.DEFAULT_PREFETCH_COUNT) {
-      container.setPrefetchCount(PREFETCH);
     }
   }
 
@@ -89,6 +80,12 @@ final class RabbitContainer implements ListenerContainer {
   @Override
   public SmartLifecycle lifecycle() {
     return container;
+  }
+
+  @Override
+  public boolean limitPrefetch(int limit) {
+    new RabbitPrefetch(name, container, limit).apply();
+    return true;
   }
 
   @Override

@@ -20,12 +20,18 @@ record Settings(
     @DefaultValue List<String> rabbitListeners,
     @DefaultValue List<String> jmsListeners,
     @Nullable String role,
+    @Nullable Integer maxPrefetch,
     @Nullable Duration startTimeout,
     @Nullable Duration stopTimeout) {
   static final Settings NONE =
-      new Settings(List.of(), List.of(), List.of(), List.of(), null, null, null);
+      new Settings(List.of(), List.of(), List.of(), List.of(), null, null, null, null);
 
   private static final Duration MONITOR_INTERVAL = Duration.ofSeconds(5);
+
+  /** Half of the returns after which a quorum queue drops a message. */
+  private static final int USUAL_PREFETCH = 10;
+
+  private static final int LARGEST_PREFETCH = 65_535;
 
   /** An unknown key is an error here, because what it was to name would run on every instance. */
   static Map<String, Settings> byId(Environment environment) {
@@ -43,6 +49,15 @@ record Settings(
       case RABBIT -> rabbitListeners;
       case JMS -> jmsListeners;
     };
+  }
+
+  int prefetchLimit() {
+    int limit = maxPrefetch == null ? USUAL_PREFETCH : maxPrefetch;
+    if (limit < 1 || limit > LARGEST_PREFETCH) {
+      throw new IllegalArgumentException(
+          "max-prefetch is " + limit + ": use a number from 1 to " + LARGEST_PREFETCH);
+    }
+    return limit;
   }
 
   Resource resource(String id, Adapter adapter) {
