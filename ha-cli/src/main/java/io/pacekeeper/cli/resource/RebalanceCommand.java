@@ -56,7 +56,7 @@ public final class RebalanceCommand implements Callable<Integer> {
     }
     PrintWriter out = spec.commandLine().getOut();
     try (ClusterClient client = pk.connect()) {
-      List<Move> moves = new Rebalance(most).moves(client.view());
+      List<Move> moves = new Rebalance(most).moves(client.store().viewWithCheckpoints());
       Rebalance.describe(moves).forEach(out::println);
       out.flush();
       if (!moves.isEmpty()) {

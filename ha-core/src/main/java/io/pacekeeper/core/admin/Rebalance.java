@@ -1,11 +1,15 @@
 package io.pacekeeper.core.admin;
 
+import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.scheduler.Rebalancing;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.status.Forecast;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Moves the resources that would be placed better without their stickiness, one at a time. */
 public record Rebalance(int maxMoves) implements Verb {
@@ -15,7 +19,7 @@ public record Rebalance(int maxMoves) implements Verb {
     }
   }
 
-  /** Returns the moves that it would make. */
+  /** Returns the moves that it would make. The view must have the checkpoints. */
   public List<Rebalancing.Move> moves(ClusterView view) {
     ConfigChecks.requireDirectives(view);
     ClusterLookup.config(view);
@@ -26,7 +30,22 @@ public record Rebalance(int maxMoves) implements Verb {
               + open.get(0)
               + "; try again when that is done");
     }
-    return Rebalancing.plan(view.cib(), view.now(), maxMoves);
+    return Rebalancing.plan(view.cib(), view.now(), maxMoves, inRun(view)::contains);
+  }
+
+  @Override
+  public boolean needsCheckpoints() {
+    return true;
+  }
+
+  private static Set<String> inRun(ClusterView view) {
+    return view.stored().stream()
+        .filter(
+            one ->
+                one.document() instanceof CheckpointsDocument saved
+                    && "RUNNING".equals(saved.values().get("job.result")))
+        .map(one -> one.key().node())
+        .collect(Collectors.toSet());
   }
 
   @Override
@@ -71,16 +90,32 @@ public record Rebalance(int maxMoves) implements Verb {
                   ? "the cluster is in maintenance; nothing changed"
                   : "no resource would be placed better; nothing changed");
     }
-    Verb rest =
-        Verb.saying(moves.size() == 1 ? "1 move is done" : moves.size() + " moves are done");
-    for (int i = moves.size() - 1; i >= 0; i--) {
-      rest = making(moves.get(i), rest);
-    }
-    return rest;
+    return new Remaining(moves, 0);
   }
 
-  private static Verb making(Rebalancing.Move move, Verb afterwards) {
-    return (view, caller) -> {
+  /** The moves that are still to be made, after so many that are done. */
+  private record Remaining(List<Rebalancing.Move> moves, int done) implements Verb {
+    @Override
+    public boolean needsCheckpoints() {
+      return !moves.get(0).jobs().isEmpty();
+    }
+
+    private Verb rest(int made) {
+      return moves.size() > 1
+          ? new Remaining(moves.subList(1, moves.size()), made)
+          : Verb.saying(made == 1 ? "1 move is done" : made + " moves are done");
+    }
+
+    @Override
+    public Plan plan(ClusterView view, Requester caller) {
+      Rebalancing.Move move = moves.get(0);
+      Optional<String> busy = move.jobs().stream().filter(inRun(view)::contains).findFirst();
+      if (busy.isPresent()) {
+        return Plan.saying(
+                "%s stays on %s, because job %s has begun a run"
+                    .formatted(move.resource(), move.from(), busy.get()))
+            .then(rest(done));
+      }
       ResourceLocation location =
           MoveConstraints.rebalance(move.resource(), move.to(), Relocation.expiry(view, caller));
       // The cluster may have changed since the moves were chosen.
@@ -91,7 +126,7 @@ public record Rebalance(int maxMoves) implements Verb {
           .filter(id -> move.to().equals(forecast.nodeOf(id)))
           .forEach(moving::add);
       return new Relocation(move.resource(), location, moving)
-          .temporary(view, caller, List.of(), afterwards);
-    };
+          .temporary(view, caller, List.of(), rest(done + 1));
+    }
   }
 }

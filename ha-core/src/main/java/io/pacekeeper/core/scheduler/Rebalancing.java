@@ -1,6 +1,7 @@
 package io.pacekeeper.core.scheduler;
 
 import io.pacekeeper.api.LocationConstraint;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.Cib;
@@ -23,6 +24,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,10 +45,18 @@ public final class Rebalancing {
    * One move.
    *
    * @param along the other resources that change their node with it
+   * @param jobs the jobs that stop for it
    */
-  public record Move(String resource, String from, String to, String reason, List<String> along) {}
+  public record Move(
+      String resource,
+      String from,
+      String to,
+      String reason,
+      List<String> along,
+      List<String> jobs) {}
 
   private final Instant now;
+  private final Predicate<String> inRun;
   private final DecisionIndex decisionIndex;
   private final Set<String> moved = new HashSet<>();
 
@@ -55,7 +66,8 @@ public final class Rebalancing {
   private Cib cib;
   private Map<String, String> homes;
 
-  private Rebalancing(Cib cib, Instant now) {
+  private Rebalancing(Cib cib, Instant now, Predicate<String> inRun) {
+    this.inRun = inRun;
     this.cib = cib;
     this.now = now;
     this.decisionIndex = DecisionIndex.of(cib);
@@ -63,9 +75,13 @@ public final class Rebalancing {
     this.fromNothing = withoutStickiness(cib.resources().keySet());
   }
 
-  /** Returns up to so many moves for a cluster at rest, to be made one after the other. */
-  public static List<Move> plan(Cib cib, Instant now, int most) {
-    Rebalancing search = new Rebalancing(cib.with(Releases.of(cib, now)), now);
+  /**
+   * Returns up to so many moves for a cluster at rest, to be made one after the other.
+   *
+   * @param inRun whether a job is in a run, and so must not stop
+   */
+  public static List<Move> plan(Cib cib, Instant now, int most, Predicate<String> inRun) {
+    Rebalancing search = new Rebalancing(cib.with(Releases.of(cib, now)), now, inRun);
     List<Move> moves = new ArrayList<>();
     search.spreadShards(moves, most);
     // Preferences come first, because they change the load.
@@ -96,7 +112,9 @@ public final class Rebalancing {
             && !from.equals(to)
             && !followsItsGroup(definition)
             && moves.size() < most) {
-          moves.add(new Move(step.name(), from, to, to + " has fewer shards", laterMembers(step)));
+          moves.add(
+              new Move(
+                  step.name(), from, to, to + " has fewer shards", laterMembers(step), List.of()));
         }
       }
       more = moves.size() > before;
@@ -167,13 +185,15 @@ public final class Rebalancing {
   private @Nullable Move attempt(String id, String from, String to, boolean preferred) {
     ResourceLocation pin =
         new ResourceLocation("rebalance", id, LocationConstraint.onNode(to, Score.INFINITY), null);
-    Cib after = cib.withNodes(atRest(cib.with(List.of(pin))).nodes());
+    Set<String> jobs = new TreeSet<>();
+    Cib after = cib.withNodes(atRest(cib.with(List.of(pin)), jobs).nodes());
     Map<String, String> next = homes(after);
     List<String> along =
         homes.keySet().stream()
             .filter(one -> !one.equals(id) && !Objects.equals(homes.get(one), next.get(one)))
             .toList();
     if (!to.equals(next.get(id))
+        || jobs.stream().anyMatch(inRun)
         || !next.keySet().containsAll(homes.keySet())
         || !along.stream().allMatch(this::mayMove)
         || (!preferred && imbalance(after) >= imbalance(cib))
@@ -190,16 +210,28 @@ public final class Rebalancing {
           case MINIMAL -> "has room for it";
           default -> "has fewer resources";
         };
-    return new Move(id, from, to, to + " " + (preferred ? "has a higher score" : load), along);
+    return new Move(
+        id,
+        from,
+        to,
+        to + " " + (preferred ? "has a higher score" : load),
+        along,
+        List.copyOf(jobs));
   }
 
-  private Cib atRest(Cib start) {
+  /** Carries decisions out, and collects the jobs that they stop. */
+  private Cib atRest(Cib start, Set<String> jobs) {
     Cib current = start;
     for (int i = 0; i < MAX_DECISIONS; i++) {
       SchedulingResult decided = SchedulingResult.of(current, now, false);
       if (decided.steps().isEmpty()) {
         break;
       }
+      decided.steps().stream()
+          .filter(step -> step.operation() == Operation.STOP)
+          .filter(
+              step -> decided.decisionIndex().resources.get(step.resource()).handling().longStop())
+          .forEach(step -> jobs.add(step.name()));
       current = RoundTrip.after(current, decided.steps(), decided.decisionIndex());
     }
     return current;

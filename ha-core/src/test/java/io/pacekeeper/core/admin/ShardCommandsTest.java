@@ -39,7 +39,9 @@ class ShardCommandsTest {
             new MoveResource("tenant:1", "node1", true, null),
             new RestartResource("tenant:1"),
             Rebalance.making(
-                List.of(new Rebalancing.Move("tenant:1", "node2", "node1", "", List.of()))))) {
+                List.of(
+                    new Rebalancing.Move(
+                        "tenant:1", "node2", "node1", "", List.of(), List.of()))))) {
       assertThatThrownBy(() -> verb.plan(view, alice)).hasMessageContaining("knows feature set 10");
     }
   }

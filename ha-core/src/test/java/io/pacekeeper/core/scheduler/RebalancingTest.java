@@ -21,7 +21,10 @@ class RebalancingTest {
               .formatted(words[0], words[1], words[2]));
     }
     return Rebalancing.plan(
-            Scenario.parse(text.toString()).cib(Comparator.naturalOrder()), Scenario.NOW, 100)
+            Scenario.parse(text.toString()).cib(Comparator.naturalOrder()),
+            Scenario.NOW,
+            100,
+            job -> false)
         .stream()
         .map(move -> move.resource() + move.along() + ": " + move.reason())
         .toList();

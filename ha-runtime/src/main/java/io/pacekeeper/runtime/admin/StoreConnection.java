@@ -92,7 +92,7 @@ public final class StoreConnection implements Consumer<Input.FromLayer> {
   }
 
   /** Reads all checkpoints, and then the cluster. */
-  ClusterView viewWithCheckpoints() {
+  public ClusterView viewWithCheckpoints() {
     List<Stored> documents = new ArrayList<>(readCheckpoints());
     documents.addAll(read());
     return ClusterView.of(stack, documents, waiting.now().wall());
