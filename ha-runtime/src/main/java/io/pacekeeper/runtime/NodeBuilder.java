@@ -348,9 +348,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
     return self();
   }
 
-  /**
-   * Sets how many starts and monitors run at the same time, and how many stops. Default 32 of each.
-   */
+  /** Sets how many starts, how many monitors and how many stops run at once. Default 32 of each. */
   public B operationThreads(int count) {
     options = options.withOperationThreads(count);
     return self();

@@ -133,7 +133,7 @@ final class NodeRun {
     this.threads =
         new OperationThreads(
             cluster,
-            2 * settings.options().operationThreads(),
+            3 * settings.options().operationThreads(),
             KEEP_IDLE_THREADS,
             settings.clock()::nanoTime);
     this.runner =

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param lease the length of the lease, and what follows from it
  * @param application the application that declares the resources
  * @param timing how long the node waits for others
- * @param operationThreads how many starts and monitors run at once, and how many stops
+ * @param operationThreads how many starts, how many monitors and how many stops run at once
  * @param joining which clusters the node can join
  * @param attributes the node attributes that the application declares
  * @param capacity how much of each utilization attribute the node has

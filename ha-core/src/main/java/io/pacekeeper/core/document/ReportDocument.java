@@ -53,7 +53,8 @@ public record ReportDocument(
    * What a node says of its active jobs.
    *
    * @param warnings sentences for the status
-   * @param prolonged whether a stop waits for a run beyond its timeout
+   * @param prolonged whether an operation may outlast the timeouts in force: a stop that waits for
+   *     a run, or any that began under an earlier release
    */
   public record Jobs(List<String> warnings, boolean prolonged) {
     /** There is nothing to say. */

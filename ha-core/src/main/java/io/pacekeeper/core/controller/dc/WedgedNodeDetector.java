@@ -1,12 +1,10 @@
 package io.pacekeeper.core.controller.dc;
 
-import io.pacekeeper.api.MigrationPolicy;
-import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
-import io.pacekeeper.core.controller.state.PromotionPolicies;
+import io.pacekeeper.core.controller.state.OrderTime;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -38,7 +36,7 @@ final class WedgedNodeDetector {
    */
   private record Debt(String incarnation, String orders, long report) {}
 
-  private record Owed(Debt debt, long untilNanos) {}
+  private record Owed(Debt debt, long sinceNanos, long untilNanos) {}
 
   private final NodeIdentity self;
   private final ClusterDocuments documents;
@@ -58,9 +56,14 @@ final class WedgedNodeDetector {
           Owed known = owed.get(node);
           if (debt == null) {
             owed.remove(node);
-          } else if (known == null || !known.debt().equals(debt)) {
-            long wait = longest(entry).plus(clusterDelay).toNanos();
-            owed.put(node, new Owed(debt, now.nanos() + wait));
+          } else {
+            // A release can give more time to what is under way.
+            long since =
+                known != null && known.debt().equals(debt) ? known.sinceNanos() : now.nanos();
+            long until = since + longest(entry).plus(clusterDelay).toNanos();
+            if (known == null || !known.debt().equals(debt) || until - known.untilNanos() > 0) {
+              owed.put(node, new Owed(debt, since, until));
+            }
           }
         });
   }
@@ -116,21 +119,8 @@ final class WedgedNodeDetector {
     Duration longest = Duration.ZERO;
     SortedMap<String, ResourceDefinition> definitions = documents.effective().definitions();
     for (String resource : entry.facts().resources().keySet()) {
-      ResourceDefinition definition = definitions.get(InstanceName.resource(resource));
-      if (definition != null) {
-        Duration takes = definition.start().timeout().plus(definition.stop().timeout());
-        if (definition.isPromotable()) {
-          PromotionPolicy promotion = PromotionPolicies.of(definition);
-          takes = takes.plus(promotion.promote().timeout()).plus(promotion.demote().timeout());
-        }
-        MigrationPolicy migration = definition.handling().migration();
-        if (migration != null) {
-          takes = takes.plus(migration.toTimeout()).plus(migration.fromTimeout());
-        }
-        Duration notification = definition.handling().notifyTimeout();
-        takes = notification == null ? takes : takes.plus(notification);
-        longest = takes.compareTo(longest) > 0 ? takes : longest;
-      }
+      Duration takes = OrderTime.of(definitions.get(InstanceName.resource(resource)));
+      longest = takes.compareTo(longest) > 0 ? takes : longest;
     }
     return longest;
   }

@@ -14,12 +14,6 @@ final class CheckpointTable {
   /** By the name of the instance. */
   final Map<String, OwnedCheckpoints> owned = new LinkedHashMap<>();
 
-  /** Returns whether the checkpoints of a resource are being taken over. */
-  boolean isWaiting(LocalResource service) {
-    OwnedCheckpoints own = owned.get(service.id);
-    return own != null && !own.ofPromotion && own.isBeingTaken();
-  }
-
   /** Returns whether an ordered start or promotion must wait for its checkpoints. */
   boolean delays(LocalResource service, boolean promotion, LocalResources.Conditions given) {
     if (!wanted.contains(service.resource)

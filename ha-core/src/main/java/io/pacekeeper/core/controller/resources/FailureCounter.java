@@ -36,6 +36,7 @@ final class FailureCounter {
 
   private final LocalResourceTable table;
   private final long maxDelayNanos;
+  private final FailedMoves moves = new FailedMoves();
 
   /** The resources that have a failure or a delay. */
   private final SortedMap<String, LocalResource> failed = new TreeMap<>();
@@ -57,6 +58,7 @@ final class FailureCounter {
     boolean anew = isForgettable(service, now, given);
     boolean fatal = operation == Operation.START && given.failures().startFailureIsFatal();
     if (operation == Operation.START) {
+      moves.failed(service.resource, now);
       // Other nodes may have been trying until now.
       history.countFailedStart(COUNTED.plus(given.definition(service).start().timeout()));
     }
@@ -106,7 +108,7 @@ final class FailureCounter {
         delays(service, now);
       }
       if (rests(service) && isForgettable(service, now, given)) {
-        service.failures.expire(now);
+        expire(service, now, given);
         table.changed();
       }
       planRetry(service, now, given);
@@ -114,6 +116,20 @@ final class FailureCounter {
     failed
         .values()
         .removeIf(service -> service.failures.last() == null && !service.failures.isDelayed());
+  }
+
+  private void expire(LocalResource service, Moment now, Conditions given) {
+    FailureHistory history = service.failures;
+    boolean shard = given.definition(service).isSharded() && history.hasFailedToStart();
+    history.expire(now, shard ? !moves.avoided(service.resource).isZero() : history.hasRelapsed());
+    if (shard && history.isEmpty()) {
+      moves.forgotten(service.resource, now);
+    }
+  }
+
+  /** A start has succeeded. */
+  void started(LocalResource service) {
+    moves.started(service.resource);
   }
 
   /** Keeps the next attempt in the report up to date, also when the configuration changes. */
@@ -140,16 +156,18 @@ final class FailureCounter {
     return given.failures().endsByItself(service, given.definition(service));
   }
 
-  private static boolean isForgettable(LocalResource service, Moment now, Conditions given) {
+  private boolean isForgettable(LocalResource service, Moment now, Conditions given) {
     long at = forgetAtNanos(service, given);
     return at != Long.MAX_VALUE && now.nanos() - at >= 0;
   }
 
   /** Returns when the failures of a resource are forgotten; MAX_VALUE for never. */
-  private static long forgetAtNanos(LocalResource service, Conditions given) {
+  private long forgetAtNanos(LocalResource service, Conditions given) {
     if (endsByItself(service, given)) {
+      Duration avoided =
+          given.definition(service).isSharded() ? moves.avoided(service.resource) : AVOIDED;
       return service.failures.quietSinceNanos()
-          + (service.failures.isAvoided() ? AVOIDED : COUNTED).toNanos();
+          + (service.failures.isAvoided() ? avoided : COUNTED).toNanos();
     }
     Duration timeout = given.definition(service).failureTimeout();
     Failure failure = service.failures.last();
@@ -187,5 +205,6 @@ final class FailureCounter {
 
   void clear() {
     failed.clear();
+    moves.clear();
   }
 }

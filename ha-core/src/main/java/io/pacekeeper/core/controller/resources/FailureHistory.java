@@ -78,6 +78,14 @@ final class FailureHistory {
     return startAtNanos;
   }
 
+  boolean hasFailedToStart() {
+    return failedStarts > 0 && last != null;
+  }
+
+  boolean hasRelapsed() {
+    return relapsed;
+  }
+
   boolean isDelayed() {
     return delayed;
   }
@@ -214,9 +222,9 @@ final class FailureHistory {
   }
 
   /** The failures are old enough to be forgotten. After a relapse the node is avoided first. */
-  void expire(Moment now) {
+  void expire(Moment now, boolean relapse) {
     boolean retried = last != null && last.retry() != null;
-    boolean avoided = retried && relapsed && !isAvoided();
+    boolean avoided = retried && relapse && !isAvoided();
     count = 0;
     if (!avoided) {
       last = null;

@@ -138,6 +138,6 @@ public final class LocalJobs {
       texts.subList(MAX_WARNINGS, texts.size()).clear();
       texts.add("more jobs on " + table.node + " have warnings: see pk job list");
     }
-    return new ReportDocument.Jobs(texts, !waits.isEmpty());
+    return new ReportDocument.Jobs(texts, !waits.isEmpty() || table.hasOvertime());
   }
 }

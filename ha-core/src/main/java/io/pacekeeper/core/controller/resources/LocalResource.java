@@ -209,6 +209,11 @@ public final class LocalResource {
         && !orders.isToDemote();
   }
 
+  /** Returns whether its last start on this node has failed. */
+  boolean isRetried() {
+    return failures.hasFailedToStart();
+  }
+
   /** Returns whether a demotion has failed, so that only a stop can end the role. */
   boolean hasFailedToDemote() {
     Failure failure = failures.last();

@@ -8,6 +8,8 @@ import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.ResourceMonitors.Check;
+import io.pacekeeper.core.controller.state.Lane;
+import io.pacekeeper.core.controller.state.OrderTime;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.OrderedAction.After;
@@ -58,22 +60,21 @@ final class LocalResourceTable {
   final CheckpointTable checkpoints = new CheckpointTable();
   final RunRecorder runs;
   final LocalJobs jobs = new LocalJobs(this);
-  private final int parallel;
+  private final Lane starts;
+  private final Lane checks;
+  private final Lane ends;
   private final Map<Long, LocalResource> running = new HashMap<>();
   private long lastOperation;
 
-  /** How many running operations are stops and demotions, which have a limit of their own. */
-  private int runningEnds;
-
-  /** How many of these are long stops, which leave their room to others. */
-  private int longStops;
-
+  private boolean overtime;
   private int possiblyActive;
   private boolean changed;
 
   LocalResourceTable(String node, int parallel, Outbox out) {
     this.node = node;
-    this.parallel = parallel;
+    this.starts = new Lane(parallel);
+    this.checks = new Lane(parallel);
+    this.ends = new Lane(parallel);
     this.out = out;
     this.runs = new RunRecorder(node, services.values());
   }
@@ -119,25 +120,6 @@ final class LocalResourceTable {
     return result;
   }
 
-  /**
-   * Returns the busy resources, without those that only wait for a thread and cannot get one in
-   * this step.
-   */
-  List<LocalResource> needingAttention() {
-    List<LocalResource> found = new ArrayList<>();
-    int starts = parallel - (running.size() - runningEnds);
-    int stops = parallel - runningEnds + longStops;
-    for (LocalResource service : busy.values()) {
-      boolean queued =
-          (service.onlyWaitsToStart() && (checkpoints.isWaiting(service) || starts-- <= 0))
-              || (service.onlyWaitsToStop() && stops-- <= 0);
-      if (!queued) {
-        found.add(service);
-      }
-    }
-    return found;
-  }
-
   /** Returns the ids of the operations that have not returned, in ascending order. */
   SortedSet<Long> runningOperations() {
     return new TreeSet<>(running.keySet());
@@ -145,17 +127,34 @@ final class LocalResourceTable {
 
   /** Returns whether the limit of parallel operations allows one more. */
   boolean hasRoomFor(Operation operation) {
-    return isEnd(operation)
-        ? runningEnds - longStops < parallel
-        : running.size() - runningEnds < parallel;
+    return !lane(operation).isFull();
   }
 
-  int longStops() {
-    return longStops;
+  Lane lane(Operation operation) {
+    return switch (operation) {
+      case START, PROMOTE -> starts;
+      case MONITOR -> checks;
+      case STOP, DEMOTE -> ends;
+    };
   }
 
-  private static boolean isEnd(Operation operation) {
-    return operation == Operation.STOP || operation == Operation.DEMOTE;
+  /** Notes whether an operation has begun with more time than the definitions in force give it. */
+  void checkOvertime(Map<String, ResourceDefinition> inForce) {
+    boolean before = overtime;
+    overtime = false;
+    for (LocalResource service : running.values()) {
+      LocalResource.Run run = service.run();
+      overtime |=
+          run != null
+              && service.isChanging()
+              && run.deadlineNanos() - run.begunNanos()
+                  > OrderTime.of(inForce.get(service.resource)).toNanos();
+    }
+    changed |= overtime != before;
+  }
+
+  boolean hasOvertime() {
+    return overtime;
   }
 
   /** Runs an operation. */
@@ -227,8 +226,9 @@ final class LocalResourceTable {
       runs.ended(service, now.wall());
     }
     running.put(id, service);
-    runningEnds += isEnd(operation) ? 1 : 0;
-    longStops += effect.callback() instanceof Callback.LongStop ? 1 : 0;
+    if (!(effect.callback() instanceof Callback.LongStop)) {
+      lane(operation).enter(service.resource);
+    }
     out.add(effect);
   }
 
@@ -265,11 +265,12 @@ final class LocalResourceTable {
   @Nullable LocalResource returned(long id) {
     LocalResource service = running.remove(id);
     LocalResource.Run run = service == null ? null : service.run();
-    if (run == null) {
+    if (service == null || run == null) {
       return null;
     }
-    runningEnds -= isEnd(run.operation()) ? 1 : 0;
-    longStops -= run.callback() instanceof Callback.LongStop ? 1 : 0;
+    if (!(run.callback() instanceof Callback.LongStop)) {
+      lane(run.operation()).leave(service.resource);
+    }
     return service;
   }
 

@@ -100,7 +100,7 @@ public final class LocalResources {
   /**
    * Creates the resources of a node.
    *
-   * @param parallel how many starts and monitors run at once, and how many stops
+   * @param parallel how many starts, how many monitors and how many stops run at once
    * @param timing how long things wait
    */
   public LocalResources(String node, int parallel, TimingOptions timing, Outbox out) {
@@ -483,6 +483,9 @@ public final class LocalResources {
     }
     external.advance(now, given);
     starter.advance(now, given);
+    if (effective != null) {
+      table.checkOvertime(effective.definitions());
+    }
   }
 
   /** Returns when the next timeout or monitor is due; MAX_VALUE for never. */

@@ -4,13 +4,21 @@ import io.pacekeeper.api.MonitorDefinition;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
 import io.pacekeeper.core.controller.resources.ResourceMonitors.Recurring;
+import io.pacekeeper.core.controller.state.Lane;
 import io.pacekeeper.core.document.ResourceState.Phase;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The recurring monitors that are due, soonest first. A monitor that is running has no entry. */
 final class MonitorQueue {
@@ -29,6 +37,9 @@ final class MonitorQueue {
           Comparator.comparingLong(Due::atNanos)
               .thenComparing(due -> due.service().id)
               .thenComparingInt(Due::position));
+
+  /** The monitors that are due, of the resources that have their share of the places. */
+  private final Map<String, Deque<Due>> passedOver = new LinkedHashMap<>();
 
   /** Schedules the monitors of a resource that has started or changed its role. */
   void restart(LocalResource service, Moment now, Conditions given) {
@@ -87,8 +98,7 @@ final class MonitorQueue {
     return queue.isEmpty();
   }
 
-  /** Returns whether the first monitor is due. */
-  boolean isDue(Moment now) {
+  private boolean isDue(Moment now) {
     Due first = queue.peek();
     return first != null && now.nanos() - first.atNanos() >= 0;
   }
@@ -99,12 +109,30 @@ final class MonitorQueue {
     return first == null ? Long.MAX_VALUE : first.atNanos();
   }
 
-  /** Removes and returns the first monitor. */
-  Due remove() {
-    return queue.remove();
+  /** Removes and returns a monitor that is due and can have a place; null if there is none. */
+  @Nullable Due next(Lane lane, Moment now) {
+    while (!lane.isFull() && isDue(now)) {
+      Due due = queue.remove();
+      String resource = due.service().resource;
+      if (!passedOver.containsKey(resource) && lane.admits(resource, false)) {
+        return due;
+      }
+      passedOver.computeIfAbsent(resource, any -> new ArrayDeque<>()).add(due);
+    }
+    if (passedOver.isEmpty()) {
+      return null;
+    }
+    String resource = Collections.min(passedOver.keySet(), Comparator.comparingInt(lane::heldBy));
+    Deque<Due> waiting = Objects.requireNonNull(passedOver.get(resource));
+    Due due = lane.admits(resource, false) ? waiting.remove() : null;
+    if (waiting.isEmpty()) {
+      passedOver.remove(resource);
+    }
+    return due;
   }
 
   void clear() {
     queue.clear();
+    passedOver.clear();
   }
 }

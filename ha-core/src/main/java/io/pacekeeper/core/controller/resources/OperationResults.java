@@ -156,6 +156,7 @@ final class OperationResults {
       failures.failed(service, Operation.START, onFail, failure, now, given);
     } else {
       service.becomeStarted(now.wall());
+      failures.started(service);
       table.runs.started(service, now.wall());
       table.monitors.restart(service, now, given);
       table.out.publish(

@@ -10,13 +10,18 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
 import io.pacekeeper.core.controller.resources.ResourceMonitors.Check;
+import io.pacekeeper.core.controller.state.Lane;
 import io.pacekeeper.core.controller.state.PromotionPolicies;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,21 +51,24 @@ final class OperationStarter {
   }
 
   void advance(Moment now, Conditions given) {
-    // A long stop frees its room as it begins, and no answer would bring the next one.
-    int longStops;
-    do {
-      longStops = table.longStops();
-      advanceOnce(now, given);
-    } while (table.longStops() > longStops);
-  }
-
-  private void advanceOnce(Moment now, Conditions given) {
-    List<LocalResource> attention = table.needingAttention();
+    // Thousands may only wait for a place, and need none of the other checks.
+    List<LocalResource> attention = new ArrayList<>();
+    for (LocalResource service : table.busy.values()) {
+      if (!service.onlyWaitsToStart() && !service.onlyWaitsToStop()) {
+        attention.add(service);
+      }
+    }
     attention.forEach(service -> expire(service, now, given));
     dependencies.dropImpossible(attention);
     attention.forEach(service -> beginDemote(service, now, given));
-    attention.forEach(service -> beginStop(service, now, given));
-    attention.forEach(service -> beginStart(service, now, given));
+    inTurn(
+        Operation.STOP,
+        service -> prepareStop(service, now, given),
+        service -> beginStop(service, now, given));
+    inTurn(
+        Operation.START,
+        service -> prepareStart(service, now, given),
+        service -> beginStart(service, now, given));
     attention.forEach(service -> beginPromote(service, now, given));
     notifier.advance(now, given);
     beginMonitors(now, given);
@@ -68,6 +76,18 @@ final class OperationStarter {
       if (service.run() == null && !service.isOutstanding()) {
         table.busy.remove(service.id);
       }
+    }
+  }
+
+  /** Begins the operations that are ready, as far as there are places. */
+  private void inTurn(
+      Operation operation, Predicate<LocalResource> ready, Consumer<LocalResource> begin) {
+    Turns turns = new Turns(table.lane(operation), operation == Operation.START);
+    for (LocalResource service : List.copyOf(table.busy.values())) {
+      turns.add(service, ready.test(service));
+    }
+    for (LocalResource next = turns.next(); next != null; next = turns.next()) {
+      begin.accept(next);
     }
   }
 
@@ -178,28 +198,28 @@ final class OperationStarter {
     }
   }
 
-  private void beginStop(LocalResource service, Moment now, Conditions given) {
-    OrderedAction ordered = service.orders.stop();
+  /** Does what comes before a stop. Returns whether the stop lacks only a place. */
+  private boolean prepareStop(LocalResource service, Moment now, Conditions given) {
     if (!isStopWanted(service) || service.phase() == Phase.BLOCKED || service.isStopping()) {
-      return;
+      return false;
     }
     if (service.run() != null) {
       interrupt(service, now);
-      return;
+      return false;
     }
     if (service.phase() == Phase.STOPPED) {
       service.orders.skipStop();
       table.changed();
-      return;
+      return false;
     }
-    if ((service.isPromoted() && !service.hasFailedToDemote())
-        || !table.hasRoomFor(Operation.STOP)) {
-      return;
-    }
-    if (table.waitsToStop(service) || handovers.ask(service, now, given)) {
-      return;
-    }
-    String reason = reason(service.orders.stopReason(), null, ordered);
+    return (!service.isPromoted() || service.hasFailedToDemote())
+        && table.hasRoomFor(Operation.STOP)
+        && !table.waitsToStop(service)
+        && !handovers.ask(service, now, given);
+  }
+
+  private void beginStop(LocalResource service, Moment now, Conditions given) {
+    String reason = reason(service.orders.stopReason(), null, service.orders.stop());
     service.orders.beginStop();
     if (service.isPromoted()) {
       table.out.add(new Effect.RevokeActivation(service.id, service.promotion.token()));
@@ -215,26 +235,29 @@ final class OperationStarter {
     }
   }
 
-  private void beginStart(LocalResource service, Moment now, Conditions given) {
+  /** Drops a start that is needless. Returns whether a start lacks only a place. */
+  private boolean prepareStart(LocalResource service, Moment now, Conditions given) {
     OrderedAction ordered = service.orders.start();
     if (ordered == null || service.run() != null || service.orders.stop() != null) {
-      return;
+      return false;
     }
     boolean active = service.phase() != Phase.STOPPED && service.orders.stopReason() == null;
     if (service.phase() == Phase.BLOCKED || active) {
       // It is active, and no stop is left that would come before this start.
       service.orders.useStart();
       table.changed();
-      return;
+      return false;
     }
-    if (service.phase() != Phase.STOPPED
-        || !given.mayBegin()
-        || !table.hasRoomFor(Operation.START)
-        || !dependencies.areMet(service, ordered)
-        || failures.delays(service, now)
-        || table.checkpoints.delays(service, false, given)) {
-      return;
-    }
+    return service.phase() == Phase.STOPPED
+        && given.mayBegin()
+        && table.hasRoomFor(Operation.START)
+        && dependencies.areMet(service, ordered)
+        && !failures.delays(service, now)
+        && !table.checkpoints.delays(service, false, given);
+  }
+
+  private void beginStart(LocalResource service, Moment now, Conditions given) {
+    OrderedAction ordered = Objects.requireNonNull(service.orders.start());
     table.checkpoints.handOver(service, false, table.out);
     boolean wasActive = service.isPossiblyActive();
     service.prepareStart();
@@ -283,7 +306,7 @@ final class OperationStarter {
       return;
     }
     if (!given.mayBegin()
-        || !table.hasRoomFor(Operation.PROMOTE)
+        || !table.lane(Operation.PROMOTE).admits(service.resource, false)
         || !dependencies.areMet(service, ordered)
         || failures.delays(service, now)
         || table.checkpoints.delays(service, true, given)) {
@@ -303,11 +326,10 @@ final class OperationStarter {
   }
 
   private void beginMonitors(Moment now, Conditions given) {
-    while (table.monitors.isDue(now)) {
-      if (!table.hasRoomFor(Operation.MONITOR)) {
-        return;
-      }
-      MonitorQueue.Due due = table.monitors.remove();
+    Lane lane = table.lane(Operation.MONITOR);
+    for (MonitorQueue.Due due = table.monitors.next(lane, now);
+        due != null;
+        due = table.monitors.next(lane, now)) {
       if (!due.isWanted()) {
         continue;
       }

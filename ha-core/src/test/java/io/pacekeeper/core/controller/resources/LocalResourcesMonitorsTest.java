@@ -153,15 +153,11 @@ class LocalResourcesMonitorsTest {
   }
 
   @Test
-  void monitorsCountAgainstTheLimitOfWhatRuns() {
+  void aStartHoldsUpNoMonitor() {
     LocalResourcesBench one = new LocalResourcesBench(1);
     one.define(LocalResourcesBench.resource("a", OnFail.FENCE, monitor(2, OnFail.RESTART)));
     one.isStarted(1, "a", 1);
     one.order(2, start(2, "b"));
-    assertThat(one.pass(2000)).isEmpty();
-    assertThat(one.returned(2))
-        .containsExactly(
-            LocalResourcesBench.started("b", 2, 2000),
-            run(3, Operation.MONITOR, "a", 1, "recurring"));
+    assertThat(one.pass(2000)).containsExactly(run(3, Operation.MONITOR, "a", 1, "recurring"));
   }
 }
