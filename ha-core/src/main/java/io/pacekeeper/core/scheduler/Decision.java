@@ -87,12 +87,18 @@ final class Decision {
 
   private final Set<Action> graph = Collections.newSetFromMap(new IdentityHashMap<>());
   private final IdentityHashMap<Action, Set<Step>> before = new IdentityHashMap<>();
+  private final Map<Step, List<Step>> roomWaits;
+  private final Set<String> heldUp = new HashSet<>();
   private boolean ignoresApart;
 
   private final String scores;
+  private final InstanceWaits instanceWaits;
 
   private Decision(
-      DecisionIndex decisionIndex, PolicyDecision decided, IndependentResources independent) {
+      DecisionIndex decisionIndex,
+      History history,
+      PolicyDecision decided,
+      IndependentResources independent) {
     this.decisionIndex = decisionIndex;
     this.working = decided.working();
     this.scores = decided.scores();
@@ -116,6 +122,28 @@ final class Decision {
     for (Map.Entry<Action, Step> entry : stepOf.entrySet()) {
       entry.getValue().after().addAll(before(entry.getKey()));
     }
+    instanceWaits = new InstanceWaits(decisionIndex, history, steps);
+    instanceWaits.dropNeedless();
+    roomWaits = new RoomWaits(decisionIndex).of(steps);
+    roomWaits.forEach((start, stops) -> start.after().addAll(stops));
+    if (!roomWaits.isEmpty()) {
+      Set<Step> slow = SlowStops.holdUp(steps, decisionIndex);
+      roomWaits.forEach(
+          (start, stops) -> {
+            if (stops.stream().anyMatch(slow::contains)) {
+              heldUp.add(start.name());
+            }
+          });
+    }
+  }
+
+  /** Returns whether an instance gets its room only after a slow stop. */
+  boolean waitsLongForRoom(String name) {
+    return heldUp.contains(name);
+  }
+
+  InstanceWaits instanceWaits() {
+    return instanceWaits;
   }
 
   /** Returns the decision of the engine. */
@@ -131,6 +159,7 @@ final class Decision {
             : IndependentResources.of(decisionIndex, nodes, history);
     return of(
         decisionIndex,
+        history,
         unpack(decisionIndex, nodes, history, independent, null, now),
         independent,
         listScores);
@@ -159,7 +188,7 @@ final class Decision {
     IndependentResources none = IndependentResources.none(decisionIndex, nodes, history);
     Unpacked unpacked = unpack(decisionIndex, nodes, history, none, origins, now);
     unpacked.working().setReasons(reasons);
-    return of(decisionIndex, unpacked, none, false);
+    return of(decisionIndex, history, unpacked, none, false);
   }
 
   private static Unpacked unpack(
@@ -175,19 +204,21 @@ final class Decision {
             input, KnownNodes.of(decisionIndex, nodes, history, independent), time(now));
     new EnginePins(decisionIndex, history).applyTo(unpacked.working());
     new EngineShards(decisionIndex, history).applyTo(unpacked.working(), now, origins);
+    SlowStops.mark(unpacked.working(), decisionIndex);
     history.pins().hindsight().applyTo(unpacked.working());
     return unpacked;
   }
 
   private static Decision of(
       DecisionIndex decisionIndex,
+      History history,
       Unpacked unpacked,
       IndependentResources independent,
       boolean listScores) {
     independent.takeTurnsIn(unpacked.working());
     unpacked.working().avoidMistakes();
     return new Decision(
-        decisionIndex, PolicyEngine.decideWhatIsKnown(unpacked, listScores), independent);
+        decisionIndex, history, PolicyEngine.decideWhatIsKnown(unpacked, listScores), independent);
   }
 
   private static RuleTime time(Instant now) {
@@ -273,7 +304,9 @@ final class Decision {
     before.put(action, found);
     if (graph.contains(action)) {
       for (ActionEdge edge : action.before()) {
-        if (edge.kept() && !(ignoresApart && edge.flags() == OrderingFlags.ANTI_COLOCATION)) {
+        if (edge.kept()
+            && edge.flags() != OrderingFlags.LOAD
+            && !(ignoresApart && edge.flags() == OrderingFlags.ANTI_COLOCATION)) {
           Step step = stepOf.get(edge.action());
           if (step != null) {
             found.add(step);
@@ -298,6 +331,7 @@ final class Decision {
           if (circle.contains(step)) {
             step.after().clear();
             step.after().addAll(before(action));
+            step.after().addAll(roomWaits.getOrDefault(step, List.of()));
           }
         });
   }

@@ -1,9 +1,11 @@
 package io.pacekeeper.core.scheduler;
 
 import io.pacekeeper.api.LocationConstraint;
+import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.policy.working.Discovery;
 import io.pacekeeper.core.policy.working.Location;
@@ -48,6 +50,11 @@ record EngineShards(DecisionIndex decisionIndex, History history) {
         if (!clone.sharded()) {
           mark(working, clone, r, now);
         }
+        for (WorkingNode node : working.nodes()) {
+          if (refuses(decisionIndex.nodes.get(decisionIndex.node(node.name())), r)) {
+            clone.refusing().add(node);
+          }
+        }
         history.of(r).failures().stream()
             .filter(NodeFailures::stops)
             .forEach(failures -> stop(working, failures.name()));
@@ -76,6 +83,9 @@ record EngineShards(DecisionIndex decisionIndex, History history) {
         return node.name() + " has left";
       }
     }
+    if (history.pins().hindsight().awaited().contains(r)) {
+      return "what waits for the shards has started";
+    }
     Instant from = decisionIndex.shards.balancedFrom().get(decisionIndex.resources.get(r).id());
     if (from != null && now.isBefore(from)) {
       return from.truncatedTo(ChronoUnit.SECONDS) + ", because a deployment may be under way";
@@ -84,6 +94,7 @@ record EngineShards(DecisionIndex decisionIndex, History history) {
   }
 
   private void mark(WorkingSet working, WorkingClone clone, int r, Instant now) {
+
     if (pausedUntil(r, now) != null) {
       clone.shard(List.of(), 0);
       return;
@@ -116,6 +127,34 @@ record EngineShards(DecisionIndex decisionIndex, History history) {
             .map(Map.Entry::getKey)
             .toList();
     clone.shard(movable, (clone.cloneMax() + ROUNDS - 1) / ROUNDS - starting.size());
+  }
+
+  /**
+   * Returns whether the last two or more starts on a node have failed, of shards that run
+   * elsewhere.
+   */
+  private boolean refuses(NodeState node, int r) {
+    if (history.of(r).failures().size() < 2) {
+      return false;
+    }
+    long lastSuccess =
+        node.instances(decisionIndex.resources.get(r).id())
+            .filter(state -> state.phase() == Phase.STARTED)
+            .mapToLong(ResourceState::token)
+            .max()
+            .orElse(0);
+    return history.of(r).failures().stream()
+            .filter(
+                one ->
+                    one.node() == decisionIndex.node(node.name())
+                        && one.failcount() >= Score.INFINITY)
+            .filter(one -> node.resource(one.name()).token() > lastSuccess)
+            .filter(
+                one ->
+                    history.places(r, one.name()).stream()
+                        .anyMatch(place -> place.phase() == Phase.STARTED))
+            .count()
+        >= 2;
   }
 
   private static void stop(WorkingSet working, String name) {

@@ -10,6 +10,7 @@ import io.pacekeeper.core.policy.working.WorkingSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * What the engine learns about instances of clones only when it applies the orders. It has created
@@ -20,13 +21,16 @@ import java.util.Objects;
  *     start would restart in every decision what starts after the clone.
  * @param restarts the promoted instances that an order restarts. They would be demoted under what
  *     needs their promotion, and be promoted again only by the next decision.
+ * @param awaited the resources whose shards must not move for balance, because a start would then
+ *     wait for one round after the other
  */
-record Hindsight(Map<String, String> blockedStarts, Map<String, String> restarts) {
-  static final Hindsight NONE = new Hindsight(Map.of(), Map.of());
+record Hindsight(
+    Map<String, String> blockedStarts, Map<String, String> restarts, Set<Integer> awaited) {
+  static final Hindsight NONE = new Hindsight(Map.of(), Map.of(), Set.of());
 
   /** Returns what the engine has learned too late in a decision that it has finished. */
   static Hindsight of(WorkingSet working) {
-    Hindsight found = new Hindsight(new HashMap<>(), new HashMap<>());
+    Hindsight found = new Hindsight(new HashMap<>(), new HashMap<>(), Set.of());
     working.resources().stream().filter(WorkingClone.class::isInstance).forEach(found::read);
     return found;
   }
@@ -58,7 +62,7 @@ record Hindsight(Map<String, String> blockedStarts, Map<String, String> restarts
   Hindsight withRestarts(Map<String, String> more) {
     Map<String, String> all = new HashMap<>(restarts);
     all.putAll(more);
-    return new Hindsight(blockedStarts, all);
+    return new Hindsight(blockedStarts, all, awaited);
   }
 
   /** Tells the engine of it, before the engine decides. */

@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 final class PendingStepFilter {
   private final DecisionIndex decisionIndex;
   private final History history;
+  private final Decision decision;
 
   /** The nodes on which a resource is to be started. */
   private final Map<Integer, Set<Integer>> starts = new HashMap<>();
@@ -51,13 +52,14 @@ final class PendingStepFilter {
   /** The number of instances to promote. */
   private final Map<Integer, Integer> promotions = new HashMap<>();
 
-  PendingStepFilter(DecisionIndex decisionIndex, History history) {
+  PendingStepFilter(DecisionIndex decisionIndex, History history, Decision decision) {
+    this.decision = decision;
     this.decisionIndex = decisionIndex;
     this.history = history;
   }
 
   /** Returns the steps of a decision that may begin, with those that follow them. */
-  Set<Step> begun(Decision decision) {
+  Set<Step> begun() {
     for (Step step : decision.steps()) {
       if (step.operation() == Operation.PROMOTE) {
         promotions.merge(step.resource(), 1, Integer::sum);
@@ -427,6 +429,10 @@ final class PendingStepFilter {
                       place.phase() == Phase.STARTED
                           && place.promotion().stage() == Stage.PROMOTED);
     }
+    places.removeIf(
+        place ->
+            !isStarted(first, place)
+                && decision.instanceWaits().isDispensable(first, place.name()));
     long started = places.stream().filter(place -> isStarted(first, place)).count();
     boolean enough = cloning != null && cloning.min() > 0 && started >= cloning.min();
     if (cloning != null && cloning.min() == 0 && started > 0) {

@@ -234,12 +234,12 @@ record Retries(Cib cib, SchedulingResult decided) {
     return bans.values();
   }
 
-  /** Returns how many instances of this name have no node. */
+  /** Returns how many instances of this name have no node, or none for minutes. */
   private static int missing(DecisionIndex decisionIndex, Decision decision, int r, String name) {
     ResourceDefinition definition = decisionIndex.resources.get(r);
     ClonePolicy cloning = definition.cloning();
     if (cloning == null || cloning.globallyUnique()) {
-      return decision.assigned(r, name).isEmpty() ? 1 : 0;
+      return decision.assigned(r, name).isEmpty() || decision.waitsLongForRoom(name) ? 1 : 0;
     }
     return instances(decisionIndex, r) - decision.assigned(r).size();
   }

@@ -3,6 +3,8 @@ package io.pacekeeper.core.scheduler;
 import com.google.common.collect.Sets;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.constraint.Edge.Act;
+import io.pacekeeper.core.constraint.Edge.Origin;
 import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.Pins.Placement;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
@@ -68,7 +70,12 @@ record SchedulingResult(
     // Blocked starts come first, since a restart that only they cause is needless.
     Map<String, String> blocked = Hindsight.of(decided.decision.working()).blockedStarts();
     if (!blocked.isEmpty()) {
-      known = new Hindsight(blocked, Map.of());
+      known = new Hindsight(blocked, Map.of(), Set.of());
+      decided = once(decisionIndex, now, pins.with(known), listScores);
+    }
+    Set<Integer> awaited = decided.awaitedShards();
+    if (!awaited.isEmpty()) {
+      known = new Hindsight(blocked, Map.of(), awaited);
       decided = once(decisionIndex, now, pins.with(known), listScores);
     }
     // Each promotion that is added can restart the next promotable clone of a chain.
@@ -83,12 +90,33 @@ record SchedulingResult(
     return decided;
   }
 
+  /** Returns the resources whose shards would move while something is down that waits for them. */
+  private Set<Integer> awaitedShards() {
+    Set<Integer> moving =
+        steps.stream()
+            .filter(this::isVoluntary)
+            .map(Step::resource)
+            .filter(r -> decisionIndex.resources.get(r).isSharded())
+            .collect(Collectors.toSet());
+    return decision.steps().stream()
+        .filter(step -> step.operation() == Operation.START)
+        .filter(step -> !steps.contains(step) || !step.after().isEmpty())
+        .filter(step -> step.after().stream().allMatch(first -> !first.name().equals(step.name())))
+        .map(step -> Act.reaching(decisionIndex.graphId(step.resource()), false))
+        .distinct()
+        .flatMap(decisionIndex.graph::waitsOf)
+        .filter(wait -> wait.origin() != Origin.GROUP)
+        .map(wait -> decisionIndex.resource(wait.first().resource()))
+        .filter(moving::contains)
+        .collect(Collectors.toSet());
+  }
+
   private static SchedulingResult once(
       DecisionIndex decisionIndex, Instant now, Pins pins, boolean listScores) {
     History history = History.of(decisionIndex, now, pins);
     NodeStatus nodes = NodeStatus.of(decisionIndex, history);
     Decision decision = Decision.of(decisionIndex, nodes, history, now, listScores);
-    Set<Step> steps = new PendingStepFilter(decisionIndex, history).begun(decision);
+    Set<Step> steps = new PendingStepFilter(decisionIndex, history, decision).begun();
     return new SchedulingResult(decisionIndex, history, nodes, decision, steps);
   }
 

@@ -29,6 +29,7 @@ public final class Assignment {
   private final ColocationLists lists;
   private final Capacity capacity;
   private final NodeOrder order;
+  private final SharedRoom room;
   private final PrimitiveAssigner primitives;
   private final GroupAssigner groups;
   private final CloneAssigner clones;
@@ -47,7 +48,8 @@ public final class Assignment {
     this.lists = new ColocationLists(working);
     Preferences preferences = new Preferences(working, lists);
     ColocationEffects effects = new ColocationEffects(working, preferences, this);
-    CapacityBans bans = new CapacityBans(working, lists, capacity, hashOrder);
+    this.room = new SharedRoom(working, capacity, lists);
+    CapacityBans bans = new CapacityBans(working, lists, capacity, hashOrder, room);
     this.primitives =
         new PrimitiveAssigner(working, this, order, preferences, effects, bans, listing);
     this.groups = new GroupAssigner(listing);
@@ -59,6 +61,10 @@ public final class Assignment {
   /** Returns the colocations that count for each resource. */
   public ColocationLists lists() {
     return lists;
+  }
+
+  SharedRoom room() {
+    return room;
   }
 
   /** Assigns every resource in order. If capacity counts, the order is made first. */

@@ -38,6 +38,14 @@ final class Capacity {
     }
   }
 
+  private Capacity(Capacity other) {
+    counts = other.counts;
+    names.putAll(other.names);
+    free = Arrays.stream(other.free).map(int[]::clone).toArray(int[][]::new);
+    needs = other.needs;
+    anythingNeeded = other.anythingNeeded;
+  }
+
   private void number(WorkingSet working) {
     for (WorkingNode node : working.nodes()) {
       node.utilization().keySet().forEach(this::number);
@@ -103,6 +111,32 @@ final class Capacity {
     }
   }
 
+  /** Returns what a resource and its members need. */
+  int[] needs(WorkingResource resource) {
+    int[] sum = nothing();
+    if (resource instanceof WorkingPrimitive primitive) {
+      addNeeds(sum, primitive);
+    }
+    resource.children().forEach(member -> addNeeds(sum, (WorkingPrimitive) member));
+    return sum;
+  }
+
+  /** Returns a copy, to try things on. */
+  Capacity copy() {
+    return new Capacity(this);
+  }
+
+  /** Returns how often a requirement fits on a node. */
+  int times(int node, int[] needed) {
+    int times = Integer.MAX_VALUE;
+    for (int name = 0; name < needed.length; name++) {
+      if (needed[name] > 0) {
+        times = Math.min(times, Math.max(0, free[node][name]) / needed[name]);
+      }
+    }
+    return times;
+  }
+
   boolean fits(int node, int[] needed) {
     int[] values = free[node];
     for (int name = 0; name < needed.length; name++) {
@@ -111,6 +145,17 @@ final class Capacity {
       }
     }
     return true;
+  }
+
+  /** Returns the largest share of a requirement that a node lacks. */
+  double missingShare(int node, int[] needed) {
+    double share = 0;
+    for (int name = 0; name < needed.length; name++) {
+      if (needed[name] > 0) {
+        share = Math.max(share, 1 - (double) free[node][name] / needed[name]);
+      }
+    }
+    return share;
   }
 
   /** Describes which attributes a node has too little of, and how much is left. */
@@ -152,12 +197,16 @@ final class Capacity {
 
   private void change(int node, WorkingPrimitive primitive, int sign) {
     int[] values = needs[primitive.index()];
-    if (values == null) {
-      return;
+    if (values != null) {
+      add(node, values, sign);
     }
+  }
+
+  /** Adds a requirement so many times to what a node has left. */
+  void add(int node, int[] values, int times) {
     for (int name = 0; name < values.length; name++) {
       if (values[name] != NOT_NAMED) {
-        free[node][name] += sign * values[name];
+        free[node][name] += times * values[name];
       }
     }
   }

@@ -33,9 +33,16 @@ final class CapacityBans {
   private final ColocationLists lists;
   private final Capacity capacity;
   private final HashOrder hashOrder;
+  private final SharedRoom room;
   private final @Nullable Reasons reasons;
 
-  CapacityBans(WorkingSet working, ColocationLists lists, Capacity capacity, HashOrder hashOrder) {
+  CapacityBans(
+      WorkingSet working,
+      ColocationLists lists,
+      Capacity capacity,
+      HashOrder hashOrder,
+      SharedRoom room) {
+    this.room = room;
     this.nodes = working.nodes();
     this.lists = lists;
     this.capacity = capacity;
@@ -85,6 +92,7 @@ final class CapacityBans {
         }
       }
     }
+    room.narrow(primitive, needed, bound);
     return anyFits || maxFree == NodeOrder.NOWHERE ? null : nodes.get(maxFree);
   }
 

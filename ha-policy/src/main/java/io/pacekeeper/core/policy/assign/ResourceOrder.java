@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The order in which resources are assigned if capacity counts: by priority, and then by how much
- * they want to stay or to be on the best nodes.
+ * they want to stay or to be on the best nodes. Shards come last in their priority.
  *
  * <p>Example: {@code db} has 200 for its present node and {@code web} has 1 for the same node.
  * {@code db} is assigned first, so {@code web} cannot take its room.
@@ -50,6 +50,9 @@ final class ResourceOrder {
   private int compare(WorkingResource one, WorkingResource other, int[] nodes) {
     if (one.priority() != other.priority()) {
       return one.priority() > other.priority() ? -1 : 1;
+    }
+    if (SharedRoom.isShard(one) != SharedRoom.isShard(other)) {
+      return SharedRoom.isShard(one) ? 1 : -1;
     }
     AllowedNodes table = tables.getOrDefault(one, one.allowed());
     AllowedNodes otherTable = tables.getOrDefault(other, other.allowed());

@@ -3,6 +3,7 @@ package io.pacekeeper.core.policy.assign;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.policy.assign.PrimitiveAssigner.Chooser;
 import io.pacekeeper.core.policy.working.AllowedNodes;
+import io.pacekeeper.core.policy.working.Colocation;
 import io.pacekeeper.core.policy.working.Reason;
 import io.pacekeeper.core.policy.working.Reasons;
 import io.pacekeeper.core.policy.working.ResourceFlag;
@@ -16,6 +17,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +54,17 @@ final class ShardAssigner {
   /** How many of the shards on one node are absent from another. */
   private final int[][] guests;
 
+  /** The nodes that get a shard only if no other can have it. */
+  private final Map<WorkingNode, Drawback> shunned = new HashMap<>();
+
+  /** What speaks against a node, the least first. */
+  private enum Drawback {
+    NONE,
+    STARTS_FAIL,
+    ROOM_IS_HELD,
+    STOPS_A_SERVICE
+  }
+
   /** A primitive with its scores before any colocation. */
   private record Member(
       WorkingPrimitive primitive, AllowedNodes scores, @Nullable List<List<Reason>> reasons) {}
@@ -86,6 +99,15 @@ final class ShardAssigner {
 
   void assign() {
     clone.children().forEach(this::read);
+    assignment.room().setAside(clone);
+    for (Colocation colocation : assignment.lists().withThis(clone)) {
+      if (colocation.score() <= -Score.INFINITY) {
+        colocation
+            .dependent()
+            .runningOn()
+            .forEach(node -> shunned.put(node, Drawback.STOPS_A_SERVICE));
+      }
+    }
     // Those with the least choice go first, so that the others see where they end up.
     Map<Integer, List<Shard>> homeless = new TreeMap<>();
     for (Shard shard : shards.values()) {
@@ -95,6 +117,10 @@ final class ShardAssigner {
     }
     int moves = clone.moves();
     int stopped = 0;
+    // So few may be moves for balance. The shards of a lost node need all others.
+    if (homeless.values().stream().mapToInt(List::size).sum() <= moves) {
+      shunRefusing();
+    }
     for (Shard shard : homeless.values().stream().flatMap(List::stream).toList()) {
       if (place(shard, () -> emptiest(shard, candidates(shard)), false) != null) {
         moves--;
@@ -104,8 +130,11 @@ final class ShardAssigner {
     }
     if (moves > 0) {
       reserve(stopped);
+      shunRefusing();
+      assignment.room().setAsideForStopped();
       balance(moves);
     }
+    assignment.room().giveBack();
     clone.clear(ResourceFlag.PROVISIONAL);
   }
 
@@ -178,10 +207,21 @@ final class ShardAssigner {
     Chooser chooser =
         () -> {
           List<WorkingNode> better = candidates(shard);
-          better.removeIf(to -> surplus(from, to) < 1);
+          better.removeIf(to -> surplus(from, to) < 1 || drawback(shard, to) != Drawback.NONE);
           return better.isEmpty() ? from : emptiest(shard, better);
         };
     return place(shard, chooser, false) != from;
+  }
+
+  private void shunRefusing() {
+    clone.refusing().forEach(node -> shunned.putIfAbsent(node, Drawback.STARTS_FAIL));
+  }
+
+  private Drawback drawback(Shard shard, WorkingNode node) {
+    Drawback known = shunned.getOrDefault(node, Drawback.NONE);
+    return known != Drawback.STOPS_A_SERVICE && assignment.room().isHeld(node, shard.instance())
+        ? Drawback.ROOM_IS_HELD
+        : known;
   }
 
   private int surplus(WorkingNode from, WorkingNode to) {
@@ -197,7 +237,9 @@ final class ShardAssigner {
   }
 
   private boolean isOpen(WorkingNode node) {
-    return node.available() && clone.allowed().score(node.index()) >= 0;
+    return node.available()
+        && !shunned.containsKey(node)
+        && clone.allowed().score(node.index()) >= 0;
   }
 
   /** Returns the nodes that can run a shard; only those that it is bound to, if any of them can. */
@@ -219,7 +261,8 @@ final class ShardAssigner {
         ? null
         : Collections.min(
             candidates,
-            Comparator.comparingInt(this::load)
+            Comparator.<WorkingNode, Drawback>comparing(node -> drawback(shard, node))
+                .thenComparingInt(this::load)
                 .thenComparing(node -> node != current)
                 .thenComparingInt(WorkingNode::resourceCount));
   }

@@ -230,7 +230,9 @@ final class Propagation {
     int changed = NOTHING;
     WorkingResource thenResource = then.resource();
     WorkingResource firstResource = first.resource();
-    if (edge.is(OrderingFlags.IMPLIES_THEN) && !shards.spares(first, then)) {
+    if (edge.is(OrderingFlags.IMPLIES_THEN) && shards.spares(first, then)) {
+      changed |= restart(ShardPropagation.besideRestart(first, then), first);
+    } else if (edge.is(OrderingFlags.IMPLIES_THEN)) {
       if (thenResource != null) {
         changed |=
             update(
@@ -283,6 +285,20 @@ final class Propagation {
               firstFlags & optional,
               optional,
               OrderingFlags.PROMOTED_IMPLIES_FIRST);
+    }
+    return changed;
+  }
+
+  private int restart(List<WorkingResource> instances, Action because) {
+    int changed = NOTHING;
+    for (WorkingResource instance : instances) {
+      Action start = Actions.newest(instance, Task.START, null);
+      if (start != null
+          && update(instance, because, start, null, 0, Views.OPTIONAL, OrderingFlags.IMPLIES_THEN)
+              != NOTHING) {
+        changed = THEN;
+        updateAfter(start);
+      }
     }
     return changed;
   }

@@ -31,18 +31,45 @@ final class ShardPropagation {
 
   /**
    * Returns whether a start implies no other. What starts after shards restarts only with all of
-   * them, and not whenever one comes to its node.
+   * them, and not whenever one comes to its node. Nor do all shards restart with one instance of a
+   * clone.
    */
   boolean spares(Action first, Action then) {
     boolean spares =
         first.resource() instanceof WorkingClone clone
-            && clone.sharded()
             && then.resource() != clone
+            && (clone.sharded() || followsClone(first, then))
             && clone.children().stream().anyMatch(ShardPropagation::goesOn);
     if (spares) {
       spared.add(then);
     }
     return spares;
+  }
+
+  private static boolean followsClone(Action first, Action then) {
+    return isOfWhole(then)
+        && !isOfWhole(first)
+        && first.task().equals(Task.RUNNING)
+        && then.task().equals(Task.START);
+  }
+
+  /**
+   * Returns the spared shards that restart all the same, because the instance on their node does.
+   */
+  static List<WorkingResource> besideRestart(Action first, Action then) {
+    if (!followsClone(first, then)
+        || !(first.resource() instanceof WorkingClone clone)
+        || !(then.resource() instanceof WorkingClone shards)) {
+      return List.of();
+    }
+    List<WorkingResource> found = new ArrayList<>();
+    for (WorkingResource instance : clone.children()) {
+      WorkingNode node = instance.place();
+      if (node != null && instance.runningOn().contains(node) && !goesOn(instance)) {
+        found.addAll(shards.instancesActiveOn(node));
+      }
+    }
+    return found;
   }
 
   private static boolean goesOn(WorkingResource shard) {

@@ -34,7 +34,9 @@ public enum ResourceFlag {
   MIGRATION_BROKEN,
   PROMOTION_SCORES_ADDED,
   ALLOW_UNHEALTHY_NODES,
-  REMOVE_AFTER_STOP;
+  REMOVE_AFTER_STOP,
+  /** Its stop may take minutes. No input of Pacemaker leads to this. */
+  SLOW_TO_STOP;
 
   /** Returns the bit that it has in a set of flags; there are fewer flags than bits. */
   @SuppressWarnings("EnumOrdinal") // the sets live no longer than a decision

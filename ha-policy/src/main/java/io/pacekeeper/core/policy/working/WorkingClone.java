@@ -2,8 +2,10 @@ package io.pacekeeper.core.policy.working;
 
 import io.pacekeeper.core.policy.model.CloneDefinition;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A clone during a decision, promotable or not. */
@@ -21,6 +23,7 @@ public final class WorkingClone extends WorkingResource {
   private boolean sharded;
   private List<WorkingResource> movable = List.of();
   private int moves;
+  private final Set<WorkingNode> refusing = new HashSet<>(0);
   private final InstancePlaces toBe = new InstancePlaces(instances, WorkingResource::place);
   private final InstancePlaces active = new InstancePlaces(instances, WorkingResource::activeOn);
   private final List<Ticket> promotionTickets = new ArrayList<>(0);
@@ -107,6 +110,11 @@ public final class WorkingClone extends WorkingResource {
 
   public List<WorkingResource> movable() {
     return movable;
+  }
+
+  /** Returns the nodes on which the starts of shards keep failing, and that balance leaves out. */
+  public Set<WorkingNode> refusing() {
+    return refusing;
   }
 
   public int moves() {

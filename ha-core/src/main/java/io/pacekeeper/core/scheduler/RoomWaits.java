@@ -1,0 +1,106 @@
+package io.pacekeeper.core.scheduler;
+
+import com.google.common.collect.Maps;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.scheduler.Decision.Step;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Puts a start after the stops whose room it needs, the quickest first. The engine, as Pacemaker,
+ * would put it after all stops on its node.
+ */
+record RoomWaits(DecisionIndex decisionIndex) {
+  /** Returns the stops that each start has to wait for. */
+  Map<Step, List<Step>> of(List<Step> steps) {
+    Map<Step, List<Step>> waits = new HashMap<>();
+    if (decisionIndex.options.placement().countsCapacity()) {
+      Set<Step> slow = SlowStops.holdUp(steps, decisionIndex);
+      steps.stream()
+          .sorted(
+              Comparator.<Step, Boolean>comparing(slow::contains)
+                  .thenComparing(step -> !step.after().isEmpty())
+                  .thenComparing(Step::name))
+          .filter(step -> !needs(step.resource()).isEmpty())
+          .collect(Collectors.groupingBy(Step::node))
+          .forEach((node, there) -> addOn(node, there, waits));
+    }
+    return waits;
+  }
+
+  private void addOn(int node, List<Step> steps, Map<Step, List<Step>> waits) {
+    Map<String, Step> stops = new LinkedHashMap<>();
+    only(Operation.STOP, steps).forEach(stop -> stops.put(stop.name(), stop));
+    if (stops.isEmpty()) {
+      return;
+    }
+    Map<String, Long> free = free(node);
+    List<Step> waiting = new ArrayList<>();
+    for (Step start : only(Operation.START, steps)) {
+      if (stops.remove(start.name()) != null) {
+        continue; // A restart keeps its room.
+      }
+      if (lacking(free, start).isEmpty()) {
+        add(free, start.resource(), -1);
+      } else {
+        waiting.add(start);
+      }
+    }
+    List<Step> awaited = new ArrayList<>();
+    for (Step start : waiting) {
+      for (Iterator<Step> left = stops.values().iterator();
+          left.hasNext() && !lacking(free, start).isEmpty(); ) {
+        Step stop = left.next();
+        if (!Collections.disjoint(lacking(free, start), needs(stop.resource()).keySet())) {
+          left.remove();
+          awaited.add(stop);
+          add(free, stop.resource(), 1);
+        }
+      }
+      add(free, start.resource(), -1);
+      waits.put(start, List.copyOf(awaited));
+    }
+  }
+
+  private static List<Step> only(Operation operation, List<Step> steps) {
+    return steps.stream().filter(step -> step.operation() == operation).toList();
+  }
+
+  /** Returns what a node has left beside all that may be active there. */
+  private Map<String, Long> free(int n) {
+    NodeState node = decisionIndex.nodes.get(n);
+    Map<String, Long> free =
+        new HashMap<>(Maps.transformValues(node.capacity(), Integer::longValue));
+    node.resources()
+        .forEach(
+            (name, state) -> {
+              if (state.phase().isPossiblyActive()) {
+                add(free, decisionIndex.resource(name, state.phase()), -1);
+              }
+            });
+    return free;
+  }
+
+  private Set<String> lacking(Map<String, Long> free, Step start) {
+    return Maps.filterEntries(
+            needs(start.resource()), need -> need.getValue() > free.getOrDefault(need.getKey(), 0L))
+        .keySet();
+  }
+
+  private void add(Map<String, Long> free, int r, long times) {
+    needs(r).forEach((name, amount) -> free.merge(name, times * amount, Long::sum));
+  }
+
+  private Map<String, Integer> needs(int r) {
+    return decisionIndex.resources.get(r).needs().utilization();
+  }
+}

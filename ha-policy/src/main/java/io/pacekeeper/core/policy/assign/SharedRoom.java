@@ -1,0 +1,291 @@
+package io.pacekeeper.core.policy.assign;
+
+import io.pacekeeper.api.Score;
+import io.pacekeeper.core.policy.assign.RoomSurvey.Shards;
+import io.pacekeeper.core.policy.constraint.ColocationLists;
+import io.pacekeeper.core.policy.working.AllowedNodes;
+import io.pacekeeper.core.policy.working.Colocation;
+import io.pacekeeper.core.policy.working.Reason;
+import io.pacekeeper.core.policy.working.Reasons;
+import io.pacekeeper.core.policy.working.ResourceFlag;
+import io.pacekeeper.core.policy.working.Role;
+import io.pacekeeper.core.policy.working.WorkingClone;
+import io.pacekeeper.core.policy.working.WorkingGroup;
+import io.pacekeeper.core.policy.working.WorkingNode;
+import io.pacekeeper.core.policy.working.WorkingPrimitive;
+import io.pacekeeper.core.policy.working.WorkingResource;
+import io.pacekeeper.core.policy.working.WorkingSet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shares capacity with shards and slow stops, which Pacemaker does not know. Without them it does
+ * nothing.
+ *
+ * <p>Shards fit almost anywhere, so they choose last, and move aside for a service that has no
+ * other room. Where a priority or colocation has them choose earlier, that room is set aside.
+ */
+final class SharedRoom {
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Aside(WorkingNode node, int[] needed) {}
+
+  private final WorkingSet working;
+  private final Capacity capacity;
+  private final ColocationLists lists;
+
+  /** The primitives that take capacity; empty if there is nothing to do. */
+  private final List<WorkingPrimitive> takers = new ArrayList<>();
+
+  private final List<Aside> aside = new ArrayList<>();
+
+  /** What slow stops hold on each node while shards are assigned. */
+  private final Map<WorkingNode, int[]> held = new HashMap<>();
+
+  SharedRoom(WorkingSet working, Capacity capacity, ColocationLists lists) {
+    this.working = working;
+    this.capacity = capacity;
+    this.lists = lists;
+    if (capacity.anythingNeeded()) {
+      for (WorkingResource resource : working.everyResource()) {
+        if (resource instanceof WorkingPrimitive primitive && !primitive.utilization().isEmpty()) {
+          takers.add(primitive);
+        }
+      }
+    }
+    if (takers.stream()
+        .noneMatch(
+            one ->
+                isShard(one)
+                    || (one.has(ResourceFlag.SLOW_TO_STOP) && one.has(ResourceFlag.FAILED)))) {
+      takers.clear();
+    }
+  }
+
+  static boolean isShard(WorkingResource resource) {
+    return resource.top() instanceof WorkingClone clone && clone.sharded();
+  }
+
+  /**
+   * Rules out the nodes on which a service would needlessly displace others or wait for them.
+   *
+   * @param along what the requirement is for
+   */
+  void narrow(WorkingPrimitive primitive, int[] needed, Set<WorkingResource> along) {
+    if (takers.isEmpty() || isShard(primitive)) {
+      return;
+    }
+    List<WorkingNode> usable = usable(primitive);
+    WorkingNode home = home(primitive);
+    AllowedNodes scores = primitive.allowed();
+    if (home != null
+        && usable.stream()
+            .allMatch(
+                node -> node == home || scores.score(node.index()) < scores.score(home.index()))) {
+      return;
+    }
+    RoomSurvey survey = survey(one -> !along.contains(one));
+    List<WorkingNode> suitable = survey.suitable(primitive, usable, needed);
+    if (suitable.isEmpty() && along.stream().anyMatch(SharedRoom::isShard)) {
+      return; // The shards cannot run without it.
+    }
+    Reasons reasons = working.reasons();
+    for (WorkingNode node : usable) {
+      if (!suitable.contains(node)) {
+        scores.put(node.index(), -Score.INFINITY);
+        if (reasons != null) {
+          reasons.add(
+              primitive,
+              node.index(),
+              Reason.Kind.CAPACITY,
+              survey.shortage(node, needed),
+              -Score.INFINITY);
+        }
+      }
+    }
+  }
+
+  /** Keeps from these shards the room of what is assigned after them, until {@link #giveBack}. */
+  void setAside(WorkingClone clone) {
+    if (takers.isEmpty()) {
+      return;
+    }
+    Predicate<WorkingPrimitive> yields = one -> one.top().priority() < clone.priority();
+    RoomSurvey survey = survey(yields.negate());
+    Set<WorkingResource> homeless = new LinkedHashSet<>();
+    for (WorkingPrimitive one : takers) {
+      WorkingNode home = home(one);
+      WorkingNode left = slowlyLeft(one);
+      if (left != null) {
+        capacity.addNeeds(held.computeIfAbsent(left, any -> capacity.nothing()), one);
+      }
+      if (home == null) {
+        if (!isShard(one) && isWanted(one) && one.managed()) {
+          homeless.add(one);
+        }
+      } else if (!yields.test(one)) {
+        if (one.top() != clone) {
+          take(home, capacity.needs(one));
+        }
+      } else if (survey.isPossible(one, home, capacity.needs(one))) {
+        survey.addService(home, capacity.needs(one));
+        take(home, capacity.needs(one));
+      }
+    }
+    setAsideFor(homeless, survey);
+  }
+
+  private void setAsideFor(Set<WorkingResource> homeless, RoomSurvey survey) {
+    Map<WorkingResource, Set<WorkingNode>> taken = new HashMap<>();
+    byUnit(homeless.stream())
+        .forEach(
+            (unit, needed) -> {
+              WorkingResource lead = unit.children().isEmpty() ? unit : unit.children().get(0);
+              Set<WorkingNode> full =
+                  taken.computeIfAbsent(
+                      unit.top(),
+                      top ->
+                          new HashSet<>(top instanceof WorkingClone ? top.runningOn() : List.of()));
+              WorkingNode fixed = lead.assigned() != null ? lead.assigned() : home(lead);
+              List<WorkingNode> usable =
+                  usable(lead).stream()
+                      .filter(
+                          node ->
+                              (fixed == null ? !full.contains(node) : node == fixed)
+                                  && survey.cost(lead, node, needed)
+                                      != RoomSurvey.Cost.MOVES_OF_SERVICES)
+                      .toList();
+              survey.suitable(lead, usable, needed).stream()
+                  .max(Comparator.comparingInt(node -> lead.allowed().score(node.index())))
+                  .ifPresent(
+                      node -> {
+                        full.add(node);
+                        survey.addService(node, needed);
+                        take(node, needed);
+                      });
+            });
+  }
+
+  /** Keeps from balance the room of services that are down for now, as between two attempts. */
+  void setAsideForStopped() {
+    byUnit(
+            takers.stream()
+                .filter(
+                    one ->
+                        !(one.top() instanceof WorkingClone)
+                            && one.assigned() == null
+                            && (!isWanted(one) || usable(one).isEmpty())))
+        .values()
+        .forEach(
+            needed ->
+                working.nodes().stream()
+                    .filter(node -> node.available() && capacity.fits(node.index(), needed))
+                    .min((one, other) -> capacity.compare(one.index(), other.index()))
+                    .ifPresent(node -> take(node, needed)));
+  }
+
+  /** Sums up the needs of primitives by their groups. */
+  private Map<WorkingResource, int[]> byUnit(Stream<? extends WorkingResource> primitives) {
+    Map<WorkingResource, int[]> units = new LinkedHashMap<>();
+    primitives.forEach(
+        one ->
+            capacity.addNeeds(
+                units.computeIfAbsent(
+                    one.parent() instanceof WorkingGroup group ? group : one,
+                    any -> capacity.nothing()),
+                (WorkingPrimitive) one));
+    return units;
+  }
+
+  private void take(WorkingNode node, int[] needed) {
+    capacity.add(node.index(), needed, -1);
+    aside.add(new Aside(node, needed));
+  }
+
+  void giveBack() {
+    aside.forEach(one -> capacity.add(one.node().index(), one.needed(), 1));
+    aside.clear();
+    held.clear();
+  }
+
+  /** Returns whether a shard would have to wait for a slow stop on a node. */
+  boolean isHeld(WorkingNode node, WorkingResource shard) {
+    int[] slow = held.get(node);
+    if (slow == null || shard.runningOn().contains(node)) {
+      return false;
+    }
+    capacity.add(node.index(), slow, -1);
+    boolean fits = capacity.fits(node.index(), capacity.needs(shard));
+    capacity.add(node.index(), slow, 1);
+    return !fits;
+  }
+
+  private RoomSurvey survey(Predicate<WorkingPrimitive> counted) {
+    List<Shards> shards = new ArrayList<>();
+    for (WorkingResource resource : working.resources()) {
+      if (resource instanceof WorkingClone clone && clone.sharded() && isWanted(clone)) {
+        shards.add(
+            new Shards(
+                clone,
+                capacity.needs(clone.children().get(0)),
+                usable(clone).stream().filter(node -> meetsColocations(clone, node)).toList()));
+      }
+    }
+    RoomSurvey survey = new RoomSurvey(capacity, shards);
+    for (WorkingPrimitive one : takers) {
+      WorkingNode home = counted.test(one) ? home(one) : null;
+      WorkingNode left = slowlyLeft(one);
+      if (left != null) {
+        survey.addSlowStop(left, one);
+      } else if (home != null && isShard(one)) {
+        survey.addShard(home, one);
+      } else if (home != null) {
+        survey.addService(home, capacity.needs(one));
+      }
+    }
+    return survey;
+  }
+
+  private boolean meetsColocations(WorkingClone clone, WorkingNode node) {
+    return lists.thisWith(clone).stream()
+        .filter(Colocation::mandatory)
+        .allMatch(one -> one.primary().runningOn().contains(node) == (one.score() > 0));
+  }
+
+  /** Returns the node on which a primitive runs and may stay, unless it is assigned. */
+  private static @Nullable WorkingNode home(WorkingResource one) {
+    WorkingNode node = Places.current(one);
+    if (node == null || !one.has(ResourceFlag.PROVISIONAL)) {
+      return null;
+    }
+    boolean leaves =
+        !isWanted(one) || !isUsable(one, node) || (isShard(one) && one.has(ResourceFlag.FAILED));
+    return one.managed() && leaves ? null : node;
+  }
+
+  private static @Nullable WorkingNode slowlyLeft(WorkingPrimitive one) {
+    WorkingNode node = one.has(ResourceFlag.SLOW_TO_STOP) ? Places.current(one) : null;
+    return node == null || node == one.assigned() || node == home(one) ? null : node;
+  }
+
+  private static boolean isWanted(WorkingResource one) {
+    return one.has(ResourceFlag.PROVISIONAL) && one.nextRole() != Role.STOPPED;
+  }
+
+  private List<WorkingNode> usable(WorkingResource one) {
+    return working.nodes().stream().filter(node -> isUsable(one, node)).toList();
+  }
+
+  private static boolean isUsable(WorkingResource one, WorkingNode node) {
+    return node.available() && one.allowed().score(node.index()) >= 0;
+  }
+}
