@@ -12,7 +12,6 @@ import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
-import io.pacekeeper.core.document.TransitionOptions;
 import io.pacekeeper.core.scheduler.Transition;
 import io.pacekeeper.core.scheduler.Transition.Action;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
@@ -42,18 +41,13 @@ final class OrderPlanner {
 
   private final SortedMap<String, NodeTracker.Entry> nodes;
   private final OrderNumber number;
-  private final TransitionOptions limits;
+  private final Batch batch;
   private final MigrationPlanner migrations;
   private final NotificationPlanner notifications;
   private final Set<String> asked;
 
   /** The actions that these orders hold, by their id. */
   private final Map<Integer, ResourceAction> here = new HashMap<>();
-
-  /** How many actions of each node are ordered and not done, including the new ones. */
-  private final Map<String, Integer> open = new HashMap<>();
-
-  private int openEverywhere;
 
   private final SortedMap<String, List<OrderedAction>> released = new TreeMap<>();
   private final SortedMap<String, Integer> added = new TreeMap<>();
@@ -78,13 +72,14 @@ final class OrderPlanner {
     this.asked = Set.copyOf(asked);
     this.nodes = nodes;
     this.number = number;
-    this.limits = effective.options().transition();
-    this.migrations = new MigrationPlanner(transition, nodes, limits.migrationLimit());
+    this.batch = new Batch(nodes, effective);
+    this.migrations =
+        new MigrationPlanner(transition, nodes, effective.options().transition().migrationLimit());
     this.notifications =
         new NotificationPlanner(transition, nodes, effective.definitions().values());
-    nodes.forEach((node, entry) -> opened(node, open(entry)));
+    nodes.forEach(this::countOpen);
     int count = 0;
-    for (Action action : transition.actions()) {
+    for (Action action : batch.inTurn(transition.actions())) {
       if (!(action instanceof ResourceAction resourceAction) || count >= ACTIONS_PER_WRITE) {
         continue;
       }
@@ -94,13 +89,13 @@ final class OrderPlanner {
         continue;
       }
       if (known(resourceAction, entry) == null) {
-        if (isAtLimit(action.node())
+        if (!batch.admits(resourceAction, after)
             || delayed.contains(action.id())
             || !migrations.allows(resourceAction)
             || !notifications.allows(resourceAction)) {
           continue;
         }
-        opened(action.node(), 1);
+        batch.add(action.node(), resourceAction.operation(), resourceAction.resource());
       }
       here.put(action.id(), resourceAction);
       release(resourceAction, entry, after);
@@ -172,7 +167,7 @@ final class OrderPlanner {
 
   /** Returns whether some node is going to report, after these orders or after earlier ones. */
   boolean leadsToAnotherDecision() {
-    return openEverywhere > 0
+    return !batch.isEmpty()
         || nodes.entrySet().stream()
             .anyMatch(node -> hasNews(node.getKey()) || owesReport(node.getValue()));
   }
@@ -196,30 +191,13 @@ final class OrderPlanner {
     return known != null && isOpen(known, entry) ? known : null;
   }
 
-  /** Returns whether a limit forbids one more action on a node. */
-  private boolean isAtLimit(String node) {
-    return isReached(limits.nodeActionLimit(), open.getOrDefault(node, 0))
-        || isReached(limits.batchLimit(), openEverywhere);
-  }
-
-  private void opened(String node, int count) {
-    open.merge(node, count, Integer::sum);
-    openEverywhere += count;
-  }
-
-  private static boolean isReached(int limit, int count) {
-    return limit > 0 && count >= limit;
-  }
-
-  /** Returns how many actions of a node are ordered and not done. */
-  private static int open(NodeTracker.Entry entry) {
+  private void countOpen(String node, NodeTracker.Entry entry) {
     OrdersDocument orders = entry.orders();
-    return orders == null || entry.facts().membership() != Membership.ONLINE
-        ? 0
-        : (int)
-            orders.actions().stream()
-                .filter(action -> isOpen(action, entry) && !isDelayed(action, entry))
-                .count();
+    if (orders != null && entry.facts().membership() == Membership.ONLINE) {
+      orders.actions().stream()
+          .filter(action -> isOpen(action, entry) && !isDelayed(action, entry))
+          .forEach(action -> batch.add(node, action.operation(), action.resource()));
+    }
   }
 
   /** Returns whether a node waits with an action because of earlier failures. */
