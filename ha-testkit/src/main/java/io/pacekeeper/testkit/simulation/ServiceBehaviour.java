@@ -1,7 +1,9 @@
 package io.pacekeeper.testkit.simulation;
 
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.controller.Effect;
 import java.time.Duration;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +16,7 @@ public final class ServiceBehaviour {
    * @param failure what it says then, or null if it succeeds
    * @param heedsInterrupt whether it returns sooner when it is interrupted
    */
-  record Course(long nanos, @Nullable String failure, boolean heedsInterrupt) {}
+  public record Course(long nanos, @Nullable String failure, boolean heedsInterrupt) {}
 
   private static final long MILLI = 1_000_000;
 
@@ -22,6 +24,7 @@ public final class ServiceBehaviour {
   private double failing;
   private double hanging;
   private double slow;
+  private @Nullable BiFunction<String, Effect.RunOperation, Course> script;
   private BiPredicate<String, Operation> lacking = (resource, operation) -> false;
 
   ServiceBehaviour(SeededRandom random) {
@@ -40,6 +43,11 @@ public final class ServiceBehaviour {
     lacking = which;
   }
 
+  /** Leaves the course of every operation to a function of its process and itself. */
+  public void follow(BiFunction<String, Effect.RunOperation, Course> courses) {
+    script = courses;
+  }
+
   public void behave() {
     misbehave(0, 0, 0);
   }
@@ -54,8 +62,12 @@ public final class ServiceBehaviour {
     return random.below(4);
   }
 
-  Course draw(String resource, Operation operation) {
-    if (lacking.test(resource, operation)) {
+  Course draw(String process, Effect.RunOperation call) {
+    if (script != null) {
+      return script.apply(process, call);
+    }
+    Operation operation = call.operation();
+    if (lacking.test(call.resource(), operation)) {
       return new Course(random.logBetween(MILLI, 2_000 * MILLI), "the database is away", true);
     }
     if (random.chance(hanging)) {

@@ -221,8 +221,7 @@ public final class SimulatedOperations implements OperationRunner {
   }
 
   private void takeTime(Call call) {
-    ServiceBehaviour.Course course =
-        behaviour.draw(call.effect.resource(), call.effect.operation());
+    ServiceBehaviour.Course course = behaviour.draw(process, call.effect);
     call.course = course;
     tellIfBegun(call);
     boolean soon = call.interrupted && course.heedsInterrupt();

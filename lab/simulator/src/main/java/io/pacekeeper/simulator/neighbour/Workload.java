@@ -1,0 +1,81 @@
+package io.pacekeeper.simulator.neighbour;
+
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.controller.NodeOptions;
+import io.pacekeeper.simulator.neighbour.Service.Kind;
+import io.pacekeeper.testkit.simulation.SeededRandom;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a cluster runs, and its limits.
+ *
+ * @param services each after what it needs
+ * @param capacity the memory of a node; 0 if it does not count
+ * @param batch the batch-limit; 0 for none
+ */
+record Workload(List<Service> services, int capacity, int threads, int batch) {
+  static Workload draw(SeededRandom random) {
+    int shards = random.pick(List.of(12, 12, 30, 30, 30, 60, 60, 60, 60, 200, 320));
+    int unit = random.chance(0.6) ? 1 : 0;
+    Service pool = new Service("pool", Kind.CLONE, 0, unit, 2, 1, null);
+    Service db = new Service("db", Kind.SINGLE, 0, 2 * unit, 3, 1, null);
+    Service tenant =
+        new Service(
+            "tenant",
+            Kind.SHARDS,
+            shards,
+            unit,
+            random.pick(List.of(0, 2, 15)),
+            random.pick(List.of(0, 0, 2, shards > 60 ? 5 : 50)),
+            oneOrNone(random, pool, db));
+    List<Service> all = new ArrayList<>(List.of(pool, db, tenant));
+    if (random.chance(0.3)) {
+      all.add(new Service("feed", Kind.SHARDS, 20, unit, 2, 1, oneOrNone(random, pool, tenant)));
+    }
+    if (random.chance(0.3)) {
+      all.add(new Service("cache", Kind.CLONE, 0, unit, 1, 1, oneOrNone(random, pool, db)));
+    }
+    all.add(
+        new Service("api", Kind.SINGLE, 0, unit, 1, 1, oneOrNone(random, tenant, tenant, pool)));
+    all.add(new Service("web", Kind.SINGLE, 0, unit * shards / 3, 1, 1, null));
+    all.add(new Service("archive", Kind.SINGLE, 0, 2 * unit, 5, 240, null));
+    all.add(
+        new Service(
+            "report",
+            Kind.JOB,
+            0,
+            3 * unit,
+            0,
+            420,
+            random.chance(0.4) ? null : oneOrNone(random, db, pool, tenant)));
+    int total = all.stream().mapToInt(one -> one.memory() * Math.max(1, one.shards())).sum();
+    // Everything fits on one node, just on two, or just on three.
+    int capacity = unit * (total / random.pick(List.of(1, 2, 2, 3)) + 4);
+    boolean limited = random.chance(0.2);
+    return new Workload(all, capacity, limited || shards > 60 ? 32 : 8, limited ? 16 : 0);
+  }
+
+  private static @Nullable Service oneOrNone(SeededRandom random, Service... choices) {
+    int choice = random.below(choices.length + 1);
+    return choice == choices.length ? null : choices[choice];
+  }
+
+  List<ResourceDefinition> definitions(int release) {
+    return services.stream().map(one -> one.definition(release)).toList();
+  }
+
+  NodeOptions settings(int release) {
+    NodeOptions options =
+        NodeOptions.DEFAULTS
+            .withApplication("shop", release)
+            .withOperationThreads(threads)
+            .withClusterProperty("batch-limit", Integer.toString(batch));
+    return capacity == 0
+        ? options
+        : options
+            .withCapacity(Service.MEMORY, capacity)
+            .withClusterProperty("placement-strategy", "utilization");
+  }
+}
