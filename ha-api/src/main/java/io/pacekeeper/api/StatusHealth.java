@@ -66,15 +66,7 @@ record StatusHealth(Health health, List<String> problems) {
     if (!onTheWay.isEmpty()) {
       degraded.add(subject(List.copyOf(onTheWay)) + " being started or stopped");
     }
-    for (NodeStatus node : status.nodes()) {
-      if (node.membership() != Membership.ONLINE) {
-        degraded.add(node.name() + " is " + StatusText.word(node.membership()));
-      }
-      NodeHealth told = node.details().health();
-      if (told != null && told.color() == Color.RED) {
-        degraded.add("the health of " + node.name() + " is RED");
-      }
-    }
+    addNodes(status.nodes(), degraded);
     add(status.failures().size(), "failed action", degraded);
     long warnings =
         status.warningDetails().stream().filter(one -> one.kind() != Warning.Kind.ROLLOUT).count();
@@ -84,6 +76,30 @@ record StatusHealth(Health health, List<String> problems) {
     List<String> problems = new ArrayList<>(failed);
     problems.addAll(degraded);
     return new StatusHealth(health, List.copyOf(problems));
+  }
+
+  /** Names the first nodes with each problem, and counts the others. */
+  private static void addNodes(List<NodeStatus> nodes, List<String> problems) {
+    Map<String, Integer> counts = new LinkedHashMap<>();
+    for (NodeStatus node : nodes) {
+      String state = StatusText.word(node.membership());
+      if (node.membership() != Membership.ONLINE && counts.merge(state, 1, Integer::sum) <= NAMED) {
+        problems.add(node.name() + " is " + state);
+      }
+      NodeHealth told = node.details().health();
+      if (told != null
+          && told.color() == Color.RED
+          && counts.merge("RED", 1, Integer::sum) <= NAMED) {
+        problems.add("the health of " + node.name() + " is RED");
+      }
+    }
+    counts.forEach(
+        (state, all) -> {
+          int more = all - NAMED;
+          if (more > 0) {
+            problems.add(more + (more == 1 ? " more node is " : " more nodes are ") + state);
+          }
+        });
   }
 
   private static boolean isDown(InstanceCount count) {
