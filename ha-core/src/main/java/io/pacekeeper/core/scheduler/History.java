@@ -51,6 +51,7 @@ final class History {
   private final SupposedPlaces supposed;
   private final Pins pins;
   private final Map<Integer, ListMultimap<String, Place>> byName = new HashMap<>();
+  private final Map<Integer, ListMultimap<String, NodeFailures>> failuresByName = new HashMap<>();
 
   private History(
       ResourceStatus[] statuses,
@@ -94,6 +95,16 @@ final class History {
         : byName.computeIfAbsent(resource, r -> Multimaps.index(all, Place::name)).get(name);
   }
 
+  /** Returns the failures with one name. */
+  List<NodeFailures> failures(int resource, String name) {
+    List<NodeFailures> all = statuses[resource].failures();
+    return all.isEmpty()
+        ? all
+        : failuresByName
+            .computeIfAbsent(resource, r -> Multimaps.index(all, NodeFailures::name))
+            .get(name);
+  }
+
   /** Returns the state of an instance on a node, or null if it is not active there. */
   @Nullable Place place(int resource, String name, int node) {
     for (Place place : places(resource, name)) {
@@ -109,10 +120,7 @@ final class History {
     ResourceStatus status = statuses[resource];
     return status.stopped() != null
         ? status.stopped()
-        : status.failures().stream()
-            .filter(one -> one.stops() && one.name().equals(name))
-            .findFirst()
-            .orElse(null);
+        : failures(resource, name).stream().filter(NodeFailures::stops).findFirst().orElse(null);
   }
 
   /**

@@ -154,7 +154,7 @@ final class LivePhrases implements Phrases {
     if (group != null && definition.cloning() != null && !definition.isGloballyUnique()) {
       return group.stream().flatMap(member -> history.of(member).failures().stream());
     }
-    return history.of(r).failures().stream().filter(one -> one.name().equals(name(primitive)));
+    return history.failures(r, name(primitive)).stream();
   }
 
   @Override
