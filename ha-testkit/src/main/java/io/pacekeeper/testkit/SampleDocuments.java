@@ -108,7 +108,8 @@ public final class SampleDocuments {
     samples.put(DocumentKey.plan("node1"), plan());
     samples.put(
         DocumentKey.declared("node1"),
-        new DeclaredDocument("shop", config().applications().values().iterator().next()));
+        new DeclaredDocument(
+            "shop", config().applications().values().iterator().next(), Set.of("mail")));
     samples.put(DocumentKey.lease("node1"), lease());
     samples.put(DocumentKey.orders("node1"), orders());
     samples.put(DocumentKey.report("node1"), report());
@@ -221,8 +222,13 @@ public final class SampleDocuments {
     SortedMap<String, ConfigDocument.Application> applications = new TreeMap<>();
     applications.put(
         "default",
-        new ConfigDocument.Application(3_000_000_000L, resources, devices())
-            .withholding(Set.of(resources.firstKey())));
+        new ConfigDocument.Application(
+            3_000_000_000L,
+            resources,
+            devices(),
+            new TreeMap<>(),
+            Set.of(resources.firstKey()),
+            Map.of("tenant", "it is too large")));
     SortedMap<String, SortedMap<String, String>> overrides = new TreeMap<>();
     overrides.put("mail", sorted("target-role", "Stopped"));
     SortedMap<String, Integer> nodes = new TreeMap<>();

@@ -61,6 +61,22 @@ class CheckpointsOnZooKeeperTest {
     server.close();
   }
 
+  @Test
+  void shardsThatReturnFindTheirNumberAndWhatIsTooLargeIsRefused() {
+    Resource.Builder tenant = Resource.whileOpen("tenant", shard -> () -> {}).checkpoints();
+    try (HaNode node = node("a", 1).resource(tenant.shards(2).build()).join()) {
+      await().atMost(MINUTE).until(() -> node.locateAll("tenant").size() == 2);
+      node.remove("tenant");
+      await().atMost(MINUTE).until(() -> node.status().resourcesConfigured() == 1);
+
+      node.add(tenant.shards(4).build());
+      await().atMost(MINUTE).until(() -> node.status().toText().contains("keeps its 2 shards"));
+
+      node.add(Resource.whileOpen("audit", shard -> () -> {}).checkpoints().shards(5_000).build());
+      await().atMost(MINUTE).until(() -> node.status().toText().contains("room for 4997"));
+    }
+  }
+
   private ZooKeeperNode.Builder node(String name, int services) {
     ZooKeeperNode.Builder node =
         ZooKeeperNode.builder(server.connectString())

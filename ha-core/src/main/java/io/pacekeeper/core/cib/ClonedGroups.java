@@ -89,7 +89,7 @@ final class ClonedGroups {
     }
     for (ResourceDefinition member : members) {
       if (!ClonePolicy.DEFAULTS.equals(member.cloning())
-          && !with(member, first.cloning()).equals(member)) {
+          && !withoutFrom(with(member, first.cloning())).equals(withoutFrom(member))) {
         warnings.add(
             "group %s has members that are cloned in different ways: what %s says holds, not what %s does; let them say the same"
                 .formatted(group, first.id(), member.id()));
@@ -97,6 +97,11 @@ final class ClonedGroups {
       }
     }
     return first.cloning();
+  }
+
+  /** Members may have had different numbers of shards. */
+  private static ResourceDefinition withoutFrom(ResourceDefinition member) {
+    return DefinitionChanges.withNumbers(member, Objects.requireNonNull(member.cloning()));
   }
 
   private static ResourceDefinition with(ResourceDefinition member, @Nullable ClonePolicy cloning) {

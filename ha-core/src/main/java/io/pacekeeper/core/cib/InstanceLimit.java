@@ -1,11 +1,15 @@
 package io.pacekeeper.core.cib;
 
+import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.ConfigDocument.Application;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -13,11 +17,25 @@ import java.util.TreeMap;
  * Limits how many numbered instances a cluster has. Each takes a place in every decision and in
  * reports, so that a few digits too many would keep the DC busy for longer than its lease.
  */
-final class InstanceLimit {
+public final class InstanceLimit {
   /** The most numbered instances of all resources together. */
-  static final int MAX_INSTANCES = 10_000;
+  public static final int MAX_INSTANCES = 10_000;
 
   private InstanceLimit() {}
+
+  /** Returns how many instances each numbered resource is to have, whatever the limit. */
+  public static Map<String, Integer> wanted(ConfigDocument config) {
+    GroupSettings groups = GroupSettings.of(config);
+    List<String> ignored = new ArrayList<>();
+    Map<String, ResourceDefinition> numbered = new TreeMap<>();
+    for (Application application : config.applications().values()) {
+      Maps.filterValues(application.resources(), ResourceDefinition::isGloballyUnique)
+          .forEach(numbered::putIfAbsent);
+    }
+    numbered.replaceAll((id, one) -> Overrides.apply(one, groups.overrides(id), ignored));
+    ClonedGroups.unify(numbered, config.featureSet(), ignored);
+    return Maps.transformValues(numbered, InstanceLimit::instances);
+  }
 
   /**
    * Gives clones that have too many instances fewer, and adds a warning for each. The largest ones

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.ToolApi;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,13 +17,15 @@ import org.jspecify.annotations.Nullable;
  * @param token the fencing token of the activation that owns them
  * @param savedAt when the values were last saved; null for never
  * @param undeclaredSince since when nobody declares their job; null if that was not noticed
+ * @param instances how many shards or numbered instances their owner was one of; 0 if unknown
  */
 @ToolApi
 public record CheckpointsDocument(
     long token,
     Map<String, String> values,
     @Nullable Instant savedAt,
-    @Nullable Instant undeclaredSince)
+    @Nullable Instant undeclaredSince,
+    int instances)
     implements Document {
   public static final int MAX_KEYS = 20;
   public static final int MAX_BYTES = 4_096;
@@ -30,13 +33,29 @@ public record CheckpointsDocument(
   /** How many a cluster may have. ZooKeeper can list so many of the longest names in one reply. */
   public static final int MAX_DOCUMENTS = 5_000;
 
+  private static final Duration FORMER_JOBS_KEPT = Duration.ofDays(1);
+
   public CheckpointsDocument {
     values = ImmutableSortedMap.copyOf(values);
   }
 
-  /** Creates the checkpoints that an activation writes. */
+  /** Creates checkpoints without a number of instances. */
+  public CheckpointsDocument(
+      long token,
+      Map<String, String> values,
+      @Nullable Instant savedAt,
+      @Nullable Instant undeclaredSince) {
+    this(token, values, savedAt, undeclaredSince, 0);
+  }
+
+  /** Creates the checkpoints that a single service writes. */
   public CheckpointsDocument(long token, Map<String, String> values, @Nullable Instant savedAt) {
     this(token, values, savedAt, null);
+  }
+
+  /** Returns whether their job has been gone for so long that they make room for others. */
+  public boolean isExpired(Instant now) {
+    return undeclaredSince != null && undeclaredSince.plus(FORMER_JOBS_KEPT).isBefore(now);
   }
 
   /** Returns the values after a save. An empty value removes its key. */

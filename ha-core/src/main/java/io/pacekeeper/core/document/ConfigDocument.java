@@ -78,17 +78,30 @@ public record ConfigDocument(
    * @param properties the cluster properties that it declares, by name
    * @param withheld the resources that no node may run, such as those that have to stop before they
    *     are dropped or get another kind. A node's own declarations have none
+   * @param refused why declarations are not in force although their release is, by resource
    */
   public record Application(
       long version,
       SortedMap<String, ResourceDefinition> resources,
       FencingDefinition fencing,
       SortedMap<String, String> properties,
-      Set<String> withheld) {
+      Set<String> withheld,
+      Map<String, String> refused) {
     public Application {
       resources = ImmutableSortedMap.copyOfSorted(resources);
       properties = ImmutableSortedMap.copyOfSorted(properties);
       withheld = ImmutableSortedSet.copyOf(Sets.intersection(withheld, resources.keySet()));
+      refused = ImmutableSortedMap.copyOf(refused);
+    }
+
+    /** Creates declarations of which nothing is refused. */
+    public Application(
+        long version,
+        SortedMap<String, ResourceDefinition> resources,
+        FencingDefinition fencing,
+        SortedMap<String, String> properties,
+        Set<String> withheld) {
+      this(version, resources, fencing, properties, withheld, Map.of());
     }
 
     /** Creates declarations of which nothing is withheld. */
@@ -113,19 +126,19 @@ public record ConfigDocument(
 
     /** Returns whether nothing is declared. */
     public boolean isEmpty() {
-      return resources.isEmpty() && fencing.isEmpty() && properties.isEmpty();
+      return resources.isEmpty() && fencing.isEmpty() && properties.isEmpty() && refused.isEmpty();
     }
 
     /** Returns the same without these resources. */
     public Application without(Set<String> ids) {
       SortedMap<String, ResourceDefinition> others = new TreeMap<>(resources);
       others.keySet().removeIf(ids::contains);
-      return new Application(version, others, fencing, properties, withheld);
+      return new Application(version, others, fencing, properties, withheld, refused);
     }
 
     /** Returns the same in which just these resources are withheld. */
     public Application withholding(Set<String> ids) {
-      return new Application(version, resources, fencing, properties, ids);
+      return new Application(version, resources, fencing, properties, ids, refused);
     }
 
     /** Returns the fencing topologies by what they are for, in words. */

@@ -33,7 +33,8 @@ package io.pacekeeper.core.protocol;
  * shard, and peers keep each other's leases.
  *
  * <p>11: reports have the warnings of jobs, a stop waits for a run beyond its timeout, and the
- * checkpoints of former jobs make room.
+ * checkpoints of former jobs make room. Checkpoints keep the number of shards, and the DC refuses
+ * what exceeds a limit.
  */
 public final class FeatureSet {
   /** The oldest feature set that this version supports. */
@@ -100,6 +101,12 @@ public final class FeatureSet {
 
   /** The first feature set in which a lease may list witnesses. */
   public static final int PEERS = 10;
+
+  /** The first feature set in which no node puts its own version in force against the DC. */
+  public static final int IDLE_RELEASES = 10;
+
+  /** The first feature set that checks new instances against limits and stored checkpoints. */
+  public static final int CHECKED_ADDITIONS = 11;
 
   /** The first feature set in which checkpoints say since when nobody declares their job. */
   public static final int FORMER_JOBS = 11;

@@ -10,7 +10,6 @@ import io.pacekeeper.core.cib.KindsInForce;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.ResourceKind;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,8 +41,8 @@ final class AwaitedStops {
       Set<String> leftAlone) {
     this.inForce = inForce;
     this.next = next;
-    this.before = definitions(inForce);
-    this.after = definitions(next);
+    this.before = Release.definitions(inForce);
+    this.after = Release.definitions(next);
     next.values().forEach(one -> ending.addAll(one.withheld()));
     Map<String, ResourceKind> ranAs = KindsInForce.inGroups(before);
     Map<String, ResourceKind> runsAs = KindsInForce.inGroups(after);
@@ -116,7 +115,12 @@ final class AwaitedStops {
               }
             });
     return new Application(
-        chosen.version(), services, chosen.fencing(), chosen.properties(), withheld);
+        chosen.version(),
+        services,
+        chosen.fencing(),
+        chosen.properties(),
+        withheld,
+        chosen.refused());
   }
 
   /** Returns what is tied to an awaited service within its application, before or afterwards. */
@@ -145,11 +149,5 @@ final class AwaitedStops {
         ? one
         : new Application(
             Objects.requireNonNull(others.get(name)).version(), ImmutableSortedMap.of());
-  }
-
-  private static Map<String, ResourceDefinition> definitions(Map<String, Application> all) {
-    Map<String, ResourceDefinition> definitions = new HashMap<>();
-    all.values().forEach(one -> one.resources().forEach(definitions::putIfAbsent));
-    return definitions;
   }
 }

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.release;
 
+import com.google.common.collect.Maps;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
@@ -29,14 +30,18 @@ final class Candidates {
   private final Selection inForce;
   private final Map<String, Long> versions = new HashMap<>();
 
-  Candidates(ConfigDocument config, Selection inForce, Collection<Declaration> nodes) {
+  Candidates(
+      ConfigDocument config,
+      Selection inForce,
+      Collection<Declaration> nodes,
+      StoredCheckpoints checkpoints) {
     this.config = config;
     this.inForce = inForce;
     List<Release> unknown = new ArrayList<>();
     for (Declaration node : nodes) {
       DeclaredDocument document = node.document();
       if (document != null) {
-        add(node, Numbers.asInForce(config, document));
+        add(node, Numbers.asInForce(config, document, checkpoints));
       } else if (node.presence() == Presence.LOST) {
         standIns().forEach(release -> add(node, release));
       } else {
@@ -88,7 +93,11 @@ final class Candidates {
     Application own = config.applications().get(release.application());
     return own != null
         && own.version() == release.version()
-        && own.resources().entrySet().containsAll(release.services().entrySet())
+        && own.resources()
+            .entrySet()
+            .containsAll(
+                Maps.filterKeys(release.services(), id -> !own.refused().containsKey(id))
+                    .entrySet())
         && own.withheld().stream().noneMatch(release.services()::containsKey)
         && missingProperties(release) == 0;
   }

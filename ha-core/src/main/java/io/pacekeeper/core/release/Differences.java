@@ -1,6 +1,7 @@
 package io.pacekeeper.core.release;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -64,8 +65,17 @@ public final class Differences {
     if (different.isEmpty()) {
       return null;
     }
+    Map<String, String> refused = refused();
+    if (!refused.isEmpty()) {
+      return "the cluster refuses this declaration of %s, because %s"
+          .formatted(list(refused.keySet()), refused.values().iterator().next());
+    }
     return "this node declares %s differently from version %s of application %s in the cluster: the cluster's declaration is used%s"
         .formatted(list(different), inForce.version(), document.application(), remedy());
+  }
+
+  private Map<String, String> refused() {
+    return Maps.filterKeys(inForce.refused(), different::contains);
   }
 
   private String behind() {
@@ -116,7 +126,7 @@ public final class Differences {
 
   /** Returns whether the differences end when all nodes have this release. */
   public boolean endWithRollout(Collection<DeclaredDocument> all) {
-    if (!foreign.isEmpty() || !Numbers.disputed(config, ours).isEmpty()) {
+    if (!foreign.isEmpty() || !refused().isEmpty() || !Numbers.disputed(config, ours).isEmpty()) {
       return false;
     }
     return different.isEmpty()

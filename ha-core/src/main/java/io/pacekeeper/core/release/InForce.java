@@ -5,6 +5,7 @@ import com.google.common.collect.Sets;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
+import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -12,18 +13,24 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What is to be in force, given what the nodes declare. {@link ReleaseChoice} says which
  * declarations win. But what may be active has to stop before it is {@linkplain Removals dropped}
- * or {@linkplain AwaitedStops gets another kind}.
+ * or {@linkplain AwaitedStops gets another kind}. What does not fit is {@linkplain Additions
+ * refused}.
  *
  * @param applications the applications as they are to be now
  * @param undeclared the services that were in force, and that no node declares any more
  * @param waits whether more follows when services have stopped, or their grace is over
+ * @param usesCheckpoints whether this depends on the stored checkpoints
  */
 public record InForce(
-    SortedMap<String, Application> applications, Set<String> undeclared, boolean waits) {
+    SortedMap<String, Application> applications,
+    Set<String> undeclared,
+    boolean waits,
+    boolean usesCheckpoints) {
 
   private static final Application NOTHING = new Application(1, ImmutableSortedMap.of());
 
@@ -34,17 +41,24 @@ public record InForce(
    * @param active the resources that may be active somewhere, orders under way included
    * @param leftAlone the groups whose members are all unmanaged or in maintenance
    * @param overdue the undeclared services for whose return the cluster has waited long enough
+   * @param checkpoints null if they were not read; what depends on them is refused then
    */
   public static InForce of(
       ConfigDocument config,
       Collection<Declaration> nodes,
       Set<String> active,
       Set<String> leftAlone,
-      Set<String> overdue) {
+      Set<String> overdue,
+      @Nullable StoredCheckpoints checkpoints) {
     List<DeclaredDocument> documents =
         nodes.stream().map(Declaration::document).filter(Objects::nonNull).toList();
     Selection inForce = Selection.of(config);
-    Candidates candidates = new Candidates(config, inForce, nodes);
+    Candidates candidates =
+        new Candidates(
+            config,
+            inForce,
+            nodes,
+            Objects.requireNonNullElse(checkpoints, StoredCheckpoints.NONE));
     ReleaseChoice choice = new ReleaseChoice(config, inForce, candidates);
     Removals removals = new Removals(choice.chosen, documents, active, overdue);
     Set<String> withNodes = new TreeSet<>();
@@ -70,9 +84,16 @@ public record InForce(
         next.remove(name);
       }
     }
+    boolean usesCheckpoints = false;
+    if (config.featureSet() >= FeatureSet.CHECKED_ADDITIONS
+        && Additions.arePossible(config, next)) {
+      Additions additions = new Additions(config, next, documents, checkpoints);
+      next = additions.admitted();
+      usesCheckpoints = additions.usesCheckpoints();
+    }
     AwaitedStops stops = new AwaitedStops(config.applications(), next, active, leftAlone);
     return stops.isEmpty()
-        ? new InForce(next, removals.undeclared(), removals.waits())
-        : new InForce(stops.meanwhile(), removals.undeclared(), true);
+        ? new InForce(next, removals.undeclared(), removals.waits(), usesCheckpoints)
+        : new InForce(stops.meanwhile(), removals.undeclared(), true, usesCheckpoints);
   }
 }

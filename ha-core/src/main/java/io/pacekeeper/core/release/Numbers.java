@@ -11,20 +11,28 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the number of instances that is in force. Shard 3 of 32 and shard 35 of 64 may work on the
  * same data, so another number needs the user's word: {@code from} for shards, and another version
- * for other numbered instances.
+ * for other numbered instances. Shards that are not in force have the number of their checkpoints.
  */
 final class Numbers {
   private Numbers() {}
 
   /** Returns declarations with the numbers in force, unless they ask for others. */
-  static Release asInForce(ConfigDocument config, DeclaredDocument document) {
+  static Release asInForce(
+      ConfigDocument config, DeclaredDocument document, StoredCheckpoints checkpoints) {
     Application declared = document.declarations();
     Release release = new Release(document.application(), declared);
     SortedMap<String, ClonePolicy> numbers = disputed(config, declared);
+    for (ResourceDefinition service : declared.resources().values()) {
+      ClonePolicy known = ofShards(config, service, checkpoints);
+      if (known != null && isUnasked(service, ResourceKind.of(service).numbers(), known)) {
+        numbers.put(service.id(), known);
+      }
+    }
     if (numbers.isEmpty()) {
       return release;
     }
@@ -50,6 +58,27 @@ final class Numbers {
         new Application(declared.version(), services, declared.fencing(), declared.properties()));
   }
 
+  /** Returns the number that shards have had so far. Null if they are new, or are no shards. */
+  static @Nullable ClonePolicy ofShards(
+      ConfigDocument config, ResourceDefinition service, StoredCheckpoints checkpoints) {
+    if (!service.isSharded()) {
+      return null;
+    }
+    for (Application application : config.applications().values()) {
+      ResourceDefinition inForce = application.resources().get(service.id());
+      if (inForce != null && inForce.isGloballyUnique()) {
+        ClonePolicy number = Objects.requireNonNull(inForce.cloning());
+        return needsFrom(Objects.requireNonNull(service.cloning()), number) ? number : null;
+      }
+    }
+    return checkpoints.shards(service.id());
+  }
+
+  /** Returns whether a number would replace the known one without the word of these shards. */
+  static boolean isUnasked(ResourceDefinition shards, int number, ClonePolicy known) {
+    return number != known.max() && Objects.requireNonNull(shards.cloning()).from() != known.max();
+  }
+
   /** Returns the number in force of each service that is declared with another one. */
   static SortedMap<String, ClonePolicy> disputed(ConfigDocument config, Application declared) {
     SortedMap<String, ClonePolicy> numbers = new TreeMap<>();
@@ -67,7 +96,8 @@ final class Numbers {
                 needsFrom(own, number)
                     ? own.from() == number.max()
                     : application.version() != declared.version()
-                        || application.withheld().contains(service.id());
+                        || application.withheld().contains(service.id())
+                        || application.refused().containsKey(service.id());
             if (!asked) {
               numbers.put(service.id(), number);
             }

@@ -7,6 +7,7 @@ import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.constraint.Groups;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,13 @@ record Release(String application, Application declared) {
   Map<String, List<ResourceDefinition>> groups() {
     return Maps.transformValues(
         new Groups(services()).all(), ids -> ids.stream().map(services()::get).toList());
+  }
+
+  /** Returns the resources of all applications. Of two with one id, the first counts. */
+  static Map<String, ResourceDefinition> definitions(Map<String, Application> all) {
+    Map<String, ResourceDefinition> definitions = new HashMap<>();
+    all.values().forEach(one -> one.resources().forEach(definitions::putIfAbsent));
+    return definitions;
   }
 
   /** Returns the services in sets that no group, order or colocation ties to each other. */

@@ -48,6 +48,13 @@ public final class ReleaseNote {
     add(changes, "adds", parts.entriesOnlyOnRight().keySet());
     add(changes, "changes", parts.entriesDiffering().keySet());
     add(changes, "drops", parts.entriesOnlyOnLeft().keySet());
+    MapDifference<String, String> refusals =
+        Maps.difference(before.declared().refused(), after.declared().refused());
+    add(
+        changes,
+        "refuses",
+        Sets.union(refusals.entriesOnlyOnRight().keySet(), refusals.entriesDiffering().keySet()));
+    add(changes, "no longer refuses", refusals.entriesOnlyOnLeft().keySet());
     add(changes, "holds back", Sets.difference(isWithheld, wasWithheld));
     add(
         changes,

@@ -90,8 +90,71 @@ class InForceTest {
 
   private ConfigDocument next(List<Declaration> nodes) {
     return config.withApplications(
-        InForce.of(config, nodes, active, active.contains("a") ? Set.of("g") : Set.of(), Set.of())
+        InForce.of(
+                config,
+                nodes,
+                active,
+                active.contains("a") ? Set.of("g") : Set.of(),
+                Set.of(),
+                StoredCheckpoints.NONE)
             .applications());
+  }
+
+  @Test
+  void whatIsInForceKeepsItsRoomFromASmallerAddition() {
+    nodes(up(release(1, shards("big", 9_000))));
+
+    Application next =
+        nodes(up(release(2, shards("big", 9_000), shards("a", 1_001), shards("b", 1_000))));
+
+    assertThat(next.resources()).containsOnlyKeys("big", "b");
+    assertThat(next.refused()).containsOnlyKeys("a");
+  }
+
+  @Test
+  void aGroupBeyondTheLimitIsRefusedWhole() {
+    Application next =
+        nodes(
+            up(
+                release(
+                    1,
+                    service("a", it -> it.shards(6_000).group("g", 1)),
+                    service("b", it -> it.shards(6_000).group("g", 2)),
+                    service("c", it -> it.after("g")),
+                    API)));
+
+    assertThat(next.resources()).containsOnlyKeys("api");
+    assertThat(next.refused().get("c")).startsWith("g needs 12000 more");
+  }
+
+  @Test
+  void aRefusedCloneGrowsWhenThereIsRoom() {
+    nodes(up(release(1, shards("a", 10), shards("b", 9_000))));
+    Application alone = release(2, shards("a", 2_000));
+
+    assertThat(nodes(up(release(2, shards("a", 2_000), shards("b", 9_000)))).resources())
+        .containsValue(shards("a", 10));
+    nodes(up(alone));
+    assertThat(nodes(up(alone))).isEqualTo(alone);
+  }
+
+  @Test
+  void theNumberOfAnAdministratorCountsForTheLimit() {
+    config =
+        config.withOverrides(ImmutableSortedMap.of("a", ImmutableSortedMap.of("clone-max", "5")));
+    Application release = release(1, shards("a", 20_000));
+
+    assertThat(nodes(up(release))).isEqualTo(release);
+  }
+
+  @Test
+  void whatAnOlderClusterAcceptedBeyondTheLimitStays() {
+    config = config.withFeatureSet(10);
+    nodes(up(release(1, shards("a", 20_000))));
+    config = config.withFeatureSet(11);
+    Application next = release(2, shards("a", 20_000), API);
+
+    assertThat(nodes(up(next))).isEqualTo(next);
   }
 
   @Test

@@ -90,10 +90,14 @@ final class ConfigFormat {
 
   static void write(JsonWriter out, DeclaredDocument declared) {
     application(out.text("application", declared.application()), declared.declarations());
+    out.textArray("checkpoints", declared.checkpoints());
   }
 
   static DeclaredDocument declared(JsonReader fields) {
-    return new DeclaredDocument(fields.text("application"), application(fields));
+    return new DeclaredDocument(
+        fields.text("application"),
+        application(fields),
+        Set.copyOf(fields.textArray("checkpoints")));
   }
 
   private static @Nullable SortedMap<String, Integer> nodes(@Nullable JsonReader fields) {
@@ -202,7 +206,8 @@ final class ConfigFormat {
         .objects("resources", older, ConfigFormat::resource)
         .objectUnlessEmpty("fencing", FencingFormats.definition(application.fencing()))
         .texts("properties", application.properties())
-        .textArray("withheld", application.withheld());
+        .textArray("withheld", application.withheld())
+        .texts("refused", application.refused());
     if (!newer.isEmpty()) {
       out.objects(NEWER_RESOURCES, newer, ConfigFormat::resource);
     }
@@ -222,7 +227,8 @@ final class ConfigFormat {
         resources,
         FencingFormats.definition(fields.objectOrNull("fencing")),
         fields.texts("properties"),
-        Set.copyOf(fields.textArray("withheld")));
+        Set.copyOf(fields.textArray("withheld")),
+        fields.texts("refused"));
   }
 
   private static void resource(JsonWriter out, ResourceDefinition resource) {

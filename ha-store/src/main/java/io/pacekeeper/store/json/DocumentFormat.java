@@ -92,7 +92,8 @@ public final class DocumentFormat {
       out.number("token", checkpoints.token())
           .texts("values", checkpoints.values())
           .text("savedAt", checkpoints.savedAt())
-          .text("undeclaredSince", checkpoints.undeclaredSince());
+          .text("undeclaredSince", checkpoints.undeclaredSince())
+          .number("instances", checkpoints.instances(), 0);
     } else {
       writeAdministration(out, document);
     }
@@ -150,7 +151,8 @@ public final class DocumentFormat {
               fields.number("token"),
               fields.texts("values"),
               fields.instantOrNull("savedAt"),
-              fields.instantOrNull("undeclaredSince"));
+              fields.instantOrNull("undeclaredSince"),
+              fields.integer("instances", 0));
     };
   }
 

@@ -283,7 +283,7 @@ class DocumentFormatTest {
 
   private static Document sample(Kind kind) {
     if (kind == Kind.CHECKPOINTS) {
-      return new CheckpointsDocument(7, Map.of("offset", "17"), Instant.EPOCH);
+      return new CheckpointsDocument(7, Map.of("offset", "17"), Instant.EPOCH, null, 8);
     }
     return SampleDocuments.oneOfEachKind().entrySet().stream()
         .filter(entry -> entry.getKey().kind() == kind)

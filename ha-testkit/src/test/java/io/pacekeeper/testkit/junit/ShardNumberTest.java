@@ -110,6 +110,111 @@ class ShardNumberTest {
         .hasMessageContaining("give all members the same number of shards");
   }
 
+  @ParameterizedTest
+  @CsvSource({"0,6,DEGRADED", "4,6,DEGRADED", "6,9,HEALTHY"})
+  void checkpointsKeepTheNumberThroughAReleaseWithoutTheService(
+      int from, int shards, Health health) {
+    start(saving(1, 6, 0));
+    drop(2);
+
+    cluster.rollOut(saving(3, 9, from));
+
+    assertShards(shards);
+    assertThat(status().health()).isEqualTo(health);
+  }
+
+  @Test
+  void aCanaryWithoutTheServiceDoesNotLetARefusedNumberIn() {
+    start(saving(1, 6, 0));
+    cluster.rollOut(saving(2, 9, 0));
+
+    String canary = cluster.addNode(without(3));
+    cluster.advance(A_WHILE);
+    cluster.node(canary).close();
+
+    assertShards(6);
+    assertThat(status().toText()).contains("@Shards(value = 9, from = 6)");
+  }
+
+  @Test
+  void shardsThatAreAddedAfterTheJoinKeepTheirNumber() {
+    start(saving(1, 6, 0));
+
+    for (String node : cluster.nodes()) {
+      cluster.node(node).close();
+      cluster.restart(node, without(2));
+      cluster.advance(Duration.ofSeconds(2));
+      cluster.node(node).add(tenant().shards(9).checkpoints().build());
+    }
+
+    assertShards(6);
+  }
+
+  @Test
+  void checkpointsKeepTheNumberWhileTheServiceIsSingle() {
+    start(saving(1, 6, 0));
+    cluster.rollOut(
+        node ->
+            node.application("shop", 2)
+                .resource(Resource.whileOpen("tenant", one -> () -> {}).build()));
+
+    cluster.rollOut(saving(3, 9, 0));
+
+    assertShards(6);
+  }
+
+  @Test
+  void theNewestCheckpointsHaveTheNumber() {
+    start(saving(1, 9, 0));
+    cluster.rollOut(saving(2, 4, 9));
+    drop(3);
+
+    cluster.rollOut(saving(4, 9, 0));
+
+    assertShards(4);
+  }
+
+  @Test
+  void theNumberEndsWithTheCheckpoints() {
+    start(saving(1, 6, 0));
+    drop(2);
+    cluster.admin().resetCheckpoints("tenant").apply();
+
+    cluster.rollOut(saving(3, 9, 0));
+
+    assertShards(9);
+  }
+
+  @Test
+  void aMemberThatReturnsWithAnotherNumberDoesNotRenumberItsGroup() {
+    start(group(1, cache().shards(6).checkpoints(), tenant().shards(6)));
+    cluster.rollOut(release(2, 9, 6));
+
+    cluster.rollOut(group(3, cache().shards(9).checkpoints(), tenant().shards(9)));
+    assertShards(9);
+    assertThat(cluster.activeOn("cache")).isEmpty();
+    assertThat(status().toText()).contains("cache has 6, tenant has 9");
+
+    cluster.rollOut(group(4, cache().shards(9, 6).checkpoints(), tenant().shards(9)));
+    assertShards(9);
+    assertThat(status().health()).isEqualTo(Health.HEALTHY);
+  }
+
+  private void drop(int version) {
+    cluster.rollOut(without(version));
+    cluster.advance(A_WHILE);
+  }
+
+  private static Consumer<NodeBuilder<?>> without(int version) {
+    return node -> node.application("shop", version).resource(cache().build());
+  }
+
+  private Consumer<NodeBuilder<?>> saving(int version, int shards, int from) {
+    return node ->
+        node.application("shop", version)
+            .resource(tenant().shards(shards, from).checkpoints().build());
+  }
+
   private void start(Consumer<NodeBuilder<?>> release) {
     cluster.start(release);
     cluster.advance(A_WHILE);

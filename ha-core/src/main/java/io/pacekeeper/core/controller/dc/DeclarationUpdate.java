@@ -11,6 +11,7 @@ import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -46,6 +47,7 @@ final class DeclarationUpdate {
 
   private final NodeIdentity self;
   private final ClusterDocuments documents;
+  private final CheckpointSurvey checkpoints;
 
   /** When each node that is down counts as lost. */
   private final Map<String, Long> absenceEnds = new HashMap<>();
@@ -64,9 +66,10 @@ final class DeclarationUpdate {
   /** A version of a document, and the state of its node. */
   private record Seen(long modified, Presence presence, boolean mayBeActive) {}
 
-  DeclarationUpdate(NodeIdentity self, ClusterDocuments documents) {
+  DeclarationUpdate(NodeIdentity self, ClusterDocuments documents, Outbox out, Runnable onNews) {
     this.self = self;
     this.documents = documents;
+    this.checkpoints = new CheckpointSurvey(documents, out, onNews);
   }
 
   /**
@@ -106,11 +109,25 @@ final class DeclarationUpdate {
     Set<String> overdue = Maps.filterValues(graceEnds, end -> now.nanos() - end >= 0).keySet();
     Set<String> active = possiblyActive(nodes.values());
     nodes.keySet().forEach(node -> active.addAll(SparedResources.on(documents, node, config)));
-    InForce next = InForce.of(config, distinct(byAge.values()), active, groupsLeftAlone(), overdue);
+    InForce next =
+        InForce.of(
+            config,
+            distinct(byAge.values()),
+            active,
+            groupsLeftAlone(),
+            overdue,
+            checkpoints.current(now));
+    if (next.usesCheckpoints()) {
+      if (!checkpoints.isAnswered(now)) {
+        checkpoints.ask();
+        return List.of();
+      }
+      wakeAtNanos = WakeTimes.earlier(wakeAtNanos, checkpoints.endNanos());
+    }
     graceEnds.keySet().retainAll(next.undeclared());
     next.undeclared().forEach(id -> isOver(graceEnds, id, now));
     if (next.applications().equals(config.applications())) {
-      settled = next.waits() ? List.of() : seen;
+      settled = next.waits() || next.usesCheckpoints() ? List.of() : seen;
       return List.of();
     }
     proposed = seen;

@@ -132,7 +132,7 @@ public final class DesignatedController {
     this.announcer = new MembershipAnnouncer(self, documents, this::announced);
     this.revocations = new Revocations(self, documents, observations, tracker, announcer);
     this.featureSets = new FeatureSetUpgrade(self, documents);
-    this.declarations = new DeclarationUpdate(self, documents);
+    this.declarations = new DeclarationUpdate(self, documents, out, this::changed);
     this.forgetting = new NodeForgetting(documents);
     this.writer = new DcWriter(self, documents, out, reads, term, history, this::changed);
     this.succession = new SuccessionPlanner(self, documents, term, plans);

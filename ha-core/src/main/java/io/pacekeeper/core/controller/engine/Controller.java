@@ -167,7 +167,10 @@ public final class Controller {
   }
 
   private void take(Input input, Moment now) {
-    if (checkpoints.take(input, now) || predecessors.take(input, now) || profile.take(input)) {
+    if (out.take(input, now)
+        || checkpoints.take(input, now)
+        || predecessors.take(input, now)
+        || profile.take(input)) {
       return;
     }
     if (input instanceof Input.Connected connected) {

@@ -27,6 +27,7 @@ import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.release.Declaration;
 import io.pacekeeper.core.release.Differences;
 import io.pacekeeper.core.release.InForce;
+import io.pacekeeper.core.release.StoredCheckpoints;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -50,6 +51,9 @@ final class Declarer {
   private final NodeProfile profile;
   private final Notices notices;
   private boolean underWay;
+
+  /** Beside older nodes it does not, because the nodes of one release store the same. */
+  private boolean namesCheckpoints;
 
   /** The configuration that contains the declarations, or cannot take them. */
   private @Nullable Compared merged;
@@ -92,6 +96,12 @@ final class Declarer {
     }
     Stored read = documents.get(DocumentKey.CONFIG);
     ConfigDocument config = read == null ? null : read.as(ConfigDocument.class);
+    boolean names =
+        (config == null ? empty() : config).featureSet() >= FeatureSet.CHECKED_ADDITIONS;
+    if (names != namesCheckpoints) {
+      namesCheckpoints = names;
+      stored = null;
+    }
     // First, because a DC would undo a change of config that no node's document backs.
     if (config != null && config.featureSet() >= FeatureSet.UNATTENDED) {
       store();
@@ -169,7 +179,8 @@ final class Declarer {
       return;
     }
     ConfigDocument before = config == null ? empty() : config;
-    SortedMap<String, Application> applications = withOwn(before);
+    SortedMap<String, Application> applications =
+        withOwn(before, vanished ? null : StoredCheckpoints.NONE);
     boolean same = applications.equals(before.applications());
     if (same && read != null) {
       merged = compared;
@@ -187,7 +198,8 @@ final class Declarer {
    * Returns what is to be in force, as far as this node can tell. It knows neither what the others
    * declare nor what is active, so it changes no kind. An older DC knows nothing of withholding.
    */
-  private SortedMap<String, Application> withOwn(ConfigDocument config) {
+  private SortedMap<String, Application> withOwn(
+      ConfigDocument config, @Nullable StoredCheckpoints checkpoints) {
     SortedMap<String, Application> before = released(config.applications());
     InForce next =
         InForce.of(
@@ -195,7 +207,8 @@ final class Declarer {
             List.of(Declaration.ofRunning(null), Declaration.ofRunning(declared())),
             profile.declared().keySet(),
             Set.of(),
-            Set.of());
+            Set.of(),
+            checkpoints);
     boolean awaitsStops =
         next.applications().values().stream().anyMatch(one -> !one.withheld().isEmpty());
     return awaitsStops ? before : next.applications();
@@ -242,7 +255,8 @@ final class Declarer {
             application.version(),
             profile.declared(),
             self.options.fencing(),
-            application.properties()));
+            application.properties()),
+        namesCheckpoints ? profile.withCheckpoints() : Set.of());
   }
 
   /** Returns the configuration of a new cluster. */

@@ -60,6 +60,7 @@ public final class Joining {
   private final AdmissionWait admissionWait;
   private final HostTakeover takeover;
   private final VanishedCluster vanished;
+  private final OversizedServices oversized;
   private boolean underWay;
   private boolean mayHaveJoined;
 
@@ -78,7 +79,7 @@ public final class Joining {
   private @Nullable String lastReason;
   private long refusedAtNanos;
   private long readAtNanos = Long.MAX_VALUE;
-  private boolean warned;
+  private boolean hasJoined;
 
   public Joining(
       NodeIdentity self,
@@ -102,6 +103,7 @@ public final class Joining {
     this.admissionWait = new AdmissionWait(self, documents, out, reads, lifecycle, services);
     this.takeover = new HostTakeover(self, documents, lifecycle, profile);
     this.vanished = new VanishedCluster(self, documents, lifecycle);
+    this.oversized = new OversizedServices(profile, out);
   }
 
   public void advance(Moment now) {
@@ -125,6 +127,10 @@ public final class Joining {
     }
     if (!keeper.areThreadsAlive(now)) {
       delayed("no operation thread answers, so it could not run anything");
+      return;
+    }
+    // What was added since the first join must not keep the node's other services out.
+    if (!hasJoined && !oversized.admit(reason -> refuse(reason, now))) {
       return;
     }
     Duration maxLease = maxLease();
@@ -435,8 +441,8 @@ public final class Joining {
     services.keep(locked);
     keeper.taken(lease, stored.created(), sent);
     out.publish(new ClusterEvent.Joined(self.node(), lifecycle.incarnation()));
-    if (!warned) {
-      warned = true;
+    if (!hasJoined) {
+      hasJoined = true;
       for (ResourceDefinition definition : profile.declared().values()) {
         DefinitionWarnings.of(definition, self.options.lease()).forEach(this::warn);
       }

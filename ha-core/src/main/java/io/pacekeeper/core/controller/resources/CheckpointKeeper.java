@@ -15,10 +15,13 @@ import io.pacekeeper.core.controller.state.PromotionPolicies;
 import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.CheckpointsDocument;
+import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.HeldLease;
+import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -47,6 +50,7 @@ public final class CheckpointKeeper {
   private static final String STOPPED = "the activation has ended";
 
   private final NodeIdentity self;
+  private final ClusterDocuments documents;
   private final Outbox out;
   private final ReadState reads;
   private final NodeLifecycle lifecycle;
@@ -79,6 +83,7 @@ public final class CheckpointKeeper {
       NodeLifecycle lifecycle,
       LocalResources services) {
     this.self = self;
+    this.documents = documents;
     this.out = out;
     this.reads = reads;
     this.lifecycle = lifecycle;
@@ -93,6 +98,7 @@ public final class CheckpointKeeper {
       save(save, now);
     } else if (input instanceof Input.CheckpointsWanted wanted) {
       table.wanted.add(wanted.resource());
+      return false; // The node also declares it.
     } else if (input instanceof Input.ReadDone done && done.request() == request) {
       read(done, now);
     } else if (input instanceof Input.ReadFailed failed && failed.request() == request) {
@@ -229,7 +235,7 @@ public final class CheckpointKeeper {
     for (OwnedCheckpoints own : queue) {
       if (own.wantsWrite() && batch.size() < batchLimit && bytes < MAX_BATCH_BYTES) {
         batch.add(own);
-        steps.add(own.write(now));
+        steps.add(own.write(instances(own.service), now));
         bytes += CheckpointsDocument.bytes(own.newest());
       }
     }
@@ -237,6 +243,14 @@ public final class CheckpointKeeper {
     hasJustRead = false;
     out.commit(steps, this::written);
     request = out.lastRequest();
+  }
+
+  /** An older node would leave the number in the document when it runs another one. */
+  private int instances(LocalResource service) {
+    ConfigDocument config = documents.config();
+    return config == null || config.featureSet() < FeatureSet.CHECKED_ADDITIONS
+        ? 0
+        : services.table.kinds.getOrDefault(service.resource, ResourceKind.SINGLE).numbers();
   }
 
   private List<OwnedCheckpoints> answered() {

@@ -35,7 +35,6 @@ import org.jspecify.annotations.Nullable;
  * it fails if the job has started again.
  */
 final class FormerJobs {
-  private static final Duration KEPT = Duration.ofDays(1);
 
   /** Reading all checkpoints is costly, so one look serves all changes of this time. */
   private static final long LOOK_AFTER = Duration.ofMinutes(10).toNanos();
@@ -178,7 +177,7 @@ final class FormerJobs {
                   stored,
                   new CheckpointsDocument(
                       job.token(), job.values(), job.savedAt(), gone ? now.wall() : null)));
-        } else if (since != null && since.plus(KEPT).isBefore(now.wall())) {
+        } else if (job.isExpired(now.wall())) {
           expired.add(stored);
         }
       }

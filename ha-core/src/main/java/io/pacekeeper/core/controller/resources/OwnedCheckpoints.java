@@ -49,6 +49,7 @@ final class OwnedCheckpoints {
 
   private Map<String, String> values = Map.of();
   private @Nullable Instant savedAt;
+  private int instances;
 
   /** The document as it was last read or written; null if it is absent or was never read. */
   private @Nullable Stored stored;
@@ -167,11 +168,18 @@ final class OwnedCheckpoints {
     return taken ? problem : null;
   }
 
-  /** Returns the write that takes the checkpoints, or that stores all saves that wait. */
-  Transaction.Step write(Moment now) {
+  /**
+   * Returns the write that takes the checkpoints, or that stores all saves that wait.
+   *
+   * @param inForce how many numbered instances the service has; 0 or less if that is not known
+   */
+  Transaction.Step write(int inForce, Moment now) {
+    instances = inForce > 0 ? inForce : instances;
     sent = saves.size();
     return Transaction.write(
-        key, stored, new CheckpointsDocument(token, newest(), taken ? now.wall() : savedAt));
+        key,
+        stored,
+        new CheckpointsDocument(token, newest(), taken ? now.wall() : savedAt, null, instances));
   }
 
   void committed(Stored written) {

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** What this node has to offer: its resources, attributes and fencing devices, and its guard. */
@@ -23,6 +24,7 @@ public final class NodeProfile {
   private final SortedMap<String, ResourceDefinition> declared = new TreeMap<>();
   private final SortedMap<String, String> devices = new TreeMap<>();
   private final SortedMap<String, ResourceKind> clones = new TreeMap<>();
+  private final Set<String> withCheckpoints = new TreeSet<>();
   private final long version;
   private long declarations;
 
@@ -47,6 +49,9 @@ public final class NodeProfile {
   public boolean take(Input input) {
     if (input instanceof Input.ResourceAdded added) {
       declare(added.definition());
+    } else if (input instanceof Input.CheckpointsWanted wanted) {
+      withCheckpoints.add(wanted.resource());
+      declarations++;
     } else if (input instanceof Input.ResourceRemoved gone) {
       withdraw(gone.resource());
     } else if (input instanceof Input.EligibilityChanged changed) {
@@ -88,6 +93,11 @@ public final class NodeProfile {
     return known == null ? ResourceDefinition.ofDefaults(id) : known;
   }
 
+  /** Returns the declared services whose code keeps checkpoints. */
+  public Set<String> withCheckpoints() {
+    return Sets.intersection(withCheckpoints, declared.keySet());
+  }
+
   /** Returns how often the declared resources have changed, so that nobody has to compare them. */
   public long declarations() {
     return declarations;
@@ -109,6 +119,7 @@ public final class NodeProfile {
   public void withdraw(String resource) {
     declared.remove(resource);
     clones.remove(resource);
+    withCheckpoints.remove(resource);
     declarations++;
   }
 

@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.state;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
@@ -11,7 +12,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +53,7 @@ public final class Outbox {
 
   private List<Effect> effects = new ArrayList<>();
   private final Map<Long, Consumer<Answer>> waiting = new HashMap<>();
+  private final Map<Long, BiConsumer<Optional<List<Stored>>, Moment>> readers = new HashMap<>();
   private final Documents documents;
   private final DocumentKey ownLease;
   private long lastRequest;
@@ -82,6 +86,28 @@ public final class Outbox {
     long request = ++lastRequest;
     effects.add(new Effect.Read(request, interest));
     return request;
+  }
+
+  /** Requests a read; a later step calls the handler, with nothing if the read has failed. */
+  public void read(Effect.Interest interest, BiConsumer<Optional<List<Stored>>, Moment> handler) {
+    readers.put(read(interest), handler);
+  }
+
+  /** Passes the answer to a read to its handler, and returns whether it has one. */
+  public boolean take(Input input, Moment now) {
+    if (input instanceof Input.ReadDone done) {
+      return readAnswered(done.request(), Optional.of(done.documents()), now);
+    }
+    return input instanceof Input.ReadFailed failed
+        && readAnswered(failed.request(), Optional.empty(), now);
+  }
+
+  private boolean readAnswered(long request, Optional<List<Stored>> found, Moment now) {
+    BiConsumer<Optional<List<Stored>>, Moment> handler = readers.remove(request);
+    if (handler != null) {
+      handler.accept(found, now);
+    }
+    return handler != null;
   }
 
   /** Returns the number of the newest commit or read. */

@@ -95,6 +95,7 @@ final class TinyCluster {
     boolean connected;
     boolean dead;
     boolean paused;
+    boolean readsCheckpoints = true;
     boolean holdsOperations;
 
     /** Whether the operations that it holds are running, or still wait for a thread. */
@@ -208,7 +209,7 @@ final class TinyCluster {
       } else if (effect instanceof Effect.Read read) {
         arrive();
         tell(
-            connected
+            connected && (readsCheckpoints || read.interest().checkpoints() == null)
                 ? new Input.ReadDone(
                     read.request(),
                     store.values().stream().filter(s -> read.interest().includes(s.key())).toList())

@@ -74,12 +74,13 @@ class EverythingChangesTest {
             part -> part.matches("\\.((lease|timing|joining)\\..*|\\w+Threads|successionPlans)"));
   }
 
-  /** All simulated nodes have the same fencing devices, and only the DC withholds services. */
+  /** All simulated nodes have the same fencing devices, and only the DC withholds or refuses. */
   @Test
   void theClusterKeepsNothingElseOfAnApplication() {
     assertThat(Stream.of(Application.class.getRecordComponents()).map(RecordComponent::getName))
         .as("what an application declares: let a Release change what is new")
-        .containsExactlyInAnyOrder("version", "resources", "properties", "fencing", "withheld");
+        .containsExactlyInAnyOrder(
+            "version", "resources", "properties", "fencing", "withheld", "refused");
   }
 
   private static List<Succession> draw() {

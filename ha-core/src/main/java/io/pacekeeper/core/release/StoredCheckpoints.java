@@ -1,0 +1,75 @@
+package io.pacekeeper.core.release;
+
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
+import io.pacekeeper.api.ClonePolicy;
+import io.pacekeeper.core.cib.InstanceLimit;
+import io.pacekeeper.core.document.CheckpointsDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.protocol.InstanceName;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BinaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** What the stored checkpoints mean for a declaration: their number of shards, and their room. */
+public final class StoredCheckpoints {
+  /** Those of a new cluster. */
+  public static final StoredCheckpoints NONE = new StoredCheckpoints(List.of(), Instant.EPOCH);
+
+  /** The names of the instances, by resource. */
+  private final SetMultimap<String, String> names = HashMultimap.create();
+
+  private final Map<String, Written> newest = new HashMap<>();
+
+  private record Written(long token, int instances) {}
+
+  /** Sums up all documents with checkpoints. */
+  public StoredCheckpoints(List<Stored> all, Instant now) {
+    for (Stored stored : all) {
+      String name = stored.key().node();
+      String id = InstanceName.resource(name);
+      CheckpointsDocument document = stored.as(CheckpointsDocument.class);
+      if (document == null || !document.isExpired(now)) {
+        names.put(id, name);
+      }
+      // After a change to fewer shards, the highest ones still have the former number.
+      if (document != null && document.instances() > 0) {
+        newest.merge(
+            id,
+            new Written(document.token(), document.instances()),
+            BinaryOperator.maxBy(Comparator.comparingLong(Written::token)));
+      }
+    }
+  }
+
+  /** Returns the shards that the checkpoints of a service are for, or null if they do not say. */
+  @Nullable ClonePolicy shards(String id) {
+    Written last = newest.get(id);
+    return last == null || last.instances() > InstanceLimit.MAX_INSTANCES
+        ? null
+        : ClonePolicy.shards(last.instances());
+  }
+
+  /** Returns how many more instances can get checkpoints. */
+  int room() {
+    return CheckpointsDocument.MAX_DOCUMENTS - names.size();
+  }
+
+  /** Returns whether a service without numbers has checkpoints. */
+  boolean has(String id) {
+    return names.containsEntry(id, id);
+  }
+
+  /** Returns how many of the first instances of a service have none yet. */
+  long missing(String id, int instances) {
+    return instances
+        - names.get(id).stream()
+            .filter(
+                name -> InstanceName.isNumbered(name) && InstanceName.instance(name) < instances)
+            .count();
+  }
+}
