@@ -9,12 +9,15 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The releases that count, the one with the best claim first. Of each application, the highest
- * version that runs counts. A node that is down can keep declarations in force, but brings none.
+ * version that runs counts. A node that is down can keep declarations in force, but brings none. A
+ * release whose nodes may run nothing gives way to one that can run its services.
  */
 final class Candidates {
   /** The releases of which a node runs, or has just run. */
@@ -25,6 +28,14 @@ final class Candidates {
 
   /** Those of {@link #down} on whose nodes something may still be active. */
   final List<Release> unconfirmed = new ArrayList<>();
+
+  /** Those of {@link #down} whose nodes take part, and wait with a higher version. */
+  final List<Release> ahead = new ArrayList<>();
+
+  private final List<Release> idle = new ArrayList<>();
+
+  /** The releases of which only idle nodes take part. */
+  final List<Release> onlyIdle = new ArrayList<>();
 
   private final ConfigDocument config;
   private final Selection inForce;
@@ -48,13 +59,33 @@ final class Candidates {
         unknown = standIns();
       }
     }
-    rank();
+    rank(running);
+    rank(idle);
     running.addAll(0, unknown);
     running.forEach(one -> versions.merge(one.application(), one.version(), Math::max));
+    addIdle();
     running.removeIf(one -> one.version() < version(one.application()));
     List<Release> known = List.copyOf(down);
     down.removeIf(one -> isReplaced(one, known));
     unconfirmed.removeIf(one -> isReplaced(one, known));
+  }
+
+  private void addIdle() {
+    idle.stream().filter(one -> !running.contains(one)).forEach(onlyIdle::add);
+    Set<String> served = new HashSet<>();
+    running.stream()
+        .filter(one -> !one.services().isEmpty())
+        .forEach(one -> served.add(one.application()));
+    for (Release release : idle) {
+      String application = release.application();
+      if (served.contains(application) && release.version() > version(application)) {
+        ahead.add(release);
+        down.add(release);
+      } else {
+        running.add(release);
+        versions.merge(application, release.version(), Math::max);
+      }
+    }
   }
 
   /** Returns the version that is to be in force. */
@@ -78,7 +109,9 @@ final class Candidates {
   }
 
   private void add(Declaration node, Release release) {
-    if (node.presence() == Presence.UP
+    if (node.presence() == Presence.IDLE) {
+      idle.add(release);
+    } else if (node.presence() == Presence.UP
         || (node.presence() == Presence.AWAY && isInForce(release))) {
       running.add(release);
     } else {
@@ -114,10 +147,10 @@ final class Candidates {
   }
 
   /** What is in force stays while a node runs it. Otherwise the oldest declaration wins. */
-  private void rank() {
+  private void rank(List<Release> releases) {
     record Ranked(Release release, boolean differs, long missingProperties, int properties) {}
     List<Release> ranked =
-        running.stream()
+        releases.stream()
             .map(
                 one ->
                     new Ranked(
@@ -131,8 +164,8 @@ final class Candidates {
                     .thenComparingInt(one -> -one.properties()))
             .map(Ranked::release)
             .toList();
-    running.clear();
-    running.addAll(ranked);
+    releases.clear();
+    releases.addAll(ranked);
   }
 
   private long missingProperties(Release release) {

@@ -16,6 +16,8 @@ public record Declaration(
   public enum Presence {
     /** It takes part. */
     UP,
+    /** It takes part, but may run nothing, as in standby. */
+    IDLE,
     /** It is down, and may be restarting. */
     AWAY,
     /** It has been down for longer than a restart takes. */

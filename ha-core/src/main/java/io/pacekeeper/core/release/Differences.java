@@ -113,6 +113,9 @@ public final class Differences {
       return " while a node of another application has %s: finish the rollout, or rename one of them"
           .formatted(list(foreign));
     }
+    if (ours.version() > inForce.version()) {
+      return " until a node of version %s may run services".formatted(ours.version());
+    }
     return inForce.withheld().isEmpty()
         ? " until all nodes declare the same"
         : " until all nodes declare the same, or the stops that the release waits for are done";

@@ -37,7 +37,10 @@ final class FencingChoice {
 
   FencingChoice(String application, Application inForce, Candidates candidates) {
     this.inForce = inForce;
-    this.running = of(application, candidates.running);
+    this.running =
+        of(
+            application,
+            Stream.concat(candidates.running.stream(), candidates.ahead.stream()).toList());
     this.unconfirmed = of(application, candidates.unconfirmed);
     this.down = of(application, candidates.down);
   }

@@ -64,8 +64,11 @@ final class ReleaseChoice {
 
   private void addParts(Release release, Predicate<ResourceDefinition> isTaken) {
     Set<String> disputed = chosen.disputedGroups(release);
+    // Nobody misses a member that the nodes which may run its group have replaced.
+    Set<String> replaced = candidates.onlyIdle.contains(release) ? disputed : Set.of();
     for (List<ResourceDefinition> tied : release.tiedSets()) {
-      List<ResourceDefinition> own = tied.stream().filter(one -> !chosen.has(one.id())).toList();
+      List<ResourceDefinition> own =
+          tied.stream().filter(one -> !chosen.has(one.id()) && !isIn(one, replaced)).toList();
       boolean goesOn = own.stream().anyMatch(one -> inForce.has(one.id()));
       if (own.stream().allMatch(isTaken)
           && (goesOn || chosen.isIndependent(release.application(), tied))) {

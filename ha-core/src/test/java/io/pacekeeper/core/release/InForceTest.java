@@ -8,6 +8,7 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingTopology;
+import io.pacekeeper.core.cib.InstanceLimit;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
@@ -76,6 +77,10 @@ class InForceTest {
 
   private static Declaration up(String application, Application release) {
     return Declaration.ofRunning(new DeclaredDocument(application, release));
+  }
+
+  private static Declaration idle(Application release) {
+    return new Declaration(new DeclaredDocument("shop", release), Presence.IDLE, true);
   }
 
   private static Declaration lost(Application release) {
@@ -155,6 +160,23 @@ class InForceTest {
     Application next = release(2, shards("a", 20_000), API);
 
     assertThat(nodes(up(next))).isEqualTo(next);
+  }
+
+  @Test
+  void anIdleReleaseGivesWayOnlyToOneThatCanRunServices() {
+    Application old = release(1, API);
+    Application next = release(2, NEW_API);
+
+    assertThat(nodes(idle(old), idle(next), up(release(1)))).isEqualTo(next);
+    assertThat(nodes(up(old), idle(next))).isEqualTo(old);
+  }
+
+  @Test
+  void anIdleNodeBringsWhatFencesIt() {
+    Application next = with(release(2, NEW_API), "max-lease", "5m");
+
+    assertThat(nodes(up(release(1, API)), idle(next)))
+        .isEqualTo(with(release(1, API), "max-lease", "5m"));
   }
 
   @Test
@@ -340,6 +362,9 @@ class InForceTest {
         for (int round = 0; round < 3; round++) {
           config = next(nodes);
           assertThat(kindsOfActive()).as("seed %s", seed).containsAllEntriesOf(before);
+          assertThat(InstanceLimit.wanted(config).values().stream().mapToInt(one -> one).sum())
+              .as("instances, seed %s", seed)
+              .isLessThanOrEqualTo(10_000);
         }
         assertThat(next(nodes)).as("seed %s", seed).isEqualTo(config);
       }
@@ -361,7 +386,7 @@ class InForceTest {
         former != null && random.nextInt(3) == 0
             ? new Declaration(
                 random.nextInt(8) == 0 ? null : former.document(),
-                List.of(Presence.values()).get(random.nextInt(3)),
+                List.of(Presence.values()).get(random.nextInt(4)),
                 random.nextBoolean())
             : up(random.nextInt(6) == 0 ? "bank" : "shop", anyRelease(random));
     nodes.add(random.nextInt(nodes.size() + 1), next);
@@ -385,6 +410,7 @@ class InForceTest {
       case 2, 3 -> it.group("g", IDS.indexOf(id));
       case 4 -> it.group("g", IDS.indexOf(id)).cloned(c -> {});
       case 5 -> it.after(id.equals("a") ? "g" : "a");
+      case 6 -> it.shards(3_000 * (1 + random.nextInt(2)), 3_000 * random.nextInt(3));
       default -> it;
     };
   }

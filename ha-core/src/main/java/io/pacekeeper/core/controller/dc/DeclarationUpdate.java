@@ -152,8 +152,11 @@ final class DeclarationUpdate {
     // A JVM that has just joined finds the declarations of the former one there.
     boolean outdated =
         declared != null && kinds != null && kinds.version() != declared.declarations().version();
-    return new Declaration(
-        declared, membership != Membership.ONLINE || outdated ? Presence.AWAY : Presence.UP, true);
+    if (membership != Membership.ONLINE || outdated) {
+      return new Declaration(declared, Presence.AWAY, true);
+    }
+    boolean idle = IdleNodes.isIdle(entry.facts(), declared, documents);
+    return new Declaration(declared, idle ? Presence.IDLE : Presence.UP, true);
   }
 
   /** Returns whether a grace is over. It begins with the first call. */
