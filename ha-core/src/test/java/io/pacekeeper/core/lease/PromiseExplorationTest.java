@@ -31,20 +31,20 @@ class PromiseExplorationTest {
   void theRulesDoNoHarm() {
     assertHarmless(ONE_WITNESS, 76_026);
     assertHarmless(TWO_WITNESSES, 195_974);
-    assertHarmless(ON_AND_OFF, 87_740);
+    assertHarmless(ON_AND_OFF, 77_876);
   }
 
   @Test
   @Tag("thorough")
   void replacingAWitnessDoesNoHarm() {
-    assertHarmless(REPLACED, 1_162_710);
+    assertHarmless(REPLACED, 1_112_176);
   }
 
   @Test
   @Tag("thorough")
   void mishapsDoNoHarmWithOtherLists() {
     assertHarmless(TWO_WITH_MISHAPS, 1_999_384);
-    assertHarmless(new Scope(2, 4, List.of(A, EMPTY), true), 305_686);
+    assertHarmless(new Scope(2, 4, List.of(A, EMPTY), true), 294_900);
   }
 
   @Test

@@ -1,13 +1,35 @@
 package io.pacekeeper.core.lease;
 
+import static io.pacekeeper.core.lease.PromiseTerms.ago;
+import static io.pacekeeper.core.lease.PromiseTerms.inTicks;
+import static io.pacekeeper.core.lease.PromiseTerms.limitWaitedFor;
+import static io.pacekeeper.core.lease.PromiseTerms.stored;
+import static io.pacekeeper.core.lease.PromiseTerms.ticks;
+
+import com.google.common.collect.Maps;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Witnesses;
 import io.pacekeeper.core.lease.PromiseFlaw.Harm;
+import io.pacekeeper.core.promise.GivenPromises;
+import io.pacekeeper.core.promise.PeerMessage;
+import io.pacekeeper.core.promise.PromisedRight;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
  * One moment of a lease, its holder, the peers A and B, and any number of strangers, under the
- * rules of docs/decisions/0042-promises.md. It checks the rules, and uses no code of the product.
+ * rules of docs/decisions/0042-promises.md. {@link PromisedRight}, {@link GivenPromises}, {@link
+ * HeldLease} and {@link LeaseObservation} decide each step. They are built anew from the world's
+ * numbers, and a flaw uses them wrongly.
  *
  * <p>Observers are as early as they can be: they learn of a write when it is committed, and all
  * have the fastest clock. No step has to be taken, which covers slower clocks, late reads, pauses,
@@ -37,7 +59,7 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
     }
   }
 
-  // An empty list has a bit of its own, so that it shows in a union of lists.
+  // An empty list has a bit of its own, because 0 stands for no renewal.
   static final int A = 1;
   static final int B = 2;
   static final int EMPTY = 4;
@@ -78,6 +100,47 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
     }
   }
 
+  /** The documents that all worlds of a model share, by list. */
+  private static final class Terms {
+    final List<Witnesses> lists = new ArrayList<>();
+    final List<LeaseDocument> leases = new ArrayList<>();
+    final Map<String, Stored> living = new HashMap<>();
+    final Map<String, Stored> dead = new HashMap<>();
+
+    Terms(Scope scope, PromiseFlaw flaw) {
+      // The model's clocks differ by more than 10%, so its observers read a longer limit.
+      Duration observed =
+          limitWaitedFor(
+              flaw == PromiseFlaw.LIMIT_WITH_THE_MARGIN_OF_THE_LEASE
+                  ? scope.limit() + 1
+                  : scope.longWait());
+      for (int list = 0; list <= EMPTY; list++) {
+        int bits = list;
+        Map<String, String> listed =
+            Maps.filterKeys(
+                Map.of("A", "A", "B", "B"), name -> (bits & (name.equals("A") ? A : B)) != 0);
+        lists.add(new Witnesses(ticks(scope.limit()), listed, Set.of()));
+        leases.add(held(HOLDER, scope).with(new Witnesses(observed, listed, Set.of())));
+      }
+      for (String name : List.of("A", "B")) {
+        living.put(name, stored(held(name, scope)));
+        dead.put(name, stored(held(name, scope).with(LeaseDocument.State.DEAD)));
+      }
+    }
+
+    private static LeaseDocument held(String name, Scope scope) {
+      return new LeaseDocument(LeaseDocument.State.HELD, name, ticks(scope.length()), ticks(1));
+    }
+  }
+
+  private static final String HOLDER = "holder";
+  private static final Stored GARBAGE =
+      new Stored(DocumentKey.lease(HOLDER), 1, 1, 0, 1, null, "garbage");
+
+  /** The number of the round that is under way. */
+  private static final long ROUND = 2;
+
+  private final Terms terms;
   private final Scope scope;
   private final PromiseFlaw flaw;
   private final List<Peer> peers = List.of(new Peer("A", A), new Peer("B", B));
@@ -103,8 +166,11 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
   /** How long ago the holder sent the last renewal that it knows to be committed. */
   private int renewedAge;
 
-  /** The union of the lists of that renewal and of all that were sent since. */
-  private int needed;
+  /** The list of that renewal. */
+  private int settled;
+
+  /** The list of the renewals that were sent since. */
+  private int open;
 
   private boolean lost;
   private boolean extendedThoughLost;
@@ -119,16 +185,17 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
   /** The list in a renewal that had no clear answer and may still be written, or 0. */
   private int stray;
 
-  private PromiseWorld(Scope scope, PromiseFlaw flaw) {
+  private PromiseWorld(Scope scope, PromiseFlaw flaw, Terms terms) {
+    this.terms = terms;
     this.scope = scope;
     this.flaw = flaw;
   }
 
   /** Returns the world just after a renewal, in which nothing was ever promised. */
   static PromiseWorld renewed(Scope scope, PromiseFlaw flaw) {
-    PromiseWorld world = new PromiseWorld(scope, flaw);
+    PromiseWorld world = new PromiseWorld(scope, flaw, new Terms(scope, flaw));
     world.list = scope.lists().get(0);
-    world.needed = world.list;
+    world.settle(world.list);
     world.extend(scope.length(), true);
     world.peers.forEach(peer -> peer.quiet = scope.shortWait());
     return world;
@@ -237,16 +304,43 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
         "the holder reads",
         w -> {
           w.lost = state != State.HELD;
-          w.needed = has(PromiseFlaw.READ_SETTLES_THE_LIST) ? list : needed;
+          if (has(PromiseFlaw.READ_SETTLES_THE_LIST)) {
+            w.settle(list);
+          }
         });
   }
 
-  private void send(int next) {
-    sent = next;
+  private void settle(int next) {
+    settled = next;
+    open = next;
+  }
+
+  /** Returns what the holder knows of its lists and of the round under way. */
+  private PromisedRight promised() {
+    PromisedRight promised = new PromisedRight(ticks(scope.length()));
+    int awaited = 0;
+    for (Peer peer : peers) {
+      awaited |= peer.answer == Answer.NOT_AWAITED ? 0 : peer.bit;
+    }
+    promised.renewing(terms.lists.get(awaited));
+    promised.renewed(0);
+    promised.ask(ROUND, has(PromiseFlaw.COUNTED_FROM_THE_ANSWER) ? 0 : ago(roundAge));
+    boolean hopes = sent != 0 && has(PromiseFlaw.LIMIT_COUNTED_FROM_AN_UNCERTAIN_RENEWAL);
+    promised.renewing(terms.lists.get(settled));
+    promised.renewed(has(PromiseFlaw.NO_LIMIT) ? 0 : ago(hopes ? sentAge : renewedAge));
+    promised.renewing(terms.lists.get(open));
+    return promised;
+  }
+
+  private void send(int wanted) {
+    sent = terms.lists.lastIndexOf(promised().renewing(terms.lists.get(wanted)));
+    boolean ignored =
+        has(PromiseFlaw.ONLY_THE_OLD_LIST)
+            || (sent == EMPTY && has(PromiseFlaw.EMPTY_LIST_IS_IGNORED));
     if (has(PromiseFlaw.ONLY_THE_NEW_LIST)) {
-      needed = next;
-    } else if (!has(PromiseFlaw.ONLY_THE_OLD_LIST)) {
-      needed |= next;
+      settle(sent);
+    } else if (!ignored) {
+      open = sent;
     }
   }
 
@@ -264,9 +358,10 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
   }
 
   private void hearOfCommit() {
-    needed = sent;
+    settle(sent);
     renewedAge = sentAge;
-    extend(scope.length() - sentAge, true);
+    HeldLease lease = HeldLease.lapsed(terms.leases.get(sent), 1, 0);
+    extend(inTicks(lease.renewing(ago(sentAge)).renewed(2).untilNanos()), true);
     forgetRenewal();
   }
 
@@ -290,9 +385,7 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
   }
 
   private boolean mayAsk() {
-    return goesOn()
-        && (hasRight() || has(PromiseFlaw.ASKS_WITHOUT_A_RIGHT))
-        && ((needed & EMPTY) == 0 || has(PromiseFlaw.EMPTY_LIST_IS_IGNORED));
+    return goesOn() && (hasRight() || has(PromiseFlaw.ASKS_WITHOUT_A_RIGHT));
   }
 
   private boolean isAsking() {
@@ -300,13 +393,16 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
   }
 
   private void ask() {
+    PromisedRight promised = promised();
+    promised.ask(ROUND + 1, 0);
+    if (promised.round() == ROUND) {
+      return;
+    }
     roundAge = 0;
     for (Peer peer : peers) {
-      if ((needed & peer.bit) == 0 || (peer.gone && has(PromiseFlaw.DEAD_WITNESS_IS_NOT_ASKED))) {
-        peer.answer = Answer.NOT_AWAITED;
-      } else if (peer.answer != Answer.UNDER_WAY || !has(PromiseFlaw.EARLIER_ANSWER_COUNTS)) {
-        peer.answer = Answer.ASKED;
-      }
+      boolean skipped = peer.gone && has(PromiseFlaw.DEAD_WITNESS_IS_NOT_ASKED);
+      peer.answer =
+          promised.missing().contains(peer.name) && !skipped ? Answer.ASKED : Answer.NOT_AWAITED;
     }
   }
 
@@ -316,13 +412,16 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
     boolean answered = peer.answer == Answer.UNDER_WAY;
     boolean willing = !refusing && (!peer.gone || has(PromiseFlaw.WITNESS_ANSWERS_WITHOUT_A_RIGHT));
     steps.when(
-        willing && (asked || (answered && has(PromiseFlaw.REPLAYED_REQUEST_IS_NOTED))),
-        peer.name + " promises",
-        w -> w.promise(w.peers.get(at)));
+        willing && (asked || answered), peer.name + " promises", w -> w.promise(w.peers.get(at)));
+    steps.when(answered, "the holder hears " + peer.name, w -> w.hear(peer.name, ROUND));
     steps.when(
-        answered || (asked && has(PromiseFlaw.FOREIGN_ANSWER_COUNTS)),
-        "the holder hears " + peer.name,
-        w -> w.hear(w.peers.get(at)));
+        asked,
+        "the holder hears an earlier answer of " + peer.name,
+        w -> w.hear(peer.name, has(PromiseFlaw.EARLIER_ANSWER_COUNTS) ? ROUND : ROUND - 1));
+    steps.when(
+        asked,
+        "the holder hears a namesake of " + peer.name,
+        w -> w.hear(has(PromiseFlaw.FOREIGN_ANSWER_COUNTS) ? peer.name : "namesake", ROUND));
     steps.when(
         !peer.gone && scope.mayEnd(peer.bit),
         peer.name + " ends",
@@ -334,27 +433,39 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
   }
 
   private void promise(Peer peer) {
-    peer.answer = Answer.UNDER_WAY;
+    boolean repeated =
+        peer.answer == Answer.UNDER_WAY && !has(PromiseFlaw.REPLAYED_REQUEST_IS_NOTED);
+    GivenPromises given = new GivenPromises(ticks(1));
+    // A nanosecond earlier, to tell this note from a new one.
+    given.grant(request(peer.name, repeated ? ROUND : ROUND - 1), ago(peer.quiet) - 1);
+    if (given.grant(request(peer.name, ROUND), 0)) {
+      peer.answer = Answer.UNDER_WAY;
+    }
+    long noted = Objects.requireNonNull(given.lastTo(HOLDER));
     // Those who count from the end of its lease do not learn of a later promise.
-    peer.quiet = peer.gone ? peer.quiet : 0;
-    peer.needless += hasRight() ? 0 : 1;
+    peer.quiet = peer.gone ? peer.quiet : inTicks(-noted);
+    peer.needless += noted == 0 && !hasRight() ? 1 : 0;
   }
 
-  private void hear(Peer peer) {
-    peer.answer = Answer.NOT_AWAITED;
-    // The holder and one peer are two of three nodes.
-    if (isAsking() && !has(PromiseFlaw.MAJORITY_IS_ENOUGH)) {
-      return;
+  private static PeerMessage request(String to, long round) {
+    return new PeerMessage(PeerMessage.Kind.ASK, HOLDER, to, round);
+  }
+
+  private void hear(String from, long round) {
+    PromisedRight promised = promised();
+    int before = promised.missing().size();
+    promised.count(request(from, round).answer());
+    if (promised.missing().size() < before && has(PromiseFlaw.MAJORITY_IS_ENOUGH)) {
+      // The holder and one peer are two of three nodes.
+      peers.forEach(peer -> promised.count(request(peer.name, round).answer()));
+    }
+    for (Peer peer : peers) {
+      peer.answer = promised.missing().contains(peer.name) ? peer.answer : Answer.NOT_AWAITED;
     }
     boolean revives =
         has(PromiseFlaw.REVIVES) || has(PromiseFlaw.REVIVES_AFTER_AN_UNCERTAIN_REVOCATION);
     if (goesOn() && (hasRight() || revives)) {
-      int promised = scope.length() - (has(PromiseFlaw.COUNTED_FROM_THE_ANSWER) ? 0 : roundAge);
-      boolean hopes = sent != 0 && has(PromiseFlaw.LIMIT_COUNTED_FROM_AN_UNCERTAIN_RENEWAL);
-      int allowed = scope.limit() - (hopes ? sentAge : renewedAge);
-      extend(
-          has(PromiseFlaw.NO_LIMIT) ? promised : Math.min(promised, allowed),
-          !has(PromiseFlaw.COMPANION_IS_NOT_TOLD));
+      extend(inTicks(promised.orLater(0)), !has(PromiseFlaw.COMPANION_IS_NOT_TOLD));
     }
     roundAge = isAsking() ? roundAge : 0;
   }
@@ -372,12 +483,13 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
       steps.when(
           unproven && versionAge >= scope.shortWait(), "a namesake revokes", PromiseWorld::revoke);
     }
-    steps.when(
-        !revoking && versionAge >= strangersWait(), "a stranger revokes", PromiseWorld::revoke);
+    steps.when(!revoking && hasStrangerWaited(), "a stranger revokes", PromiseWorld::revoke);
     steps.when(refusing, "the revocation has no clear answer", w -> w.refusing = false);
     steps.when(revoking, "the revocation arrives", w -> w.write(State.REVOKED, EMPTY));
     if (scope.mishaps()) {
-      int kept = has(PromiseFlaw.ENDING_DROPS_THE_LIST) ? EMPTY : list;
+      LeaseDocument ending = terms.leases.get(list).with(LeaseDocument.State.ENDING);
+      int kept =
+          ending.witnesses().isEmpty() || has(PromiseFlaw.ENDING_DROPS_THE_LIST) ? EMPTY : list;
       steps.when(
           state == State.HELD, "the lease is set to ending", w -> w.write(State.ENDING, kept));
       steps.when(
@@ -385,25 +497,45 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
     }
   }
 
-  private boolean hasWaitedFor(Peer peer) {
-    int promise = has(PromiseFlaw.PROMISE_WITHOUT_MARGIN) ? scope.length() : scope.shortWait();
-    return ((list & peer.bit) != 0 || has(PromiseFlaw.UNLISTED_PEER_ACTS_AS_A_WITNESS))
-        && (versionAge >= scope.shortWait() || has(PromiseFlaw.WITNESS_WAITS_ONLY_FOR_ITS_PROMISE))
-        && (peer.quiet >= promise || has(PromiseFlaw.WITNESS_WAITS_ONLY_FOR_THE_LEASE));
+  private Stored reading() {
+    LeaseDocument lease = terms.leases.get(list);
+    return state == State.UNREADABLE
+        ? GARBAGE
+        : stored(state == State.ENDING ? lease.with(LeaseDocument.State.ENDING) : lease);
   }
 
-  private int strangersWait() {
-    if (state == State.UNREADABLE) {
-      return has(PromiseFlaw.UNREADABLE_LEASE_HAS_NO_LIMIT) ? scope.shortWait() : scope.longWait();
+  private LeaseObservation observedFor(int age) {
+    int longest =
+        has(PromiseFlaw.UNREADABLE_LEASE_HAS_NO_LIMIT) ? scope.shortWait() : scope.longWait();
+    return LeaseObservation.of(null, reading(), limitWaitedFor(longest), ago(age));
+  }
+
+  private boolean hasWaitedFor(Peer peer) {
+    LeaseObservation seen =
+        observedFor(has(PromiseFlaw.WITNESS_WAITS_ONLY_FOR_ITS_PROMISE) ? peer.quiet : versionAge);
+    long last = ago(peer.quiet + (has(PromiseFlaw.PROMISE_WITHOUT_MARGIN) ? 1 : 0));
+    if (peer.gone) {
+      return seen.withEndedWitnesses(
+              reading(),
+              key -> (key.node().equals(peer.name) ? terms.dead : terms.living).get(key.node()),
+              last)
+          .hasLapsed(0);
     }
-    if (list == EMPTY
-        || has(PromiseFlaw.STRANGER_WAITS_ONLY_FOR_THE_LEASE)
-        || (state == State.ENDING && has(PromiseFlaw.ENDING_VOIDS_THE_PROMISES))) {
-      return scope.shortWait();
-    }
-    return has(PromiseFlaw.LIMIT_WITH_THE_MARGIN_OF_THE_LEASE)
-        ? scope.limit() + 1
-        : scope.longWait();
+    return ((list & peer.bit) != 0 || has(PromiseFlaw.UNLISTED_PEER_ACTS_AS_A_WITNESS))
+        && (has(PromiseFlaw.WITNESS_WAITS_ONLY_FOR_THE_LEASE)
+                ? seen.ofRenewals()
+                : seen.promisedBy(last))
+            .hasLapsed(0);
+  }
+
+  private boolean hasStrangerWaited() {
+    LeaseObservation seen =
+        observedFor(versionAge)
+            .withEndedWitnesses(reading(), key -> terms.living.get(key.node()), ago(versionAge));
+    boolean hasty =
+        has(PromiseFlaw.STRANGER_WAITS_ONLY_FOR_THE_LEASE)
+            || (state == State.ENDING && has(PromiseFlaw.ENDING_VOIDS_THE_PROMISES));
+    return (hasty ? seen.ofRenewals() : seen).hasLapsed(0);
   }
 
   private void revoke() {
@@ -424,7 +556,7 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
 
   /** Returns the world of the same model that has this code. */
   PromiseWorld decode(long code) {
-    PromiseWorld world = new PromiseWorld(scope, flaw);
+    PromiseWorld world = new PromiseWorld(scope, flaw, terms);
     world.exchange(Digits.reading(code));
     return world;
   }
@@ -439,7 +571,8 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
     right = digits.digit(right, scope.length() + 1);
     companionKillsIn = digits.digit(companionKillsIn, scope.length() + 1);
     renewedAge = digits.digit(renewedAge, scope.limit() + 1);
-    needed = digits.digit(needed, 2 * EMPTY);
+    settled = digits.digit(settled, EMPTY + 1);
+    open = digits.digit(open, EMPTY + 1);
     lost = digits.flag(lost);
     extendedThoughLost = digits.flag(extendedThoughLost);
     roundAge = digits.digit(roundAge, scope.length() + 1);
