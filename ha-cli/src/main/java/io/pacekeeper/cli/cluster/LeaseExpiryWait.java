@@ -9,6 +9,7 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.LeaseObservation;
+import io.pacekeeper.core.promise.OutageLimits;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.ClusterClient.WriteResult;
 import java.io.PrintWriter;
@@ -58,6 +59,8 @@ final class LeaseExpiryWait {
       long now = System.nanoTime();
       long wake = until;
       boolean over = true;
+      Duration maxLease =
+          OutageLimits.maxLease(snapshot.config().options().maxLease(), snapshot.all(Kind.LEASE));
       for (Stored lease : snapshot.all(Kind.LEASE)) {
         String node = lease.key().node();
         if (isOver(lease)) {
@@ -67,7 +70,7 @@ final class LeaseExpiryWait {
         over = false;
         unreported.add(node);
         LeaseObservation observed =
-            LeaseObservation.of(seen.get(node), lease, snapshot.config().options().maxLease(), now)
+            LeaseObservation.of(seen.get(node), lease, maxLease, now)
                 .withEndedWitnesses(lease, snapshot::stored, now);
         seen.put(node, observed);
         if (observed.hasLapsed(now)) {

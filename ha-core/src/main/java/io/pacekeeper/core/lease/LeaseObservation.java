@@ -58,16 +58,20 @@ public record LeaseObservation(
       long nowNanos) {
     long created = stored == null ? 0 : stored.created();
     int version = stored == null ? -1 : stored.version();
-    if (before != null && before.created == created && before.version == version) {
-      return before;
-    }
     LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
+    long unknown = maxLease.toNanos() + maxLease.toNanos() / 10;
+    if (before != null && before.created == created && before.version == version) {
+      // A longer limit may become known only during the wait.
+      return lease == null && unknown > before.waitNanos
+          ? new LeaseObservation(created, version, before.sinceNanos, unknown)
+          : before;
+    }
     if (lease != null) {
       long wait = lease.length().toNanos() + lease.margin().toNanos();
       return new LeaseObservation(
           created, version, nowNanos, wait, lease.longestWait().toNanos(), null);
     }
-    long wait = maxLease.toNanos() + maxLease.toNanos() / 10;
+    long wait = unknown;
     if (before != null) {
       // A damaged or deleted lease lasts as long as it did before.
       wait = Math.max(wait, before.longestWaitNanos);

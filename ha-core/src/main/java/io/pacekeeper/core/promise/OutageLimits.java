@@ -1,8 +1,11 @@
 package io.pacekeeper.core.promise;
 
+import com.google.common.collect.Comparators;
+import com.google.common.collect.Iterables;
 import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -32,11 +35,17 @@ public final class OutageLimits {
 
   /** Returns the limit that a lease or a member document needs, or zero. */
   public static Duration neededBy(Stored stored, ConfigDocument config) {
+    boolean tooEarly =
+        stored.key().kind() == DocumentKey.Kind.MEMBER && config.featureSet() < FeatureSet.PEERS;
+    return tooEarly ? Duration.ZERO : limitIn(stored);
+  }
+
+  private static Duration limitIn(Stored stored) {
     if (stored.document() instanceof LeaseDocument lease) {
       return lease.witnesses().limit();
     }
     PeerEndpoint peer = stored.document() instanceof MemberDocument member ? member.peer() : null;
-    return peer == null || config.featureSet() < FeatureSet.PEERS ? Duration.ZERO : peer.limit();
+    return peer == null ? Duration.ZERO : peer.limit();
   }
 
   /**
@@ -61,5 +70,27 @@ public final class OutageLimits {
       }
     }
     return null;
+  }
+
+  /**
+   * Returns how long a missing or unreadable lease may last. The configuration may have been lost
+   * with it, so every limit in these documents counts.
+   */
+  public static Duration maxLease(Duration configured, Iterable<Stored> documents) {
+    Duration longest = configured;
+    for (Stored stored : documents) {
+      longest = Comparators.max(longest, limitIn(stored));
+    }
+    return longest;
+  }
+
+  /** Returns the same for a node, whose own limit counts, too. */
+  public static Duration maxLease(
+      @Nullable ConfigDocument config, Documents documents, @Nullable PeerEndpoint own) {
+    Duration configured = (config == null ? ClusterOptions.DEFAULTS : config.options()).maxLease();
+    return maxLease(
+        own == null ? configured : Comparators.max(configured, own.limit()),
+        Iterables.concat(
+            documents.all(DocumentKey.Kind.LEASE), documents.all(DocumentKey.Kind.MEMBER)));
   }
 }

@@ -4,14 +4,14 @@ import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
-import io.pacekeeper.core.document.ClusterOptions;
-import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.lease.LeaseObservation;
 import io.pacekeeper.core.lease.RenewalTimes;
 import io.pacekeeper.core.promise.GivenPromises;
+import io.pacekeeper.core.promise.OutageLimits;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class LeaseObservations {
   private final ClusterDocuments documents;
   private final NodeLifecycle lifecycle;
+  private final NodeProfile profile;
   private final GivenPromises given;
   private final SortedMap<String, LeaseObservation> leases = new TreeMap<>();
   private final RenewalTimes renewals = new RenewalTimes();
@@ -36,9 +37,13 @@ public final class LeaseObservations {
   private int pruneAt;
 
   public LeaseObservations(
-      ClusterDocuments documents, NodeLifecycle lifecycle, GivenPromises given) {
+      ClusterDocuments documents,
+      NodeLifecycle lifecycle,
+      NodeProfile profile,
+      GivenPromises given) {
     this.documents = documents;
     this.lifecycle = lifecycle;
+    this.profile = profile;
     this.given = given;
   }
 
@@ -58,7 +63,7 @@ public final class LeaseObservations {
     long since =
         stored == null ? now.nanos() : renewals.committedBy(stored.modified(), now.nanos());
     LeaseObservation seen =
-        LeaseObservation.of(leases.get(node), stored, maxLease(), since)
+        LeaseObservation.of(leases.get(node), stored, maxLease(stored), since)
             .withEndedWitnesses(stored, documents::get, now.nanos());
     if (leases.put(node, seen) == null && leases.size() >= pruneAt) {
       leases.keySet().removeIf(other -> !other.equals(node) && isForgotten(other));
@@ -111,8 +116,10 @@ public final class LeaseObservations {
     leases.clear();
   }
 
-  private Duration maxLease() {
-    ConfigDocument config = documents.config();
-    return config == null ? ClusterOptions.DEFAULTS.maxLease() : config.options().maxLease();
+  /** A readable lease says how long it lasts, so that a renewal costs no look at all others. */
+  private Duration maxLease(@Nullable Stored stored) {
+    return stored != null && stored.document() instanceof LeaseDocument lease
+        ? lease.length()
+        : OutageLimits.maxLease(documents.config(), documents, profile.peer());
   }
 }

@@ -129,7 +129,7 @@ public final class Controller {
     requests = new AdministratorRequests(self, documents, out, reads, lifecycle, services);
     leaving =
         new Leaving(self, documents, out, reads, lifecycle, notices, services, reporter, joining);
-    observations = new LeaseObservations(documents, lifecycle, promises.given());
+    observations = new LeaseObservations(documents, lifecycle, profile, promises.given());
     staleReports = new StaleReports(self, documents, lifecycle);
     election = new Election(self, documents, out, reads, lifecycle, observations);
     decisions = new DecisionRequests(out, options.lease(), () -> profile.peer() != null, false);
@@ -452,7 +452,7 @@ public final class Controller {
   }
 
   private void settleInterest() {
-    boolean observes = lifecycle.takesPart() && election.observes();
+    boolean observes = lifecycle.takesPart() ? election.observes() : joining.needsAllLeases();
     if (observes != reads.observes() && reads.hasRead()) {
       reads.setObserves(observes);
       reads.waitForRead();

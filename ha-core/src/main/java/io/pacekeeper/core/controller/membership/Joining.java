@@ -32,6 +32,7 @@ import io.pacekeeper.core.lease.HeldLease;
 import io.pacekeeper.core.lease.LeaseObservation;
 import io.pacekeeper.core.node.CrashCount;
 import io.pacekeeper.core.node.SparedResources;
+import io.pacekeeper.core.promise.OutageLimits;
 import io.pacekeeper.core.runs.RunLog;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -167,7 +168,8 @@ public final class Joining {
       // for.
       join(stored, lease, now);
     } else {
-      await(stored, lease, maxLease, now);
+      await(
+          stored, lease, OutageLimits.maxLease(documents.config(), documents, profile.peer()), now);
     }
   }
 
@@ -300,6 +302,13 @@ public final class Joining {
       readAtNanos = now.nanos() + self.options.lease().renewEvery().toNanos();
       lease.witnesses().listed().keySet().forEach(node -> out.refresh(DocumentKey.lease(node)));
     }
+  }
+
+  /** Returns whether it waits for a damaged lease, whose limit only the other leases may tell. */
+  public boolean needsAllLeases() {
+    return lifecycle.phase() == NodeLifecycle.Phase.JOINING
+        && observation != null
+        && documents.get(self.leaseKey, LeaseDocument.class) == null;
   }
 
   /** Says why nothing could be read, if joining waits for that. */
