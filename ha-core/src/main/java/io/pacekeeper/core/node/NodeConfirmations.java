@@ -45,6 +45,7 @@ public final class NodeConfirmations {
 
   private final Map<String, LeaseObservation> leases = new HashMap<>();
   private final SortedSet<String> older = new TreeSet<>();
+  private final SortedSet<String> onPromises = new TreeSet<>();
 
   /**
    * Begins to wait. Call {@link #update} next, with the same documents or newer ones.
@@ -91,9 +92,15 @@ public final class NodeConfirmations {
       EffectiveResources effective =
           EffectiveResources.of(
               config, Objects.requireNonNullElse(directives, DirectivesDocument.EMPTY), now);
-      open.keySet()
-          .removeIf(
-              node -> cannotBreak(node, reading.prohibitions(effective, node, now), sentNanos));
+      for (String node : Set.copyOf(open.keySet())) {
+        Prohibitions forbidden = reading.prohibitions(effective, node, now);
+        if (cannotBreak(node, forbidden, sentNanos)) {
+          open.remove(node);
+          if (!forbidden.isEmpty()) {
+            onPromises.add(node);
+          }
+        }
+      }
     }
   }
 
@@ -142,6 +149,11 @@ public final class NodeConfirmations {
   /** Returns the nodes that are not waited for, because their version confirms nothing. */
   public SortedSet<String> older() {
     return ImmutableSortedSet.copyOf(older);
+  }
+
+  /** Returns the nodes that start nothing, but may keep running what the change should stop. */
+  public SortedSet<String> onPromises() {
+    return ImmutableSortedSet.copyOf(onPromises);
   }
 
   /** Returns how long it takes at most to see that an open node has not renewed its lease. */

@@ -66,6 +66,11 @@ public final class ConfirmationWait {
         notices.accept("waiting for " + open + " to confirm the change or to lose the lease");
       }
     }
+    if (!nodes.onPromises().isEmpty()) {
+      notices.accept(
+          "%s did not confirm the change: nothing starts there, but services may still run on the promises of peers, up to the outage limit; check with pk status"
+              .formatted(String.join(", ", nodes.onPromises())));
+    }
     if (!nodes.older().isEmpty()) {
       notices.accept(
           "an operation that was already ordered may still begin on %s, because older versions do not confirm changes"

@@ -173,10 +173,15 @@ final class FencingCoordinator {
         .forEach(
             (node, reason) -> {
               LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
-              if (lease != null && isAlive(node, lease, nodes, now)) {
+              if (lease != null
+                  && (isAlive(node, lease, nodes, now) || mayLiveOnPromises(node, lease))) {
                 outcome.ended().putIfAbsent(node, "it is to be fenced: " + reason);
               }
             });
+  }
+
+  private boolean mayLiveOnPromises(String node, LeaseDocument lease) {
+    return lease.state() == State.HELD && !lease.witnesses().isEmpty() && !node.equals(self.node());
   }
 
   /** Returns when to decide again even if nothing changes. */
@@ -247,7 +252,7 @@ final class FencingCoordinator {
     if (lease.state().isOver()) {
       return leftoverReason(node, lease, entry, nodes, now);
     }
-    if (lease.state() == State.ENDING && !lease.witnesses().isEmpty()) {
+    if (!lease.witnesses().isEmpty() && configured.tickets().containsValue(TicketStatus.REVOKED)) {
       return ticketReason(node, nodes);
     }
     if (!lease.witnesses().isEmpty()) {

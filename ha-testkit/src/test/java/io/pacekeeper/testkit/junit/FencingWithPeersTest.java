@@ -1,0 +1,70 @@
+package io.pacekeeper.testkit.junit;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.api.LossPolicy;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.fencing.FencingDeviceDefinition;
+import io.pacekeeper.api.fencing.FencingResult;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** A peer port takes nothing away from fencing. The ledger runs on node3, which is not the DC. */
+class FencingWithPeersTest {
+  @AutoClose private final TestCluster cluster = TestCluster.inMemory(3);
+  private final List<String> events = new CopyOnWriteArrayList<>();
+
+  private void start(LossPolicy policy, FencingResult answer) {
+    Resource ledger =
+        Resource.whileOpen(
+                "ledger",
+                activation -> {
+                  events.add("start");
+                  return () -> {};
+                })
+            .prefers("node3", 1000)
+            .ticket("site", policy)
+            .build();
+    cluster.start(
+        node ->
+            node.peerPort(7400)
+                .resource(ledger)
+                .fencingDevice(
+                    FencingDeviceDefinition.builder("power").build(),
+                    target -> {
+                      events.add("fence " + target.node());
+                      return answer;
+                    }));
+    cluster.admin().grantTicket("site").apply();
+    cluster.advance(ofSeconds(15));
+    events.clear();
+  }
+
+  @Test
+  void aRevokedTicketFencesANodeThatRunsOnPromises() {
+    start(LossPolicy.FENCE, FencingResult.failed("it only counts"));
+    cluster.cutOffFromStore("node3");
+    cluster.advance(ofSeconds(7));
+
+    cluster.admin().revokeTicket("site").forced().apply();
+
+    assertThat(events).contains("fence node3");
+    assertThat(cluster.activeOn("ledger")).containsExactly("node3");
+  }
+
+  @Test
+  void aCommandSaysWhereServicesMayGoOnWithoutHearingOfIt() {
+    start(LossPolicy.STOP, FencingResult.succeeded());
+    cluster.nodes().forEach(cluster::cutOffFromStore);
+
+    assertThat(cluster.admin().revokeTicket("site").apply().messages())
+        .anyMatch(
+            line ->
+                line.contains("node3 did not confirm")
+                    && line.contains("may still run on the promises"));
+    assertThat(cluster.activeOn("ledger")).containsExactly("node3");
+  }
+}
