@@ -67,4 +67,24 @@ class FencingWithPeersTest {
                     && line.contains("may still run on the promises"));
     assertThat(cluster.activeOn("ledger")).containsExactly("node3");
   }
+
+  @Test
+  void aFrozenHostIsSwitchedOffBeforeItsServiceStartsElsewhere() {
+    start(LossPolicy.STOP, FencingResult.succeeded());
+
+    cluster.pause("node3");
+    cluster.advance(ofSeconds(23));
+
+    assertThat(events).containsExactly("fence node3", "start");
+  }
+
+  @Test
+  void aDeviceThatFailsCostsOneMoreLease() {
+    start(LossPolicy.STOP, FencingResult.failed("it has no power"));
+
+    cluster.crash("node3");
+    cluster.advance(ofSeconds(45));
+
+    assertThat(events).startsWith("fence node3").contains("start");
+  }
 }

@@ -130,7 +130,7 @@ public final class DesignatedController {
     this.restless = new RestlessResources(self, out, notices, history);
     this.silentLeases = new SilentLeaseWarnings(self, documents, out, observations, history);
     this.announcer = new MembershipAnnouncer(self, documents, this::announced);
-    this.revocations = new Revocations(self, documents, observations, tracker, announcer);
+    this.revocations = new Revocations(self, documents, observations, tracker, announcer, fencing);
     this.featureSets = new FeatureSetUpgrade(self, documents);
     this.declarations = new DeclarationUpdate(self, documents, out, this::changed);
     this.forgetting = new NodeForgetting(documents);
@@ -289,7 +289,7 @@ public final class DesignatedController {
     announcer.announce(nodes, now);
     history.look(Maps.transformValues(nodes, NodeTracker.Entry::facts));
     usedPlans.announce();
-    FencingCoordinator.Outcome revoked = revocations.revoke(nodes, now);
+    FencingCoordinator.Outcome revoked = revocations.revoke(config, nodes, now);
     // One after the other: a lease that ends adds to the same document as what a device says.
     FencingCoordinator.Outcome fenced =
         revoked.steps().isEmpty() ? fencing.advance(config, nodes, now) : revoked;

@@ -272,6 +272,17 @@ final class FencingCoordinator {
         : null;
   }
 
+  /** Returns whether only its witnesses have kept a device from being called for a node. */
+  boolean wasPutOff(
+      ConfigDocument config, String node, LeaseDocument lease, NodeTracker.Entry entry) {
+    warnings(config);
+    boolean lost =
+        !documents.has(DocumentKey.member(node)) && (setup.options().startup() || wasHeardOf(node));
+    return (lost || lease.state() == State.ENDING)
+        && setup.canFence(node)
+        && !isLeftAlone(node, entry);
+  }
+
   /** Returns why a revoked ticket fences a node, even one that lives, or null. */
   private @Nullable String ticketReason(String node, SortedMap<String, NodeTracker.Entry> nodes) {
     Cib cib = NodeTracker.cib(documents, nodes);

@@ -4,6 +4,7 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Transaction;
@@ -20,25 +21,29 @@ final class Revocations {
   private final LeaseObservations observations;
   private final NodeTracker tracker;
   private final MembershipAnnouncer announcer;
+  private final FencingCoordinator fencing;
 
   Revocations(
       NodeIdentity self,
       ClusterDocuments documents,
       LeaseObservations observations,
       NodeTracker tracker,
-      MembershipAnnouncer announcer) {
+      MembershipAnnouncer announcer,
+      FencingCoordinator fencing) {
     this.self = self;
     this.documents = documents;
     this.observations = observations;
     this.tracker = tracker;
     this.announcer = announcer;
+    this.fencing = fencing;
   }
 
   /**
    * Revokes leases that have not been renewed for long enough, and creates a substitute for leases
    * that are missing, so that they can expire.
    */
-  FencingCoordinator.Outcome revoke(SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
+  FencingCoordinator.Outcome revoke(
+      ConfigDocument config, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
     List<Transaction.Step> steps = new ArrayList<>();
     List<ClusterEvent> events = new ArrayList<>();
     nodes.replaceAll(
@@ -52,12 +57,18 @@ final class Revocations {
             return entry;
           }
           LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
-          if (!documents.expiryProvesDeath(lease)) {
-            if (lease != null && !lease.witnesses().isEmpty()) {
-              // Once this is committed, a device cannot hit a node that runs on promises.
-              DocumentKey key = DocumentKey.lease(node);
-              steps.add(Transaction.write(key, documents.get(key), lease.lapsed()));
+          if (lease != null
+              && !lease.witnesses().isEmpty()
+              && (!documents.expiryProvesDeath(lease)
+                  || fencing.wasPutOff(config, node, lease, entry))) {
+            // Once this is committed, a device cannot hit a node that runs on promises.
+            DocumentKey key = DocumentKey.lease(node);
+            steps.add(Transaction.write(key, documents.get(key), lease.lapsed()));
+            if (documents.expiryProvesDeath(lease)) {
+              return entry.unclean(); // The device has until this version lapses, too.
             }
+          }
+          if (!documents.expiryProvesDeath(lease)) {
             announcer.lapsed(node, entry);
             return entry.unclean();
           }
