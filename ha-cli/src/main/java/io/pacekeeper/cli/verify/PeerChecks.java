@@ -40,13 +40,12 @@ final class PeerChecks {
           "run two or more nodes, all upgraded and with a peer port, and wait half a lease");
     }
     String limit = Durations.format(witnesses.limit());
-    String host = member.document().host();
     boolean apart =
         members.stream()
             .anyMatch(
                 other ->
                     witnesses.listed().containsKey(other.name())
-                        && !other.document().host().equals(host));
+                        && !other.document().sharesMachineWith(member.document()));
     return apart
         ? ok(CHECK, "its witnesses answer, and keep its lease for up to " + limit)
         : problem(

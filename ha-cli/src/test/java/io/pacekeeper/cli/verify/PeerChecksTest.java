@@ -55,6 +55,20 @@ class PeerChecksTest {
             "all its witnesses are on its own host");
   }
 
+  @Test
+  void podsOfOneMachineAreNotApart() {
+    assertThat(PeerChecks.of(List.of(pod("n1", "n2"), pod("n2", "n1"))))
+        .extracting(Finding::result)
+        .containsExactly(PROBLEM, PROBLEM);
+  }
+
+  private static Member pod(String name, String witness) {
+    Member plain = node(name, name, Set.of(witness), Set.of());
+    PeerEndpoint port = new PeerEndpoint(name + ":7400", "key", LIMIT, "one boot");
+    return new Member(
+        name, plain.document().withPeer(port), Duration.ofSeconds(3), 1, plain.witnesses());
+  }
+
   private static Member withoutPort(String name, String host) {
     MemberDocument document =
         new MemberDocument(name, host, 2, "1", Instant.EPOCH, new TreeSet<>(), new TreeMap<>());

@@ -227,6 +227,14 @@ public record MemberDocument(
         null);
   }
 
+  /** Returns whether two members are lost with one machine. Each pod has a host name of its own. */
+  public boolean sharesMachineWith(MemberDocument other) {
+    String boot = peer == null ? "" : peer.boot();
+    String otherBoot = other.peer == null ? "" : other.peer.boot();
+    boolean unknown = boot.isEmpty() || otherBoot.isEmpty();
+    return unknown ? host.equals(other.host) : boot.equals(otherBoot);
+  }
+
   /** Returns the same without what is said of fencing devices. */
   public MemberDocument withoutDevices() {
     return with(agents, ImmutableSortedMap.of(), published, kinds, peer);

@@ -14,7 +14,7 @@ final class Peer {
 
   final String node;
   final String incarnation;
-  final String host;
+  final MemberDocument document;
   final PeerEndpoint endpoint;
   @Nullable String zone;
   long joined;
@@ -28,7 +28,7 @@ final class Peer {
   Peer(String node, MemberDocument document, PeerEndpoint endpoint, long nowNanos) {
     this.node = node;
     this.incarnation = document.incarnation();
-    this.host = document.host();
+    this.document = document;
     this.endpoint = endpoint;
     this.heardNanos = nowNanos;
   }

@@ -71,7 +71,8 @@ public record WitnessChoice(
   /** Returns how likely a peer is to be lost together with one of the others. */
   private static int closeness(Peer peer, List<Peer> others) {
     boolean zone = others.stream().anyMatch(other -> Objects.equals(other.zone, peer.zone));
-    boolean host = others.stream().anyMatch(other -> other.host.equals(peer.host));
+    boolean host =
+        others.stream().anyMatch(other -> other.document.sharesMachineWith(peer.document));
     return (host ? 2 : 0) + (zone ? 1 : 0);
   }
 }

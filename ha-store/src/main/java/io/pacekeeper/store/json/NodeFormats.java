@@ -104,14 +104,19 @@ final class NodeFormats {
           JsonWriter.empty()
               .text("address", peer.address())
               .text("key", peer.key())
-              .text("limit", peer.limit()));
+              .text("limit", peer.limit())
+              .text("boot", peer.boot(), ""));
     }
   }
 
   private static @Nullable PeerEndpoint peer(@Nullable JsonReader fields) {
     return fields == null
         ? null
-        : new PeerEndpoint(fields.text("address"), fields.text("key"), fields.duration("limit"));
+        : new PeerEndpoint(
+            fields.text("address"),
+            fields.text("key"),
+            fields.duration("limit"),
+            Objects.requireNonNullElse(fields.textOrNull("boot"), ""));
   }
 
   private static void cloneKind(JsonWriter out, ResourceKind kind) {

@@ -8,6 +8,7 @@ import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.DeclaredKinds;
 import io.pacekeeper.core.document.PeerEndpoint;
+import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.ResourceKind;
 import java.util.Collections;
 import java.util.Set;
@@ -26,6 +27,7 @@ public final class NodeProfile {
   private final SortedMap<String, ResourceKind> clones = new TreeMap<>();
   private final Set<String> withCheckpoints = new TreeSet<>();
   private final long version;
+  private final Machine machine;
   private long declarations;
 
   // What the misfits were found from.
@@ -41,6 +43,7 @@ public final class NodeProfile {
     this.documents = documents;
     this.attributes = new NodeAttributes(options.settings().attributes());
     this.version = options.settings().application().version();
+    this.machine = options.machine();
     options.resources().forEach(this::put);
     options.fencing().devices().keySet().forEach(this::addDevice);
   }
@@ -61,7 +64,7 @@ public final class NodeProfile {
     } else if (input instanceof Input.AttributeSet set) {
       attributes.set(set.name(), set.value());
     } else if (input instanceof Input.PeerPortOpened opened) {
-      peer = opened.endpoint();
+      peer = opened.endpoint().on(machine);
     } else {
       return false;
     }

@@ -10,6 +10,7 @@ import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.Witnesses;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -120,5 +121,15 @@ class ChoosingWitnessesTest {
         .singleElement()
         .asString()
         .endsWith("from n1");
+  }
+
+  @Test
+  void aPodOnAnotherMachineComesBeforeOlderOnes() {
+    TinyPeers peers = new TinyPeers(0);
+    peers.cluster.machines = name -> new Machine("", name.equals("n4") ? "other" : "one", name);
+    IntStream.rangeClosed(1, 4).forEach(i -> peers.join("n" + i));
+    peers.pass(4);
+
+    assertThat(peers.witnesses("n1")).containsExactly("n2", "n4");
   }
 }

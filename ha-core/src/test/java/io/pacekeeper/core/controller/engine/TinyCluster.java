@@ -19,6 +19,7 @@ import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
@@ -72,6 +73,9 @@ final class TinyCluster {
   ApplicationVersion application = new ApplicationVersion("shop", 1);
 
   Duration startupDelay = TimingOptions.DEFAULTS.startupDelay();
+
+  /** The machine on which a node of this name is added. */
+  Function<String, Machine> machines = name -> Machine.UNKNOWN;
 
   private long lastSession;
 
@@ -327,23 +331,24 @@ final class TinyCluster {
     Node node =
         new Node(
             new ControllerOptions(
-                name,
-                name + ".example",
-                nodes.size() + 1,
-                "test",
-                () -> name + "-" + nodes.size() + "-" + lives.merge(name, 1, Integer::sum),
-                List.of(resources),
-                FencingDefinition.NONE,
-                NodeOptions.DEFAULTS
-                    .withLease(lease)
-                    .withApplication(application)
-                    .withOperationThreads(8)
-                    .withJoining(joining)
-                    .withTiming(
-                        TimingOptions.DEFAULTS
-                            .withDrainTimeout(Duration.ofSeconds(30))
-                            .withStartupDelay(startupDelay)
-                            .withResyncInterval(Duration.ofSeconds(60)))));
+                    name,
+                    name + ".example",
+                    nodes.size() + 1,
+                    "test",
+                    () -> name + "-" + nodes.size() + "-" + lives.merge(name, 1, Integer::sum),
+                    List.of(resources),
+                    FencingDefinition.NONE,
+                    NodeOptions.DEFAULTS
+                        .withLease(lease)
+                        .withApplication(application)
+                        .withOperationThreads(8)
+                        .withJoining(joining)
+                        .withTiming(
+                            TimingOptions.DEFAULTS
+                                .withDrainTimeout(Duration.ofSeconds(30))
+                                .withStartupDelay(startupDelay)
+                                .withResyncInterval(Duration.ofSeconds(60))))
+                .on(machines.apply(name)));
     nodes.put(name, node);
     return node;
   }
