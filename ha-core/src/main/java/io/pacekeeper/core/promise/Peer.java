@@ -2,6 +2,7 @@ package io.pacekeeper.core.promise;
 
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.PeerEndpoint;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** An incarnation with a peer port, and whether it answers this node. */
@@ -31,6 +32,14 @@ final class Peer {
     this.document = document;
     this.endpoint = endpoint;
     this.heardNanos = nowNanos;
+  }
+
+  boolean sharesZoneWith(Peer other) {
+    return Objects.equals(zone, other.zone);
+  }
+
+  boolean sharesMachineWith(Peer other) {
+    return document.sharesMachineWith(other.document);
   }
 
   void asked() {

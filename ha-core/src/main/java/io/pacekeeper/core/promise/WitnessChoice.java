@@ -6,10 +6,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 
 /**
  * Whom a node wants as its witnesses. Safety does not depend on the choice.
@@ -18,11 +18,17 @@ import java.util.TreeSet;
  * @param unreached the nodes that were passed over because they do not answer
  * @param contacts the incarnations to keep asking
  * @param dcIsSilent whether the DC is among the unreached
+ * @param confined whether all are in one zone or on one host, because those elsewhere do not answer
  */
 public record WitnessChoice(
-    Map<String, String> listed, Set<String> unreached, Set<String> contacts, boolean dcIsSilent) {
+    Map<String, String> listed,
+    Set<String> unreached,
+    Set<String> contacts,
+    boolean dcIsSilent,
+    boolean confined) {
   /** Before any peer is known. */
-  public static final WitnessChoice NOBODY = new WitnessChoice(Map.of(), Set.of(), Set.of(), false);
+  public static final WitnessChoice NOBODY =
+      new WitnessChoice(Map.of(), Set.of(), Set.of(), false, false);
 
   private static final int WITNESSES = 3;
 
@@ -62,17 +68,31 @@ public record WitnessChoice(
     for (Peer peer : peers) {
       if (peer.incarnation.equals(dc) && peer.isSilent()) {
         // The others may be silent only because they miss the DC, too.
-        return new WitnessChoice(Map.of(), Set.of(peer.node), contacts, true);
+        return new WitnessChoice(Map.of(), Set.of(peer.node), contacts, true, false);
       }
     }
-    return new WitnessChoice(withDc ? listed : Map.of(), unreached, contacts, false);
+    List<Peer> group =
+        peers.stream()
+            .filter(peer -> chosen.contains(peer) || peer.incarnation.equals(self))
+            .toList();
+    List<Peer> silent = peers.stream().filter(peer -> unreached.contains(peer.node)).toList();
+    boolean confined =
+        isConfined(group, silent, Peer::sharesZoneWith)
+            || isConfined(group, silent, Peer::sharesMachineWith);
+    return new WitnessChoice(withDc ? listed : Map.of(), unreached, contacts, false, confined);
+  }
+
+  private static boolean isConfined(
+      List<Peer> group, List<Peer> silent, BiPredicate<Peer, Peer> together) {
+    return !group.isEmpty()
+        && group.stream().allMatch(peer -> together.test(peer, group.get(0)))
+        && silent.stream().anyMatch(peer -> !together.test(peer, group.get(0)));
   }
 
   /** Returns how likely a peer is to be lost together with one of the others. */
   private static int closeness(Peer peer, List<Peer> others) {
-    boolean zone = others.stream().anyMatch(other -> Objects.equals(other.zone, peer.zone));
-    boolean host =
-        others.stream().anyMatch(other -> other.document.sharesMachineWith(peer.document));
+    boolean zone = others.stream().anyMatch(peer::sharesZoneWith);
+    boolean host = others.stream().anyMatch(peer::sharesMachineWith);
     return (host ? 2 : 0) + (zone ? 1 : 0);
   }
 }

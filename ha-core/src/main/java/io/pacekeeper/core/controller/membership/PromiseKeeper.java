@@ -11,6 +11,7 @@ import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.PeerEndpoint;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Witnesses;
@@ -24,6 +25,7 @@ import io.pacekeeper.core.promise.PromisedRight;
 import io.pacekeeper.core.promise.WitnessChoice;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -104,9 +106,19 @@ public final class PromiseKeeper {
       return lifecycle.promised().renewing(Witnesses.NONE);
     }
     choose();
-    return lifecycle
-        .promised()
-        .renewing(new Witnesses(own.limit(), choice.listed(), choice.unreached()));
+    Map<String, String> listed = isConfined() ? Map.of() : choice.listed();
+    return lifecycle.promised().renewing(new Witnesses(own.limit(), listed, choice.unreached()));
+  }
+
+  /**
+   * Returns whether the members that would outlive this node's zone or host could not revoke its
+   * lease. If they can revoke that of the DC as its witnesses, all others follow.
+   */
+  private boolean isConfined() {
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
+    LeaseDocument dc =
+        term == null ? null : documents.get(DocumentKey.lease(term.node()), LeaseDocument.class);
+    return choice.confined() && (lifecycle.isDc() || dc == null || dc.witnesses().isEmpty());
   }
 
   /** The renewal that was sent at this time is committed. */

@@ -132,4 +132,40 @@ class ChoosingWitnessesTest {
 
     assertThat(peers.witnesses("n1")).containsExactly("n2", "n4");
   }
+
+  @Test
+  void nobodyIsListedWhileTheOtherZoneDoesNotAnswer() {
+    TinyPeers peers = inTwoZones();
+    peers.passes = (from, to) -> zone(from).equals(zone(to));
+    peers.pass(6);
+
+    assertThat(peers.cluster.nodes.keySet()).allMatch(node -> peers.witnesses(node).isEmpty());
+
+    peers.lose("n1", "n2", "n3");
+    peers.pass(4);
+
+    assertThat(peers.running()).hasSize(5);
+  }
+
+  @Test
+  void itIsEnoughThatTheDcReachesTheOtherZoneAgain() {
+    TinyPeers peers = inTwoZones();
+    peers.passes = (from, to) -> zone(from).equals(zone(to));
+    peers.pass(6);
+    peers.passes = peers.passes.or((from, to) -> from.equals("n1") || to.equals("n1"));
+    peers.pass(6);
+
+    assertThat(peers.cluster.nodes.keySet()).noneMatch(node -> peers.witnesses(node).isEmpty());
+  }
+
+  private static TinyPeers inTwoZones() {
+    TinyPeers peers = new TinyPeers(5);
+    peers.cluster.nodes.forEach(
+        (name, node) -> node.tell(new Input.AttributeSet("zone", zone(name))));
+    return peers;
+  }
+
+  private static String zone(String node) {
+    return node.compareTo("n4") < 0 ? "east" : "west";
+  }
 }
