@@ -217,6 +217,10 @@ final class NodeRun {
     if (input instanceof Input.Connected && lastWord.equals(NO_CONNECTION)) {
       lastWord = "the cluster's store has not answered yet";
     }
+    PeerPort port = peers;
+    if (input instanceof Input.Connected && port != null) {
+      port.storeReached();
+    }
     if (!agentRequests.takes(input)) {
       reader.pass(input, loop::post);
     }

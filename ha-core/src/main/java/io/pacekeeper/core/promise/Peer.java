@@ -16,7 +16,7 @@ final class Peer {
   final String node;
   final String incarnation;
   final MemberDocument document;
-  final PeerEndpoint endpoint;
+  PeerEndpoint endpoint;
   @Nullable String zone;
   long joined;
   boolean member;

@@ -45,6 +45,7 @@ public final class Peers {
                 member.incarnation(),
                 id -> new Peer(stored.key().node(), member, endpoint, nowNanos));
         peer.member = true;
+        peer.endpoint = endpoint;
         peer.joined = stored.created();
         peer.zone = member.attributes().get(ZONE);
       }

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -55,6 +56,11 @@ public final class PeerPort implements AutoCloseable {
   private final Thread thread;
   private volatile Effect.UsePeers wanted = new Effect.UsePeers("", Map.of());
   private volatile boolean changed;
+
+  /** Null if the settings give the address. */
+  private volatile @Nullable Announcement announcement;
+
+  private @Nullable Future<?> review;
   private volatile boolean closed;
   private volatile Map<String, PeerLink> byIncarnation = Map.of();
 
@@ -151,24 +157,34 @@ public final class PeerPort implements AutoCloseable {
     channel.setOption(StandardSocketOptions.SO_SNDBUF, BUFFER_BYTES);
     channel.configureBlocking(false).register(selector, SelectionKey.OP_READ);
     InetSocketAddress bound = (InetSocketAddress) channel.getLocalAddress();
-    PeerAddress address = settings.announced;
-    if (address == null) {
-      InetAddress own = bound.getAddress();
-      address =
-          PeerAddress.of(
-              own.isAnyLocalAddress() ? OwnAddress.towards(servers) : own, bound.getPort());
-    } else if (address.port() == 0) {
-      address = new PeerAddress(address.host(), bound.getPort());
+    int port = bound.getPort();
+    Consumer<PeerAddress> announce = address -> announce(address, port, settings.limit());
+    PeerAddress given = settings.announced;
+    if (given != null) {
+      announce.accept(given.port() == 0 ? new PeerAddress(given.host(), port) : given);
+    } else if (bound.getAddress().isAnyLocalAddress()) {
+      announcement =
+          new Announcement(
+              cluster, () -> PeerAddress.of(OwnAddress.towards(servers), port), announce);
+    } else {
+      announce.accept(PeerAddress.of(bound.getAddress(), port));
     }
-    LOG.info(
-        "cluster={} listens for peers on UDP port {}, and announces {}",
-        cluster,
-        bound.getPort(),
-        address);
-    mailbox.accept(
-        new Input.PeerPortOpened(
-            new PeerEndpoint(address.toString(), keys.publicKey(), settings.limit())));
     thread.start();
+  }
+
+  private void announce(PeerAddress address, int port, Duration limit) {
+    LOG.info(
+        "cluster={} listens for peers on UDP port {}, and announces {}", cluster, port, address);
+    mailbox.accept(
+        new Input.PeerPortOpened(new PeerEndpoint(address.toString(), keys.publicKey(), limit)));
+  }
+
+  /** The store is reached, so the route to it is known. Call this before the loop hears of it. */
+  public void storeReached() {
+    Announcement own = announcement;
+    if (own != null) {
+      own.storeReached();
+    }
   }
 
   /** Carries out an effect without blocking. Only the loop calls this method. */
@@ -249,6 +265,10 @@ public final class PeerPort implements AutoCloseable {
   private void lookUp() {
     try {
       byIncarnation.values().forEach(link -> link.lookUp(lookups, resolver));
+      Announcement own = announcement;
+      if (own != null && own.isProvisional() && (review == null || review.isDone())) {
+        review = lookups.submit(own::review);
+      }
     } catch (RejectedExecutionException | OutOfMemoryError noThread) {
       // The known addresses still work, and packets must not wait.
     }

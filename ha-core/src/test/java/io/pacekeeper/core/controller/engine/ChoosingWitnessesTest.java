@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pacekeeper.core.admin.ConfigChecks;
 import io.pacekeeper.core.cib.DeclaredProperties;
+import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.PeerEndpoint;
 import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.Witnesses;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -156,6 +159,24 @@ class ChoosingWitnessesTest {
     peers.pass(6);
 
     assertThat(peers.cluster.nodes.keySet()).noneMatch(node -> peers.witnesses(node).isEmpty());
+  }
+
+  @Test
+  void peersFollowANewAddress() {
+    TinyPeers peers = new TinyPeers(2);
+    List<Effect.OfPeers> effects = new ArrayList<>();
+    peers.node("n1").port = peers.node("n1").port.andThen(effects::add);
+
+    peers
+        .node("n2")
+        .tell(new Input.PeerPortOpened(new PeerEndpoint("new:7400", "key", TinyPeers.LIMIT)));
+    peers.pass(1);
+
+    assertThat(effects)
+        .filteredOn(Effect.UsePeers.class::isInstance)
+        .singleElement()
+        .asString()
+        .contains("new:7400");
   }
 
   private static TinyPeers inTwoZones() {
