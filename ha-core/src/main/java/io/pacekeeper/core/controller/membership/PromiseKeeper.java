@@ -13,6 +13,7 @@ import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.PeerEndpoint;
+import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Witnesses;
 import io.pacekeeper.core.lease.HeldLease;
@@ -106,7 +107,7 @@ public final class PromiseKeeper {
       return lifecycle.promised().renewing(Witnesses.NONE);
     }
     choose();
-    Map<String, String> listed = isConfined() ? Map.of() : choice.listed();
+    Map<String, String> listed = isConfined() || allLeave() ? Map.of() : choice.listed();
     return lifecycle.promised().renewing(new Witnesses(own.limit(), listed, choice.unreached()));
   }
 
@@ -119,6 +120,21 @@ public final class PromiseKeeper {
     LeaseDocument dc =
         term == null ? null : documents.get(DocumentKey.lease(term.node()), LeaseDocument.class);
     return choice.confined() && (lifecycle.isDc() || dc == null || dc.witnesses().isEmpty());
+  }
+
+  /**
+   * Nodes that leave together may be killed together, and then nobody could end their leases. It is
+   * enough that the DC knows, which reads all reports.
+   */
+  private boolean allLeave() {
+    return lifecycle.phase() == NodeLifecycle.Phase.LEAVING
+        && choice.listed().entrySet().stream()
+            .allMatch(one -> leaves(one.getKey(), one.getValue()));
+  }
+
+  private boolean leaves(String node, String incarnation) {
+    ReportDocument report = documents.get(DocumentKey.report(node), ReportDocument.class);
+    return report != null && report.leaving() && report.incarnation().equals(incarnation);
   }
 
   /** The renewal that was sent at this time is committed. */

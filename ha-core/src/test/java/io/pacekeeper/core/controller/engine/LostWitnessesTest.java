@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** The outage limit and its margin, 132 s, are waited for only once. */
+/** The outage limit and its margin, 132 s, are waited for only once, and only without a proof. */
 class LostWitnessesTest {
+  private static final String[] ALL = {"n1", "n2", "n3", "n4", "n5"};
+
   private final TinyPeers peers = new TinyPeers(5);
 
   @Test
@@ -31,5 +33,22 @@ class LostWitnessesTest {
     peers.pass(140);
 
     assertThat(peers.running()).hasSize(5);
+  }
+
+  @Test
+  void nodesThatAreKilledWhileTheyAllLeaveCostTwoLeases() {
+    peers.leaveSlowly(ALL);
+    peers.lose(ALL);
+    peers.join("n6");
+    peers.pass(7);
+
+    assertThat(peers.running()).hasSize(5);
+  }
+
+  @Test
+  void aLeavingNodeKeepsItsWitnessesIfOneOfThemStays() {
+    peers.leaveSlowly("n1", "n2");
+
+    assertThat(peers.witnesses("n1")).containsExactly("n2", "n3");
   }
 }

@@ -114,6 +114,15 @@ final class TinyPeers {
     }
   }
 
+  /** These nodes begin to leave, and their stops do not end. */
+  void leaveSlowly(String... names) {
+    for (String name : names) {
+      node(name).holdsOperations = true;
+      node(name).tell(new Input.LeaveRequested("a deployment"));
+    }
+    pass(2);
+  }
+
   void configure(UnaryOperator<ConfigDocument> change) {
     cluster.write(DocumentKey.CONFIG, change.apply(config()));
     pass(1);
