@@ -30,6 +30,7 @@ final class NodeCompanion {
   private final @Nullable CompanionProcess process;
   private final String unguarded;
   private volatile @Nullable LifeSocket socket;
+  private volatile boolean keepsProof;
 
   private NodeCompanion(boolean required, @Nullable CompanionProcess process, String unguarded) {
     this.required = required;
@@ -163,9 +164,16 @@ final class NodeCompanion {
     }
   }
 
+  /** Everything has stopped, so the end of this run may count as that of its JVM. */
+  void keepProof() {
+    keepsProof = true;
+  }
+
   void end() {
     LifeSocket own = socket;
-    if (own != null) {
+    if (own != null && keepsProof) {
+      own.closeAsEnded();
+    } else if (own != null) {
       own.close();
     }
     if (process != null) {

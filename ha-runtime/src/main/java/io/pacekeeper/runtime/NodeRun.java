@@ -54,7 +54,7 @@ final class NodeRun {
   private final RuntimeSettings settings;
   private final Callbacks callbacks;
   private final NodeCompanion companion;
-  private final String process;
+  private final Controller controller;
   private final LeaseGuard guard;
   private final OperationThreads threads;
   private final ThreadedOperationRunner runner;
@@ -116,8 +116,7 @@ final class NodeRun {
     ControllerOptions options = settings.controllerOptions(resources, layer);
     String cluster = settings.cluster();
     this.decisions = new DecisionThread(cluster, Scheduler::schedule);
-    Controller controller = new Controller(options);
-    this.process = controller.process();
+    this.controller = new Controller(options);
     this.settings = settings;
     this.callbacks = callbacks;
     this.warmup = new WarmupThread(cluster, options, layer);
@@ -197,7 +196,7 @@ final class NodeRun {
       loop.post(new Input.Standalone());
     }
     companion.begin();
-    loop.post(new Input.ProcessesEnded(companion.exchangeProofs(settings, process)));
+    loop.post(new Input.ProcessesEnded(companion.exchangeProofs(settings, controller.process())));
     thread.start(loop);
     deviceCalls.whenBroken(this::fencingBroke);
     deviceMonitors.begin();
@@ -425,6 +424,9 @@ final class NodeRun {
   }
 
   private void finished(String reason) {
+    if (controller.hasStoppedUnheard()) {
+      companion.keepProof();
+    }
     finishedBy = reason;
     thread.stop();
   }

@@ -3,6 +3,7 @@ package io.pacekeeper.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.Companion;
@@ -12,11 +13,13 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.document.PeerEndpoint;
 import io.pacekeeper.runtime.file.NodeFiles;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -187,6 +190,37 @@ class OutageWithPeersTest {
       try (HaNode again = impatient.apply("node1")) {
         assertThat(Duration.ofNanos(System.nanoTime() - begun))
             .isGreaterThan(Duration.ofSeconds(15));
+        await().atMost(TIMEOUT).until(() -> again.activation("on-node1").isPresent());
+      }
+    }
+  }
+
+  @Test
+  @Tag("thorough")
+  @EnabledOnOs(OS.LINUX)
+  void aCleanStopDuringAnOutageSparesTheNextRunTheLimit() throws IOException {
+    assumeTrue(
+        Set.of("ext4", "xfs", "btrfs", "tmpfs").contains(Files.getFileStore(folder).type()),
+        "the temporary folder is on a local volume");
+    try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder.resolve("data"))) {
+      server.start();
+      Function<String, HaNode> guarded =
+          name ->
+              builder(server, name)
+                  .companion(Companion.REQUIRED)
+                  .companionLog(folder)
+                  .drainTimeout(Duration.ofSeconds(1))
+                  .start();
+      try (HaNode one = guarded.apply("node1");
+          HaNode two = guarded.apply("node2")) {
+        await()
+            .atMost(TIMEOUT)
+            .until(() -> one.localStatus().survivesOutage() && two.localStatus().survivesOutage());
+        server.stop();
+      }
+      server.start();
+
+      try (HaNode again = guarded.apply("node1")) {
         await().atMost(TIMEOUT).until(() -> again.activation("on-node1").isPresent());
       }
     }

@@ -24,7 +24,7 @@ import java.util.UUID;
 
 /**
  * A Unix socket on which a JVM listens as long as it lives. Once Linux refuses a connection to it,
- * that JVM has ended.
+ * that JVM has ended, or its node has stopped everything for good.
  *
  * <p>The name of the file has the id of the process, and a stamp of the boot, the device and the
  * inode. So a copy proves nothing. Nobody accepts on the socket, so no interrupt closes it.
@@ -157,6 +157,15 @@ public final class LifeSocket implements AutoCloseable {
       Files.setAttribute(file, "unix:mode", UNUSED);
     } else if (changed.toInstant().plus(KEEP_UNUSED).isBefore(now)) {
       Files.delete(file);
+    }
+  }
+
+  /** Leaves the same proof as a death. Nothing may ever be active under this id again. */
+  public void closeAsEnded() {
+    try {
+      channel.close();
+    } catch (IOException e) {
+      // The proof then comes with the end of the JVM.
     }
   }
 

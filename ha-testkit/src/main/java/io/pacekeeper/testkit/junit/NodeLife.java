@@ -22,6 +22,8 @@ import io.pacekeeper.testkit.time.ProcessTimeline;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -62,6 +64,9 @@ final class NodeLife {
 
     PeerNetwork peers();
 
+    /** Returns, by node, the process that has stopped everything without releasing its lease. */
+    Map<String, String> stopped();
+
     /** Returns whether the test wants this monitor to fail. */
     boolean failsMonitor(String resource);
   }
@@ -74,6 +79,7 @@ final class NodeLife {
   private final ServiceThreads threads;
   private final LifeGuard guard;
   private final ThreadedOperationRunner operations;
+  private final Controller controller;
   private final NodeLoop loop;
   private final Consumer<? super ClusterEvent> events;
 
@@ -129,9 +135,10 @@ final class NodeLife {
             resources.stream().map(Resource::definition).toList(),
             setup.fencing().definition(),
             setup.options());
+    this.controller = new Controller(options);
     this.loop =
         new NodeLoop(
-            new Controller(options),
+            controller,
             new NodeLoop.Handlers(
                 link.layer(),
                 new WaitingRunner(),
@@ -211,6 +218,10 @@ final class NodeLife {
   }
 
   void start() {
+    String stopped = surroundings.stopped().get(node);
+    if (stopped != null) {
+      loop.post(new Input.ProcessesEnded(Set.of(stopped)));
+    }
     link.layer().start(loop::post);
     wake();
   }
@@ -375,6 +386,9 @@ final class NodeLife {
   }
 
   private void finished(String reason) {
+    if (controller.hasStoppedUnheard()) {
+      surroundings.stopped().put(node, controller.process());
+    }
     link.layer().close();
     operations.close();
     if (!leaving) {

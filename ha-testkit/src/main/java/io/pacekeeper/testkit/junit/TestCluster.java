@@ -55,6 +55,7 @@ public final class TestCluster implements AutoCloseable {
   private final AtomicInteger lives = new AtomicInteger();
   private final Map<String, Consumer<? super NodeBuilder<?>>> releases = new HashMap<>();
   private final PeerNetwork peers = new PeerNetwork((from, to) -> List.of(0L));
+  private final Map<String, String> stopped = new HashMap<>();
   private boolean closed;
 
   private final class Surroundings implements NodeLife.Surroundings {
@@ -66,6 +67,11 @@ public final class TestCluster implements AutoCloseable {
     @Override
     public PeerNetwork peers() {
       return peers;
+    }
+
+    @Override
+    public Map<String, String> stopped() {
+      return stopped;
     }
 
     @Override

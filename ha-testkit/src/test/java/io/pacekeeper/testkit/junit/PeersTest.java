@@ -213,4 +213,19 @@ class PeersTest {
 
     assertThat(activations).hasSize(1).allMatch(Activation::isValid);
   }
+
+  @Test
+  void nodesThatWereClosedDuringAnOutageDoNotWaitForTheLimit() {
+    start(service().build());
+    outage(ofSeconds(1));
+    cluster.nodes().forEach(node -> cluster.node(node).close());
+    cluster.advance(ofSeconds(15));
+    Instant back = activations.get(0).timer().now();
+
+    cluster.restart("node2");
+    cluster.awaitActive("ledger");
+
+    assertThat(activations.get(1).timer().now()).isBefore(back.plusSeconds(25));
+    cluster.assertAtMostOneActive();
+  }
 }

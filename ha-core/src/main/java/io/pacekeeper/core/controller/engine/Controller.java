@@ -39,6 +39,7 @@ import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
@@ -141,6 +142,15 @@ public final class Controller {
   /** Returns the id of this JVM in the cluster. */
   public String process() {
     return self.process;
+  }
+
+  /** Returns whether the node has stopped everything for good, but could not tell the store. */
+  public boolean hasStoppedUnheard() {
+    LeaseDocument lease = documents.get(self.leaseKey, LeaseDocument.class);
+    return lifecycle.phase() == NodeLifecycle.Phase.FINISHED
+        && lease != null
+        && !lease.state().isOver()
+        && lease.incarnation().equals(lifecycle.incarnation());
   }
 
   /** Takes in one input, and returns what is to be done. */

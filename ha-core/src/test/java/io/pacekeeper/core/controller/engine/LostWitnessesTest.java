@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.core.controller.Input;
 import org.junit.jupiter.api.Test;
 
 /** The outage limit and its margin, 132 s, are waited for only once, and only without a proof. */
@@ -50,5 +51,25 @@ class LostWitnessesTest {
     peers.leaveSlowly("n1", "n2");
 
     assertThat(peers.witnesses("n1")).containsExactly("n2", "n3");
+  }
+
+  @Test
+  void onlyACompletedStopThatTheStoreHasMissedLeavesAProof() {
+    peers.node("n5").tell(new Input.LeaveRequested("a deployment"));
+    peers.pass(2);
+    peers.storeGoesAway();
+    peers.leaveSlowly("n4");
+    peers.pass(5);
+    TinyCluster.Node slow = peers.node("n4");
+
+    assertThat(peers.node("n5").controller.hasStoppedUnheard()).as("released").isFalse();
+    assertThat(slow.controller.hasStoppedUnheard()).as("still stopping").isFalse();
+
+    slow.holdsOperations = false;
+    slow.held.forEach(slow::finish);
+    peers.pass(35);
+
+    assertThat(slow.active).isEmpty();
+    assertThat(slow.controller.hasStoppedUnheard()).isTrue();
   }
 }
