@@ -3,6 +3,7 @@ package io.pacekeeper.core.document;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.pacekeeper.api.Durations;
+import io.pacekeeper.core.document.ReportDocument.Machine;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -13,8 +14,10 @@ import java.util.Set;
  * @param limit how long after a renewal promises count
  * @param listed their incarnations, by node
  * @param unreached the nodes that would be listed if they answered
+ * @param holder the machine that asks them, whose reboot makes all promises useless
  */
-public record Witnesses(Duration limit, Map<String, String> listed, Set<String> unreached) {
+public record Witnesses(
+    Duration limit, Map<String, String> listed, Set<String> unreached, Machine holder) {
   /** Of a node without peers. */
   public static final Witnesses NONE = new Witnesses(Duration.ZERO, Map.of(), Set.of());
 
@@ -28,6 +31,11 @@ public record Witnesses(Duration limit, Map<String, String> listed, Set<String> 
     limit = Durations.atMostTenYears(limit);
     listed = ImmutableSortedMap.copyOf(listed);
     unreached = ImmutableSortedSet.copyOf(unreached);
+  }
+
+  /** Creates the witnesses of a node that does not name its machine. */
+  public Witnesses(Duration limit, Map<String, String> listed, Set<String> unreached) {
+    this(limit, listed, unreached, Machine.UNKNOWN);
   }
 
   /** Returns whether nobody is listed, so that only a renewal extends the lease. */

@@ -2,6 +2,7 @@ package io.pacekeeper.core.lease;
 
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.Stored;
 import java.time.Duration;
 import java.util.Map;
@@ -104,6 +105,16 @@ public record LeaseObservation(
       }
     }
     return this;
+  }
+
+  /**
+   * Returns the same observation by a JVM of the holder's name on this machine. After a reboot the
+   * holder runs on no promises. Its renewals are still waited for, in case two machines look alike.
+   */
+  public LeaseObservation onMachine(@Nullable LeaseDocument lease, Machine own) {
+    return lease != null && own.isRebootOf(lease.witnesses().holder())
+        ? promisedBy(sinceNanos)
+        : this;
   }
 
   private static boolean hasEnded(String witness, @Nullable Stored stored, Stored listing) {

@@ -108,6 +108,9 @@ public final class FeatureSet {
   /** The first feature set that checks new instances against limits and stored checkpoints. */
   public static final int CHECKED_ADDITIONS = 11;
 
+  /** The first feature set that stores the machine of a lease, and how long it was waited for. */
+  public static final int LEASE_PROOFS = 11;
+
   /** The first feature set in which checkpoints say since when nobody declares their job. */
   public static final int FORMER_JOBS = 11;
 

@@ -10,6 +10,7 @@ import io.pacekeeper.core.document.MemberDocument.LeftAlone;
 import io.pacekeeper.core.document.MemberDocument.Published;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.PeerEndpoint;
+import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Witnesses;
@@ -210,17 +211,32 @@ final class NodeFormats {
               .text("margin", lease.margin())
               .text("limit", witnesses.limit())
               .texts("listed", witnesses.listed())
-              .textArray("unreached", witnesses.unreached()));
+              .textArray("unreached", witnesses.unreached())
+              .objectUnlessEmpty("holder", holder(lease)));
     }
   }
 
-  private static Witnesses witnesses(@Nullable JsonReader fields) {
+  private static JsonWriter holder(LeaseDocument lease) {
+    Machine machine = lease.witnesses().holder();
+    return machine.equals(Machine.UNKNOWN)
+        ? JsonWriter.empty()
+        : OperationFormats.machine(machine).text("by", lease.incarnation());
+  }
+
+  /** An older version preserves the field unread, so it counts only for who wrote it. */
+  private static Machine holder(@Nullable JsonReader fields, String incarnation) {
+    Machine machine = OperationFormats.machine(fields);
+    return fields != null && incarnation.equals(fields.text("by")) ? machine : Machine.UNKNOWN;
+  }
+
+  private static Witnesses witnesses(@Nullable JsonReader fields, String incarnation) {
     return fields == null
         ? Witnesses.NONE
         : new Witnesses(
             fields.duration("limit"),
             fields.texts("listed"),
-            Set.copyOf(fields.textArray("unreached")));
+            Set.copyOf(fields.textArray("unreached")),
+            holder(fields.objectOrNull("holder"), incarnation));
   }
 
   private static Duration margin(JsonReader lease, @Nullable JsonReader witnesses) {
@@ -243,7 +259,7 @@ final class NodeFormats {
         fields.textOrNull("replacedBy"),
         fields.number("renewed", 0),
         fields.integers("stoodBy"),
-        witnesses(witnesses),
+        witnesses(witnesses, fields.text("incarnation")),
         fields.number("declared", 0));
   }
 

@@ -262,14 +262,20 @@ public final class OperationFormats {
         .textArray("leftRunning", probes.leftRunning())
         .textArray("unprobed", probes.unprobed());
     Machine machine = probes.machine();
-    return machine.equals(Machine.UNKNOWN)
-        ? out
-        : out.object(
-            "machine",
-            JsonWriter.empty()
-                .text("hardware", machine.hardware())
-                .text("boot", machine.boot())
-                .text("namespaces", machine.namespaces()));
+    return machine.equals(Machine.UNKNOWN) ? out : out.object("machine", machine(machine));
+  }
+
+  static JsonWriter machine(Machine machine) {
+    return JsonWriter.empty()
+        .text("hardware", machine.hardware())
+        .text("boot", machine.boot())
+        .text("namespaces", machine.namespaces());
+  }
+
+  static Machine machine(@Nullable JsonReader fields) {
+    return fields == null
+        ? Machine.UNKNOWN
+        : new Machine(fields.text("hardware"), fields.text("boot"), fields.text("namespaces"));
   }
 
   /**
@@ -290,10 +296,7 @@ public final class OperationFormats {
             fields.text("host"),
             fields.flag("everything", false),
             results,
-            machine == null
-                ? Machine.UNKNOWN
-                : new Machine(
-                    machine.text("hardware"), machine.text("boot"), machine.text("namespaces")),
+            machine(machine),
             new TreeSet<>(fields.textArray("leftRunning")),
             new TreeSet<>(fields.textArray("unprobed")));
     return incarnation.equals(fields.textOrNull("by"))

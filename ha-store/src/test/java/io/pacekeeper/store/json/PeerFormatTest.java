@@ -3,10 +3,15 @@ package io.pacekeeper.store.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.document.Document;
+import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.PeerEndpoint;
+import io.pacekeeper.core.document.ReportDocument.Machine;
+import io.pacekeeper.core.document.Witnesses;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -26,5 +31,19 @@ class PeerFormatTest {
     assertSurvives(
         new MemberDocument("i", "pod", 1, "1", Instant.EPOCH, new TreeSet<>(), new TreeMap<>())
             .withPeer(new PeerEndpoint("pod:7400", "key", LIMIT, "boot")));
+  }
+
+  @Test
+  void theMachineInALeaseCountsOnlyForTheIncarnationThatWroteIt() {
+    LeaseDocument lease =
+        new LeaseDocument(LeaseDocument.State.HELD, "i", Duration.ofSeconds(3), Duration.ZERO)
+            .with(
+                new Witnesses(
+                    LIMIT, Map.of("n2", "i2"), Set.of(), new Machine("board", "boot", "")));
+    assertSurvives(lease);
+
+    JsonReader taken = JsonReader.of(DocumentFormat.write(lease).put("incarnation", "older"));
+
+    assertThat(NodeFormats.lease(taken).witnesses().holder()).isEqualTo(Machine.UNKNOWN);
   }
 }

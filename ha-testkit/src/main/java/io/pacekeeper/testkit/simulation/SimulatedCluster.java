@@ -235,7 +235,9 @@ public final class SimulatedCluster implements World {
             incarnations,
             own.resources(),
             usual.fencing(),
-            own.settings().apply(usual.settings()));
+            own.settings().apply(usual.settings()),
+            false,
+            usual.machine());
   }
 
   /** Returns how fencing devices behave. */

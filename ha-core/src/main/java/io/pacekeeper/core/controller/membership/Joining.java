@@ -252,7 +252,8 @@ public final class Joining {
     LeaseObservation before = observation;
     LeaseObservation seen =
         LeaseObservation.of(before, stored, maxLease, now.nanos())
-            .withEndedWitnesses(stored, documents::get, now.nanos());
+            .withEndedWitnesses(stored, documents::get, now.nanos())
+            .onMachine(lease, self.options.machine());
     readWitnesses(lease, now);
     boolean held = lease != null && lease.state() == LeaseDocument.State.HELD;
     observation = seen;

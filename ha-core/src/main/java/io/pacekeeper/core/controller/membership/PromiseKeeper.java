@@ -10,10 +10,12 @@ import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.WakeTimes;
+import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.PeerEndpoint;
 import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Witnesses;
 import io.pacekeeper.core.lease.HeldLease;
@@ -24,6 +26,7 @@ import io.pacekeeper.core.promise.PeerMessage;
 import io.pacekeeper.core.promise.Peers;
 import io.pacekeeper.core.promise.PromisedRight;
 import io.pacekeeper.core.promise.WitnessChoice;
+import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
@@ -108,7 +111,20 @@ public final class PromiseKeeper {
     }
     choose();
     Map<String, String> listed = isConfined() || allLeave() ? Map.of() : choice.listed();
-    return lifecycle.promised().renewing(new Witnesses(own.limit(), listed, choice.unreached()));
+    return lifecycle
+        .promised()
+        .renewing(new Witnesses(own.limit(), listed, choice.unreached(), machine()));
+  }
+
+  /** Returns this node's machine, if the next JVM could recognise it after a reboot. */
+  private Machine machine() {
+    ConfigDocument config = documents.config();
+    Machine own = self.options.machine();
+    return config == null
+            || config.featureSet() < FeatureSet.LEASE_PROOFS
+            || own.hardware().isEmpty()
+        ? Machine.UNKNOWN
+        : own;
   }
 
   /**

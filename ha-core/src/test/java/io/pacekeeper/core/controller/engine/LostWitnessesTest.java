@@ -3,7 +3,12 @@ package io.pacekeeper.core.controller.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.document.ReportDocument.Machine;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The outage limit and its margin, 132 s, are waited for only once, and only without a proof. */
 class LostWitnessesTest {
@@ -71,5 +76,33 @@ class LostWitnessesTest {
 
     assertThat(slow.active).isEmpty();
     assertThat(slow.controller.hasStoppedUnheard()).isTrue();
+  }
+
+  @Test
+  void afterAPowerCutTheHostsRecogniseTheirOwnLeases() {
+    peers.lose(ALL);
+    peers.reboot();
+    Stream.of(ALL).forEach(peers::join);
+    peers.pass(6);
+
+    assertThat(peers.running()).hasSize(5);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "n1, n1, first boot of n1",
+    "n1, other, other boot",
+    "n1, '', other boot",
+    "clone, n1, other boot"
+  })
+  void nothingButARebootUnderTheSameNameEndsPromises(String name, String hardware, String boot) {
+    Map<String, Long> before = peers.running();
+    peers.cutOff(ALL);
+    peers.cluster.nodes.put("the first n1", peers.cluster.nodes.remove("n1"));
+    peers.cluster.machines = any -> new Machine(hardware, boot, "net");
+    peers.join(name);
+    peers.pass(15);
+
+    assertThat(peers.running()).isEqualTo(before);
   }
 }

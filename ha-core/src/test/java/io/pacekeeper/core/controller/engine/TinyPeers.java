@@ -11,6 +11,7 @@ import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.PeerEndpoint;
+import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.promise.PeerMessage;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
@@ -45,6 +46,7 @@ final class TinyPeers {
   TinyPeers(int size, List<Resource.Builder> declared) {
     resources =
         declared.stream().map(one -> one.build().definition()).toArray(ResourceDefinition[]::new);
+    cluster.machines = name -> new Machine(name, "first boot of " + name, "net");
     IntStream.rangeClosed(1, size).forEach(i -> join("n" + i));
     pass(4);
   }
@@ -121,6 +123,11 @@ final class TinyPeers {
       node(name).tell(new Input.LeaveRequested("a deployment"));
     }
     pass(2);
+  }
+
+  /** Nodes that join from now on find their machines rebooted. */
+  void reboot() {
+    cluster.machines = name -> new Machine(name, "second boot of " + name, "net");
   }
 
   void configure(UnaryOperator<ConfigDocument> change) {
