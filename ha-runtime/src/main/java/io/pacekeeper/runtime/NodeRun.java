@@ -314,7 +314,7 @@ final class NodeRun {
     }
   }
 
-  /** If the JVM gave up the wait for promises, its successor would have to begin it again. */
+  /** The wait for promises ends by itself, and a restart would only prolong it. */
   private void awaitJoinedOrPromises(Duration timeout)
       throws TimeoutException, ExecutionException, InterruptedException {
     try {

@@ -16,9 +16,13 @@ import org.jspecify.annotations.Nullable;
  * @param request the open request, or null
  * @param attempts the failed attempts, at most {@link #LIMIT} of them
  * @param confirmations the confirmed deaths, at most {@link #LIMIT} of them
+ * @param leaseAge how long its lease has been waited for, if it is lost with its witnesses
  */
 public record FencingDocument(
-    @Nullable Request request, List<Attempt> attempts, List<Confirmation> confirmations)
+    @Nullable Request request,
+    List<Attempt> attempts,
+    List<Confirmation> confirmations,
+    @Nullable LeaseAge leaseAge)
     implements Document {
   /** How many attempts and how many confirmations are kept. */
   public static final int LIMIT = 20;
@@ -142,6 +146,12 @@ public record FencingDocument(
     confirmations = newest(confirmations);
   }
 
+  /** Creates a document that says nothing of the lease. */
+  public FencingDocument(
+      @Nullable Request request, List<Attempt> attempts, List<Confirmation> confirmations) {
+    this(request, attempts, confirmations, null);
+  }
+
   /** Creates a document without a request. */
   public FencingDocument(List<Confirmation> confirmations) {
     this(null, List.of(), confirmations);
@@ -149,19 +159,24 @@ public record FencingDocument(
 
   /** Returns a copy with this request in place of any other. */
   public FencingDocument requesting(Request wanted) {
-    return new FencingDocument(wanted, attempts, confirmations);
+    return new FencingDocument(wanted, attempts, confirmations, leaseAge);
+  }
+
+  /** Returns a copy with this age of the lease. */
+  public FencingDocument withLeaseAge(LeaseAge age) {
+    return new FencingDocument(request, attempts, confirmations, age);
   }
 
   /** Returns a copy without a request. */
   public FencingDocument withdrawn() {
-    return request == null ? this : new FencingDocument(null, attempts, confirmations);
+    return request == null ? this : new FencingDocument(null, attempts, confirmations, leaseAge);
   }
 
   /** Returns a copy with more failed attempts. */
   public FencingDocument with(Collection<Attempt> more) {
     List<Attempt> all = new ArrayList<>(attempts);
     all.addAll(more);
-    return new FencingDocument(request, all, confirmations);
+    return new FencingDocument(request, all, confirmations, leaseAge);
   }
 
   /** Returns a copy with one more confirmation, and without the request if that is settled. */

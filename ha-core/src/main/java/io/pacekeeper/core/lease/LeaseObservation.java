@@ -1,6 +1,8 @@
 package io.pacekeeper.core.lease;
 
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.FencingDocument;
+import io.pacekeeper.core.document.LeaseAge;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.Stored;
@@ -115,6 +117,35 @@ public record LeaseObservation(
     return lease != null && own.isRebootOf(lease.witnesses().holder())
         ? promisedBy(sinceNanos)
         : this;
+  }
+
+  /**
+   * Returns the same observation, given what others have waited for the limit of this version.
+   *
+   * @param fencing the node's fencing document, read before this time
+   */
+  public LeaseObservation withNotedAge(
+      @Nullable Stored stored, @Nullable FencingDocument fencing, long nowNanos) {
+    if (stored == null || !(stored.document() instanceof LeaseDocument lease)) {
+      return this;
+    }
+    long left = lease.longestWait().minus(LeaseAge.of(stored, fencing)).toNanos();
+    long longest = Math.max(waitNanos, nowNanos - sinceNanos + left);
+    return longest < longestWaitNanos
+        ? new LeaseObservation(created, version, sinceNanos, waitNanos, longest, promisedByNanos)
+        : this;
+  }
+
+  /** Returns how long a lease has been waited for, or null if this is of another version. */
+  public @Nullable LeaseAge age(Stored stored, long nowNanos) {
+    if (stored.created() != created
+        || stored.version() != version
+        || !(stored.document() instanceof LeaseDocument lease)) {
+      return null;
+    }
+    long left = sinceNanos + longestWaitNanos - nowNanos;
+    return new LeaseAge(
+        lease.incarnation(), stored.modified(), lease.longestWait().minusNanos(left));
   }
 
   private static boolean hasEnded(String witness, @Nullable Stored stored, Stored listing) {

@@ -11,6 +11,7 @@ import io.pacekeeper.core.document.FencingDocument.Confirmation;
 import io.pacekeeper.core.document.FencingDocument.Means;
 import io.pacekeeper.core.document.FencingDocument.Request;
 import io.pacekeeper.core.document.FencingDocument.Scope;
+import io.pacekeeper.core.document.LeaseAge;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,6 +29,15 @@ final class FencingFormats {
     }
     out.array("attempts", fencing.attempts(), FencingFormats::attempt)
         .array("confirmations", fencing.confirmations(), FencingFormats::confirmation);
+    LeaseAge age = fencing.leaseAge();
+    if (age != null) {
+      out.object(
+          "leaseAge",
+          JsonWriter.empty()
+              .text("incarnation", age.incarnation())
+              .number("written", age.written())
+              .text("atLeast", age.atLeast()));
+    }
   }
 
   static FencingDocument fencing(JsonReader fields) {
@@ -35,7 +45,15 @@ final class FencingFormats {
     return new FencingDocument(
         request == null ? null : request(request),
         fields.array("attempts", FencingFormats::attempt),
-        fields.array("confirmations", FencingFormats::confirmation));
+        fields.array("confirmations", FencingFormats::confirmation),
+        leaseAge(fields.objectOrNull("leaseAge")));
+  }
+
+  private static @Nullable LeaseAge leaseAge(@Nullable JsonReader fields) {
+    return fields == null
+        ? null
+        : new LeaseAge(
+            fields.text("incarnation"), fields.number("written"), fields.duration("atLeast"));
   }
 
   private static JsonWriter request(Request request) {

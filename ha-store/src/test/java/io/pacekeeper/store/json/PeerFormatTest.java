@@ -3,6 +3,8 @@ package io.pacekeeper.store.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.document.Document;
+import io.pacekeeper.core.document.FencingDocument;
+import io.pacekeeper.core.document.LeaseAge;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.PeerEndpoint;
@@ -45,5 +47,11 @@ class PeerFormatTest {
     JsonReader taken = JsonReader.of(DocumentFormat.write(lease).put("incarnation", "older"));
 
     assertThat(NodeFormats.lease(taken).witnesses().holder()).isEqualTo(Machine.UNKNOWN);
+  }
+
+  @Test
+  void theAgeOfALeaseIsKept() {
+    assertSurvives(
+        FencingDocument.EMPTY.withLeaseAge(new LeaseAge("i", 1L << 40, LIMIT.plusNanos(1))));
   }
 }

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Only the current DC gives orders and revokes leases, in transactions that compare the term.
- * Others may copy the orders of its plan when they end the lease that the plan is for. Terms only
+ * Others may copy the orders of its plan when they end the lease that the plan is for. Whoever
+ * waits for the lease of the DC or of its own name may revoke a witness of that lease. Terms only
  * grow, and each belongs to one node.
  */
 public final class OneWriterPerTerm implements Invariant {
@@ -85,7 +86,11 @@ public final class OneWriterPerTerm implements Invariant {
       Happening.Change change, String process, Transaction transaction, World world) {
     Stored stored = world.stored(DocumentKey.TERM);
     TermDocument term = stored == null ? null : stored.as(TermDocument.class);
-    if (term == null || !world.processOf(term.incarnation()).equals(process)) {
+    boolean entitled =
+        term != null
+            && (world.processOf(term.incarnation()).equals(process)
+                || revokesWitnessOf(term.node(), change, world));
+    if (!entitled && !revokesWitnessOf(world.nodeOf(process), change, world)) {
       throw new InvariantViolation(
           OneWriterPerTerm.class, process + " writes " + change.key() + " while the DC is " + term);
     }
@@ -94,5 +99,12 @@ public final class OneWriterPerTerm implements Invariant {
           OneWriterPerTerm.class,
           process + " writes " + change.key() + " without comparing the term");
     }
+  }
+
+  private static boolean revokesWitnessOf(String node, Happening.Change change, World world) {
+    return document(change.after()) instanceof LeaseDocument witness
+        && witness.state() == LeaseDocument.State.REVOKED
+        && document(world.stored(DocumentKey.lease(node))) instanceof LeaseDocument awaited
+        && awaited.witnesses().listed().containsValue(witness.incarnation());
   }
 }

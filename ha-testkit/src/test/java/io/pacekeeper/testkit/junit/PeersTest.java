@@ -228,4 +228,19 @@ class PeersTest {
     assertThat(activations.get(1).timer().now()).isBefore(back.plusSeconds(25));
     cluster.assertAtMostOneActive();
   }
+
+  @Test
+  void restartsDoNotBeginTheWaitForLostWitnessesAgain() {
+    start(service().build());
+    cluster.nodes().forEach(cluster::crash);
+    String first = cluster.addNode(node -> node.peerPort(7400).resource(service().build()));
+    cluster.advance(ofMinutes(4));
+    cluster.crash(first);
+    cluster.restart(first);
+    assertThat(cluster.activeOn("ledger")).isEmpty();
+
+    cluster.advance(ofSeconds(130));
+
+    assertThat(cluster.activeOn("ledger")).containsExactly(first);
+  }
 }

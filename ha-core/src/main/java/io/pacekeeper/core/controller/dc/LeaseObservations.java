@@ -6,6 +6,7 @@ import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.lease.LeaseObservation;
@@ -62,9 +63,11 @@ public final class LeaseObservations {
     Stored stored = documents.get(DocumentKey.lease(node));
     long since =
         stored == null ? now.nanos() : renewals.committedBy(stored.modified(), now.nanos());
+    FencingDocument fencing = documents.get(DocumentKey.fencing(node), FencingDocument.class);
     LeaseObservation seen =
         LeaseObservation.of(leases.get(node), stored, maxLease(stored), since)
-            .withEndedWitnesses(stored, documents::get, now.nanos());
+            .withEndedWitnesses(stored, documents::get, now.nanos())
+            .withNotedAge(stored, fencing, now.nanos());
     if (leases.put(node, seen) == null && leases.size() >= pruneAt) {
       leases.keySet().removeIf(other -> !other.equals(node) && isForgotten(other));
       pruneAt = 2 * leases.size();

@@ -8,6 +8,7 @@ import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.dc.DesignatedController;
 import io.pacekeeper.core.controller.dc.Election;
 import io.pacekeeper.core.controller.dc.LeaseObservations;
+import io.pacekeeper.core.controller.dc.LostWitnesses;
 import io.pacekeeper.core.controller.dc.StaleReports;
 import io.pacekeeper.core.controller.membership.AgentDevices;
 import io.pacekeeper.core.controller.membership.HealthMonitor;
@@ -90,6 +91,7 @@ public final class Controller {
   private final LeaseObservations observations;
   private final StaleReports staleReports;
   private final Election election;
+  private final LostWitnesses lostWitnesses;
   private final DecisionRequests decisions;
   private final DecisionRequests plans;
   private final DecisionDelay delay = new DecisionDelay();
@@ -133,6 +135,7 @@ public final class Controller {
     observations = new LeaseObservations(documents, lifecycle, profile, promises.given());
     staleReports = new StaleReports(self, documents, lifecycle);
     election = new Election(self, documents, out, reads, lifecycle, observations);
+    lostWitnesses = new LostWitnesses(self, documents, out, reads, lifecycle, observations);
     decisions = new DecisionRequests(out, options.lease(), () -> profile.peer() != null, false);
     plans = new DecisionRequests(out, options.lease(), () -> profile.peer() != null, true);
     healthMonitor = new HealthMonitor(documents, out, profile);
@@ -394,6 +397,7 @@ public final class Controller {
     if (before != lifecycle.phase() && lifecycle.phase() == NodeLifecycle.Phase.JOINING) {
       reporter.reset();
     }
+    lostWitnesses.advance(joining.awaited(), now);
     election.look(now);
     settleInterest();
     String notice = notices.notice();

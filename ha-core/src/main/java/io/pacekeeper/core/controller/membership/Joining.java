@@ -249,11 +249,14 @@ public final class Joining {
 
   private void await(
       @Nullable Stored stored, @Nullable LeaseDocument lease, Duration maxLease, Moment now) {
+    FencingDocument fencing =
+        documents.get(DocumentKey.fencing(self.node()), FencingDocument.class);
     LeaseObservation before = observation;
     LeaseObservation seen =
         LeaseObservation.of(before, stored, maxLease, now.nanos())
             .withEndedWitnesses(stored, documents::get, now.nanos())
-            .onMachine(lease, self.options.machine());
+            .onMachine(lease, self.options.machine())
+            .withNotedAge(stored, fencing, now.nanos());
     readWitnesses(lease, now);
     boolean held = lease != null && lease.state() == LeaseDocument.State.HELD;
     observation = seen;
@@ -301,15 +304,21 @@ public final class Joining {
   private void readWitnesses(@Nullable LeaseDocument lease, Moment now) {
     if (lease != null && !lease.witnesses().isEmpty() && readAtNanos == Long.MAX_VALUE) {
       readAtNanos = now.nanos() + self.options.lease().renewEvery().toNanos();
-      lease.witnesses().listed().keySet().forEach(node -> out.refresh(DocumentKey.lease(node)));
+      for (String node : lease.witnesses().listed().keySet()) {
+        out.refresh(DocumentKey.lease(node));
+        out.refresh(DocumentKey.fencing(node));
+      }
     }
+  }
+
+  /** Returns the observation of the lease that it waits for, or null. */
+  public @Nullable LeaseObservation awaited() {
+    return lifecycle.phase() == NodeLifecycle.Phase.JOINING ? observation : null;
   }
 
   /** Returns whether it waits for a damaged lease, whose limit only the other leases may tell. */
   public boolean needsAllLeases() {
-    return lifecycle.phase() == NodeLifecycle.Phase.JOINING
-        && observation != null
-        && documents.get(self.leaseKey, LeaseDocument.class) == null;
+    return awaited() != null && documents.get(self.leaseKey, LeaseDocument.class) == null;
   }
 
   /** Says why nothing could be read, if joining waits for that. */

@@ -3,12 +3,15 @@ package io.pacekeeper.core.controller.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ReportDocument.Machine;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The outage limit and its margin, 132 s, are waited for only once, and only without a proof. */
 class LostWitnessesTest {
@@ -102,6 +105,54 @@ class LostWitnessesTest {
     peers.cluster.machines = any -> new Machine(hardware, boot, "net");
     peers.join(name);
     peers.pass(15);
+
+    assertThat(peers.running()).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n1, 4.5", "n6, 1"})
+  void aWitnessThatListedNobodyIsRevokedFirst(String next, double rest) {
+    peers.lose("n1", "n4", "n5");
+    peers.pass(2.6);
+    peers.lose("n2", "n3");
+    peers.join(next);
+    peers.pass(6.5);
+
+    assertThat(peers.cluster.lease("n2").state()).isEqualTo(LeaseDocument.State.REVOKED);
+    assertThat(peers.running()).as("while its last promises count").isEmpty();
+
+    peers.pass(rest);
+
+    assertThat(peers.running()).hasSize(5);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n1", "n5", "n6"})
+  @Tag("slow")
+  void theTimeThatWasWaitedOutlivesAJvm(String name) {
+    peers.lose(ALL);
+    for (int restart = 0; restart < 3; restart++) {
+      peers.join(name);
+      peers.pass(43);
+      assertThat(peers.running()).isEmpty();
+      peers.lose(name);
+    }
+    peers.join(name);
+    peers.pass(25);
+
+    assertThat(peers.running()).hasSize(5);
+  }
+
+  @Test
+  @Tag("slow")
+  void theTimeThatWasWaitedBeforeARenewalCountsForNothing() {
+    Map<String, Long> before = peers.running();
+    for (int outage = 0; outage < 2; outage++) {
+      Stream.of("n1", "n2", "n3").map(peers::node).forEach(TinyCluster.Node::disconnect);
+      peers.pass(80);
+      Stream.of("n1", "n2", "n3").map(peers::node).forEach(TinyCluster.Node::connect);
+      peers.pass(2);
+    }
 
     assertThat(peers.running()).isEqualTo(before);
   }
