@@ -37,6 +37,7 @@ final class TinyPeers {
 
   private final Map<String, TinyCluster.Node> byIncarnation = new HashMap<>();
   private final ResourceDefinition[] resources;
+  private final boolean withPorts;
 
   /** Starts the nodes n1, n2 and so on, each with one resource. The DC is n1. */
   TinyPeers(int size) {
@@ -44,6 +45,11 @@ final class TinyPeers {
   }
 
   TinyPeers(int size, List<Resource.Builder> declared) {
+    this(size, declared, true);
+  }
+
+  TinyPeers(int size, List<Resource.Builder> declared, boolean withPorts) {
+    this.withPorts = withPorts;
     resources =
         declared.stream().map(one -> one.build().definition()).toArray(ResourceDefinition[]::new);
     cluster.machines = name -> new Machine(name, "first boot of " + name, "net");
@@ -61,7 +67,7 @@ final class TinyPeers {
   }
 
   TinyCluster.Node join(String name) {
-    return join(name, JoinOptions.DEFAULTS, true);
+    return join(name, JoinOptions.DEFAULTS, withPorts);
   }
 
   TinyCluster.Node join(String name, JoinOptions joining, boolean withPort) {
