@@ -70,7 +70,11 @@ final class LeaseExpiryWait {
         over = false;
         unreported.add(node);
         LeaseObservation observed =
-            LeaseObservation.of(seen.get(node), lease, maxLease, now)
+            LeaseObservation.of(
+                    seen.get(node),
+                    lease,
+                    OutageLimits.maxLeaseOf(node, maxLease, snapshot::stored),
+                    now)
                 .withEndedWitnesses(lease, snapshot::stored, now);
         seen.put(node, observed);
         if (observed.hasLapsed(now)) {

@@ -1,8 +1,10 @@
 package io.pacekeeper.core.document;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.document.ResourceState.Phase;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -22,6 +24,7 @@ import java.util.TreeSet;
  * @param sync whether the DC does not know what is active on the node: until the node reports these
  *     orders as consumed, any resource may be
  * @param clones what the node's instances of clones with notifications are to know, by resource
+ * @param maxLease as in the report of the incarnation, which may be lost
  */
 public record OrdersDocument(
     String incarnation,
@@ -30,7 +33,8 @@ public record OrdersDocument(
     SortedSet<String> unconfirmed,
     SortedSet<String> unconfirmedPromotions,
     boolean sync,
-    SortedMap<String, CloneView> clones)
+    SortedMap<String, CloneView> clones,
+    Duration maxLease)
     implements Document {
   /**
    * The active instances of a clone, and what is about to be done with its instances.
@@ -63,6 +67,26 @@ public record OrdersDocument(
 
   /** An operation of an instance that is ordered as soon as the active instances know of it. */
   public record Planned(Operation operation, String name, String node) {}
+
+  /** Creates orders for a node for which the default {@code max-lease} is enough. */
+  public OrdersDocument(
+      String incarnation,
+      OrderNumber number,
+      List<OrderedAction> actions,
+      SortedSet<String> unconfirmed,
+      SortedSet<String> unconfirmedPromotions,
+      boolean sync,
+      SortedMap<String, CloneView> clones) {
+    this(
+        incarnation,
+        number,
+        actions,
+        unconfirmed,
+        unconfirmedPromotions,
+        sync,
+        clones,
+        Duration.ZERO);
+  }
 
   /** Creates orders without notifications. */
   public OrdersDocument(
@@ -97,6 +121,13 @@ public record OrdersDocument(
     clones = ImmutableSortedMap.copyOfSorted(clones);
     unconfirmed = Collections.unmodifiableSortedSet(new TreeSet<>(unconfirmed));
     unconfirmedPromotions = Collections.unmodifiableSortedSet(new TreeSet<>(unconfirmedPromotions));
+    maxLease = Durations.atMostTenYears(maxLease);
+  }
+
+  /** Returns the same orders for a node that needs this {@code max-lease}. */
+  public OrdersDocument withMaxLease(Duration needed) {
+    return new OrdersDocument(
+        incarnation, number, actions, unconfirmed, unconfirmedPromotions, sync, clones, needed);
   }
 
   /**

@@ -2,8 +2,10 @@ package io.pacekeeper.core.document;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import io.pacekeeper.api.Durations;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.runs.RunLog;
+import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param noQuorumPolicy the only policy by which it lets resources outlive its lease
  * @param spared what earlier JVMs of the node may still run by such a policy, or null
  * @param jobs what it says of its active jobs
+ * @param maxLease the {@code max-lease} that the incarnation needs; zero if the default is enough
  */
 public record ReportDocument(
     String incarnation,
@@ -47,7 +50,8 @@ public record ReportDocument(
     @Nullable RunLog log,
     NoQuorumPolicy noQuorumPolicy,
     @Nullable Spared spared,
-    Jobs jobs)
+    Jobs jobs,
+    Duration maxLease)
     implements Document {
   /**
    * What a node says of its active jobs.
@@ -179,6 +183,7 @@ public record ReportDocument(
     handovers = ImmutableSortedMap.copyOfSorted(handovers);
     notifying = ImmutableSortedSet.copyOfSorted(notifying);
     publishing = ImmutableSortedSet.copyOfSorted(publishing);
+    maxLease = Durations.atMostTenYears(maxLease);
   }
 
   /** Creates a report that says nothing of jobs. */
@@ -210,7 +215,8 @@ public record ReportDocument(
         log,
         noQuorumPolicy,
         spared,
-        Jobs.NONE);
+        Jobs.NONE,
+        Duration.ZERO);
   }
 
   /** Creates the report of a node whose services have published nothing. */
@@ -395,6 +401,11 @@ public record ReportDocument(
     return changed(copy -> copy.jobs = other);
   }
 
+  /** Returns a copy that needs this {@code max-lease}. */
+  public ReportDocument withMaxLease(Duration needed) {
+    return changed(copy -> copy.maxLease = needed);
+  }
+
   /** Returns a copy with another log. */
   public ReportDocument withLog(RunLog other) {
     return changed(copy -> copy.log = other);
@@ -426,7 +437,8 @@ public record ReportDocument(
         copy.log,
         copy.noQuorumPolicy,
         copy.spared,
-        copy.jobs);
+        copy.jobs,
+        copy.maxLease);
   }
 
   private final class Copy {
@@ -444,5 +456,6 @@ public record ReportDocument(
     NoQuorumPolicy noQuorumPolicy = noQuorumPolicy();
     @Nullable Spared spared = spared();
     Jobs jobs = jobs();
+    Duration maxLease = maxLease();
   }
 }

@@ -21,6 +21,7 @@ import io.pacekeeper.core.document.ReportDocument.Probe;
 import io.pacekeeper.core.document.ReportDocument.Probes;
 import io.pacekeeper.core.document.ReportDocument.Spared;
 import io.pacekeeper.core.document.ResourceState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
@@ -39,6 +40,7 @@ public final class OperationFormats {
     out.text("incarnation", orders.incarnation())
         .text("number", orders.number())
         .flag("sync", orders.sync(), false)
+        .text("maxLease", orders.maxLease(), Duration.ZERO)
         .textArray("unconfirmed", orders.unconfirmed())
         .textArray("unconfirmedPromotions", orders.unconfirmedPromotions())
         .array("actions", orders.actions(), OperationFormats::action);
@@ -55,7 +57,8 @@ public final class OperationFormats {
         new TreeSet<>(fields.textArray("unconfirmed")),
         new TreeSet<>(fields.textArray("unconfirmedPromotions")),
         fields.flag("sync", false),
-        fields.objects("clones", (resource, view) -> view(view)));
+        fields.objects("clones", (resource, view) -> view(view)),
+        fields.duration("maxLease", Duration.ZERO));
   }
 
   private static void view(JsonWriter out, CloneView view) {
@@ -148,6 +151,7 @@ public final class OperationFormats {
     out.text("incarnation", report.incarnation())
         .text("consumed", report.consumed())
         .flag("leaving", report.leaving(), false)
+        .text("maxLease", report.maxLease(), Duration.ZERO)
         .objects("resources", report.resources(), OperationFormats::state);
     released(out, report.released());
     RunLogFormat.write(out, report.log(), report.incarnation());
@@ -209,7 +213,8 @@ public final class OperationFormats {
         RunLogFormat.read(fields),
         fields.word("noQuorumPolicy", NoQuorumPolicy.class, NoQuorumPolicy.STOP),
         spared(fields.objectOrNull("spared")),
-        jobs(fields.objectOrNull("jobs"), fields.text("incarnation")));
+        jobs(fields.objectOrNull("jobs"), fields.text("incarnation")),
+        fields.duration("maxLease", Duration.ZERO));
   }
 
   /** After a rollback, an older version keeps this field of a former incarnation in its report. */

@@ -7,11 +7,15 @@ import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.LeaseAge;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.PeerEndpoint;
+import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.Witnesses;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -53,5 +57,13 @@ class PeerFormatTest {
   void theAgeOfALeaseIsKept() {
     assertSurvives(
         FencingDocument.EMPTY.withLeaseAge(new LeaseAge("i", 1L << 40, LIMIT.plusNanos(1))));
+  }
+
+  @Test
+  void ordersAndReportsNameTheLimit() {
+    OrderNumber number = new OrderNumber(1, 1);
+    assertSurvives(new ReportDocument("i", number, false, new TreeMap<>()).withMaxLease(LIMIT));
+    assertSurvives(
+        new OrdersDocument("i", number, List.of(), new TreeSet<>(), true).withMaxLease(LIMIT));
   }
 }

@@ -117,7 +117,8 @@ final class Draft {
           if (entry.unknown() && !asked) {
             orders.put(
                 node,
-                new OrdersDocument(incarnation, number, List.of(), ImmutableSortedSet.of(), true));
+                new OrdersDocument(incarnation, number, List.of(), ImmutableSortedSet.of(), true)
+                    .withMaxLease(entry.maxLease()));
           } else if (!entry.unknown()
               && known != null
               && (stored == null || stored.problem() != null)) {

@@ -65,7 +65,7 @@ public final class LeaseObservations {
         stored == null ? now.nanos() : renewals.committedBy(stored.modified(), now.nanos());
     FencingDocument fencing = documents.get(DocumentKey.fencing(node), FencingDocument.class);
     LeaseObservation seen =
-        LeaseObservation.of(leases.get(node), stored, maxLease(stored), since)
+        LeaseObservation.of(leases.get(node), stored, maxLease(node, stored), since)
             .withEndedWitnesses(stored, documents::get, now.nanos())
             .withNotedAge(stored, fencing, now.nanos());
     if (leases.put(node, seen) == null && leases.size() >= pruneAt) {
@@ -120,9 +120,9 @@ public final class LeaseObservations {
   }
 
   /** A readable lease says how long it lasts, so that a renewal costs no look at all others. */
-  private Duration maxLease(@Nullable Stored stored) {
+  private Duration maxLease(String node, @Nullable Stored stored) {
     return stored != null && stored.document() instanceof LeaseDocument lease
         ? lease.length()
-        : OutageLimits.maxLease(documents.config(), documents, profile.peer());
+        : OutageLimits.maxLease(node, documents.config(), documents, profile.peer());
   }
 }

@@ -19,6 +19,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.node.EarlierReadings;
 import io.pacekeeper.core.node.NodeReading;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -58,6 +59,12 @@ final class NodeTracker {
 
     boolean consumed() {
       return reading.consumed();
+    }
+
+    /** Returns what its next orders say of {@code max-lease}. */
+    Duration maxLease() {
+      OrdersDocument last = orders();
+      return report != null ? report.maxLease() : last == null ? Duration.ZERO : last.maxLease();
     }
 
     Entry unclean() {

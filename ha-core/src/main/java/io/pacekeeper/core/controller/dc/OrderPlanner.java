@@ -283,7 +283,8 @@ final class OrderPlanner {
                   Operation.PROMOTE,
                   state -> state.promotion().stage() == Stage.UNKNOWN),
               false,
-              notifications.views(node.getKey())));
+              notifications.views(node.getKey()),
+              entry.maxLease()));
     }
     return result;
   }
@@ -299,12 +300,13 @@ final class OrderPlanner {
   static OrdersDocument again(
       NodeTracker.Entry entry, String incarnation, OrdersDocument lost, OrderNumber number) {
     return new OrdersDocument(
-        incarnation,
-        number,
-        carriedOver(entry, null),
-        lost.unconfirmed(),
-        lost.unconfirmedPromotions(),
-        false);
+            incarnation,
+            number,
+            carriedOver(entry, null),
+            lost.unconfirmed(),
+            lost.unconfirmedPromotions(),
+            false)
+        .withMaxLease(entry.maxLease());
   }
 
   /**

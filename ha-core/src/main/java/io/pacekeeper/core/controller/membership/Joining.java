@@ -169,7 +169,10 @@ public final class Joining {
       join(stored, lease, now);
     } else {
       await(
-          stored, lease, OutageLimits.maxLease(documents.config(), documents, profile.peer()), now);
+          stored,
+          lease,
+          OutageLimits.maxLease(self.node(), documents.config(), documents, profile.peer()),
+          now);
     }
   }
 
@@ -400,6 +403,7 @@ public final class Joining {
     ReportDocument report =
         new ReportDocument(lifecycle.incarnation(), OrderNumber.NONE, false, locked)
             .sparing(documents.noQuorumPolicy(), spared)
+            .withMaxLease(neededMaxLease())
             .with(services.external().probes())
             .withLog(services.runs().log(now.wall()).with(stamp));
     steps.add(Transaction.write(self.reportKey, documents.get(self.reportKey), report));
@@ -445,6 +449,10 @@ public final class Joining {
     return config == null || former == null || lifecycle.hasLived(former.incarnation())
         ? SparedResources.ofEarlierJvms(documents, self.node())
         : SparedResources.afterTheLease(documents, self.node(), config);
+  }
+
+  Duration neededMaxLease() {
+    return OutageLimits.beyondDefault(self.options.lease().length(), profile.peer());
   }
 
   @Nullable Spared spared() {

@@ -185,6 +185,7 @@ public final class Reporter {
                 forbidden.confirmed(),
                 new TreeSet<>(published.keySet()))
             .sparing(documents.noQuorumPolicy(), joining.spared())
+            .withMaxLease(joining.neededMaxLease())
             .withJobs(services.jobs().report());
     dirty = false;
     RunLog former = read == null ? null : read.log();
