@@ -170,6 +170,11 @@ public record LeaseDocument(
     return incarnation.equals(NOBODY);
   }
 
+  /** Returns the id of the holder's JVM if the lease names it, and else the incarnation. */
+  public String process() {
+    return witnesses.process().isEmpty() ? incarnation : witnesses.process();
+  }
+
   /** Returns the same lease in another state. */
   public LeaseDocument with(State next) {
     return new LeaseDocument(next, incarnation, length, margin, host).with(witnesses);

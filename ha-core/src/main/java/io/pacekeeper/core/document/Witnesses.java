@@ -15,9 +15,14 @@ import java.util.Set;
  * @param listed their incarnations, by node
  * @param unreached the nodes that would be listed if they answered
  * @param holder the machine that asks them, whose reboot makes all promises useless
+ * @param process the JVM that asks them, if it has joined more than once; else empty
  */
 public record Witnesses(
-    Duration limit, Map<String, String> listed, Set<String> unreached, Machine holder) {
+    Duration limit,
+    Map<String, String> listed,
+    Set<String> unreached,
+    Machine holder,
+    String process) {
   /** Of a node without peers. */
   public static final Witnesses NONE = new Witnesses(Duration.ZERO, Map.of(), Set.of());
 
@@ -35,7 +40,7 @@ public record Witnesses(
 
   /** Creates the witnesses of a node that does not name its machine. */
   public Witnesses(Duration limit, Map<String, String> listed, Set<String> unreached) {
-    this(limit, listed, unreached, Machine.UNKNOWN);
+    this(limit, listed, unreached, Machine.UNKNOWN, "");
   }
 
   /** Returns whether nobody is listed, so that only a renewal extends the lease. */

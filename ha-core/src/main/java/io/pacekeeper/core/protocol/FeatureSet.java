@@ -34,7 +34,8 @@ package io.pacekeeper.core.protocol;
  *
  * <p>11: reports have the warnings of jobs, a stop waits for a run beyond its timeout, and the
  * checkpoints of former jobs make room. Checkpoints keep the number of shards, and the DC refuses
- * what exceeds a limit.
+ * what exceeds a limit. A lease with witnesses names its machine and its JVM, and the time waited
+ * for it is stored. Reports and orders name the {@code max-lease} that their node needs.
  */
 public final class FeatureSet {
   /** The oldest feature set that this version supports. */

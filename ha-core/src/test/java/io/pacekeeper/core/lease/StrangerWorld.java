@@ -49,7 +49,7 @@ final class StrangerWorld implements LeaseExplorer.World<StrangerWorld> {
       held("holder")
           .with(
               new Witnesses(
-                  limitWaitedFor(LIMIT), Map.of("witness", "witness"), Set.of(), FIRST_BOOT));
+                  limitWaitedFor(LIMIT), Map.of("witness", "witness"), Set.of(), FIRST_BOOT, ""));
   private static final Stored STORED = stored(LEASE);
 
   private final FalseProof flaw;

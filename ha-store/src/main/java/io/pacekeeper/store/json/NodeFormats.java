@@ -218,25 +218,29 @@ final class NodeFormats {
 
   private static JsonWriter holder(LeaseDocument lease) {
     Machine machine = lease.witnesses().holder();
-    return machine.equals(Machine.UNKNOWN)
+    String process = lease.witnesses().process();
+    return machine.equals(Machine.UNKNOWN) && process.isEmpty()
         ? JsonWriter.empty()
-        : OperationFormats.machine(machine).text("by", lease.incarnation());
-  }
-
-  /** An older version preserves the field unread, so it counts only for who wrote it. */
-  private static Machine holder(@Nullable JsonReader fields, String incarnation) {
-    Machine machine = OperationFormats.machine(fields);
-    return fields != null && incarnation.equals(fields.text("by")) ? machine : Machine.UNKNOWN;
+        : OperationFormats.machine(machine)
+            .text("process", process, "")
+            .text("by", lease.incarnation());
   }
 
   private static Witnesses witnesses(@Nullable JsonReader fields, String incarnation) {
-    return fields == null
-        ? Witnesses.NONE
-        : new Witnesses(
-            fields.duration("limit"),
-            fields.texts("listed"),
-            Set.copyOf(fields.textArray("unreached")),
-            holder(fields.objectOrNull("holder"), incarnation));
+    if (fields == null) {
+      return Witnesses.NONE;
+    }
+    JsonReader holder = fields.objectOrNull("holder");
+    Machine machine = OperationFormats.machine(holder);
+    String process = holder == null ? null : holder.textOrNull("process");
+    // An older version preserves the field unread, so it counts only for who wrote it.
+    boolean own = holder != null && incarnation.equals(holder.text("by"));
+    return new Witnesses(
+        fields.duration("limit"),
+        fields.texts("listed"),
+        Set.copyOf(fields.textArray("unreached")),
+        own ? machine : Machine.UNKNOWN,
+        own && process != null ? process : "");
   }
 
   private static Duration margin(JsonReader lease, @Nullable JsonReader witnesses) {

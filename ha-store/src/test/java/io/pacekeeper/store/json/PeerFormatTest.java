@@ -40,17 +40,18 @@ class PeerFormatTest {
   }
 
   @Test
-  void theMachineInALeaseCountsOnlyForTheIncarnationThatWroteIt() {
+  void theMachineAndProcessInALeaseCountOnlyForTheIncarnationThatWroteIt() {
     LeaseDocument lease =
         new LeaseDocument(LeaseDocument.State.HELD, "i", Duration.ofSeconds(3), Duration.ZERO)
             .with(
                 new Witnesses(
-                    LIMIT, Map.of("n2", "i2"), Set.of(), new Machine("board", "boot", "")));
+                    LIMIT, Map.of("n2", "i2"), Set.of(), new Machine("board", "boot", ""), "jvm"));
     assertSurvives(lease);
 
     JsonReader taken = JsonReader.of(DocumentFormat.write(lease).put("incarnation", "older"));
 
-    assertThat(NodeFormats.lease(taken).witnesses().holder()).isEqualTo(Machine.UNKNOWN);
+    assertThat(NodeFormats.lease(taken).witnesses())
+        .isEqualTo(new Witnesses(LIMIT, Map.of("n2", "i2"), Set.of()));
   }
 
   @Test

@@ -94,9 +94,10 @@ public final class Predecessors {
     if (member != null && ended.contains(member.process())) {
       return member.incarnation();
     }
-    // The member document ends with its session. But a process has the id of its first incarnation.
+    // The member document ends with its session. But a process has the id of its first incarnation,
+    // and a later lease with witnesses names it.
     LeaseDocument lease = read.get(DocumentKey.lease(node), LeaseDocument.class);
-    return lease != null && !lease.state().isOver() && ended.contains(lease.incarnation())
+    return lease != null && !lease.state().isOver() && ended.contains(lease.process())
         ? lease.incarnation()
         : null;
   }

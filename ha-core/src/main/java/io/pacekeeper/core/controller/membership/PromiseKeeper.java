@@ -27,6 +27,7 @@ import io.pacekeeper.core.promise.Peers;
 import io.pacekeeper.core.promise.PromisedRight;
 import io.pacekeeper.core.promise.WitnessChoice;
 import io.pacekeeper.core.protocol.FeatureSet;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
@@ -111,20 +112,22 @@ public final class PromiseKeeper {
     }
     choose();
     Map<String, String> listed = isConfined() || allLeave() ? Map.of() : choice.listed();
-    return lifecycle
-        .promised()
-        .renewing(new Witnesses(own.limit(), listed, choice.unreached(), machine()));
+    return lifecycle.promised().renewing(witnesses(own.limit(), listed));
   }
 
-  /** Returns this node's machine, if the next JVM could recognise it after a reboot. */
-  private Machine machine() {
+  /** Adds what the next JVM needs to recognise this one's end, or the reboot of its machine. */
+  private Witnesses witnesses(Duration limit, Map<String, String> listed) {
     ConfigDocument config = documents.config();
+    if (config == null || config.featureSet() < FeatureSet.LEASE_PROOFS) {
+      return new Witnesses(limit, listed, choice.unreached());
+    }
     Machine own = self.options.machine();
-    return config == null
-            || config.featureSet() < FeatureSet.LEASE_PROOFS
-            || own.hardware().isEmpty()
-        ? Machine.UNKNOWN
-        : own;
+    return new Witnesses(
+        limit,
+        listed,
+        choice.unreached(),
+        own.hardware().isEmpty() ? Machine.UNKNOWN : own,
+        self.process.equals(lifecycle.incarnation()) ? "" : self.process);
   }
 
   /**

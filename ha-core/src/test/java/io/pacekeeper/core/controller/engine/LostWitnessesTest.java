@@ -3,9 +3,11 @@ package io.pacekeeper.core.controller.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ReportDocument.Machine;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,6 +84,28 @@ class LostWitnessesTest {
   }
 
   @Test
+  void theProofOfAnEndCountsForANodeThatHadJoinedAgain() {
+    String process = peers.node("n2").controller.process();
+    peers.cluster.write(
+        DocumentKey.lease("n2"), peers.cluster.lease("n2").with(LeaseDocument.State.ENDING));
+    peers.lose("n3", "n4", "n5");
+    peers.pass(6);
+    assertThat(peers.cluster.lease("n2").incarnation()).isNotEqualTo(process);
+    peers.lose("n1", "n2");
+
+    TinyCluster.Node next = peers.join("n2");
+    next.tell(new Input.ProcessesEnded(Set.of("another process")));
+    peers.pass(8);
+
+    assertThat(peers.running()).isEmpty();
+
+    next.tell(new Input.ProcessesEnded(Set.of(process)));
+    peers.pass(4);
+
+    assertThat(peers.running()).hasSize(5);
+  }
+
+  @Test
   void afterAPowerCutTheHostsRecogniseTheirOwnLeases() {
     peers.lose(ALL);
     peers.reboot();
@@ -128,7 +152,7 @@ class LostWitnessesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"n1", "n5", "n6"})
-  @Tag("slow")
+  @Tag("thorough")
   void theTimeThatWasWaitedOutlivesAJvm(String name) {
     peers.lose(ALL);
     for (int restart = 0; restart < 3; restart++) {
@@ -144,7 +168,7 @@ class LostWitnessesTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("thorough")
   void theTimeThatWasWaitedBeforeARenewalCountsForNothing() {
     Map<String, Long> before = peers.running();
     for (int outage = 0; outage < 2; outage++) {
