@@ -62,6 +62,7 @@ public final class Joining {
   private final HostTakeover takeover;
   private final VanishedCluster vanished;
   private final OversizedServices oversized;
+  private final WitnessRenewals witnesses;
   private boolean underWay;
   private boolean mayHaveJoined;
 
@@ -73,6 +74,9 @@ public final class Joining {
 
   private boolean heldWhenObserved;
   private @Nullable LeaseObservation observation;
+
+  /** The same without the proof by a reboot, which a witness may yet put in doubt. */
+  private @Nullable LeaseObservation withoutReboot;
 
   /** Whether the end of the lease that it waits for is not enough. */
   private boolean waitsForConfirmation;
@@ -105,6 +109,7 @@ public final class Joining {
     this.takeover = new HostTakeover(self, documents, lifecycle, profile);
     this.vanished = new VanishedCluster(self, documents, lifecycle);
     this.oversized = new OversizedServices(profile, out);
+    this.witnesses = new WitnessRenewals(documents);
   }
 
   public void advance(Moment now) {
@@ -254,12 +259,17 @@ public final class Joining {
       @Nullable Stored stored, @Nullable LeaseDocument lease, Duration maxLease, Moment now) {
     FencingDocument fencing =
         documents.get(DocumentKey.fencing(self.node()), FencingDocument.class);
-    LeaseObservation before = observation;
-    LeaseObservation seen =
+    LeaseObservation before = observation == null ? null : withoutReboot;
+    LeaseObservation plain =
         LeaseObservation.of(before, stored, maxLease, now.nanos())
             .withEndedWitnesses(stored, documents::get, now.nanos())
-            .onMachine(lease, self.options.machine())
             .withNotedAge(stored, fencing, now.nanos());
+    withoutReboot = plain;
+    // This machine may be a copy of the holder's. A witness that has the store knows better.
+    LeaseObservation seen =
+        witnesses.anyRenewedWithin(plain.waitNanos(), lease, now)
+            ? plain
+            : plain.onMachine(lease, self.options.machine());
     readWitnesses(lease, now);
     boolean held = lease != null && lease.state() == LeaseDocument.State.HELD;
     observation = seen;

@@ -106,6 +106,32 @@ class LostWitnessesTest {
   }
 
   @Test
+  void aCopyOfAMachineLeavesItsLeaseToAWitnessThatHasTheStore() {
+    Map<String, Long> before = peers.running();
+    String holder = peers.cluster.lease("n1").incarnation();
+    peers.cutOff("n1");
+    peers.cluster.nodes.put("the original", peers.cluster.nodes.remove("n1"));
+    peers.reboot();
+    peers.join("n1");
+    peers.pass(10);
+
+    assertThat(peers.cluster.lease("n1").incarnation()).isEqualTo(holder);
+    assertThat(peers.running()).isEqualTo(before);
+  }
+
+  @Test
+  void aRebootCountsOnceTheWitnessesAreSilent() {
+    peers.lose("n1");
+    peers.reboot();
+    peers.join("n1");
+    peers.pass(0.5);
+    peers.lose("n2", "n3", "n4", "n5");
+    peers.pass(8);
+
+    assertThat(peers.running()).hasSize(5);
+  }
+
+  @Test
   void afterAPowerCutTheHostsRecogniseTheirOwnLeases() {
     peers.lose(ALL);
     peers.reboot();
