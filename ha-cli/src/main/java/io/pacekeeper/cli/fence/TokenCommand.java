@@ -45,8 +45,7 @@ public final class TokenCommand extends CommandGroup {
         names = "--above",
         paramLabel = "TOKEN",
         description =
-            "The largest token in use, such as 4294967306 or 1.10. By default, 1000000 elections"
-                + " since the backup are allowed for.")
+            "The largest token in use, such as 4294967306 or 1.10. By default, the base follows from the date.")
     private @Nullable String above;
 
     @Override

@@ -2,6 +2,7 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.RestoreMark;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
@@ -12,21 +13,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Raises the base of fencing tokens: every new token is larger. A token begins with the term of the
- * DC, and the next term is above the stored one.
+ * DC, and the next term is above the stored one. It also sets the {@link RestoreMark}.
  *
  * <p>The base is raised by writing an unused term with compare-and-set. From then on the DC cannot
  * write, because all its writes check the term. It notices that the term has changed, and runs for
  * election in a higher one.
  *
- * @param above a token that all later ones must exceed, or null to add a million terms
+ * @param above a token that all later ones must exceed, or null to go by the date
  */
 public record RaiseTokens(String cluster, @Nullable OrderNumber above) implements Verb {
-  /**
-   * The default number of terms to add. It must cover the elections since a backup, and allows for
-   * one each second for eleven days.
-   */
-  private static final long DEFAULT_TERMS = 1_000_000;
-
   /** The number of terms that must remain, so that a mistyped token cannot use them up. */
   private static final long MIN_TOKENS_LEFT = 1_000_000;
 
@@ -45,9 +40,12 @@ public record RaiseTokens(String cluster, @Nullable OrderNumber above) implement
           "nothing was raised: cannot read dc/term: %s; the next election replaces it"
               .formatted(stored.problem()));
     }
-    long wanted = above == null ? before.term() + DEFAULT_TERMS : base(above, before.term());
+    long wanted =
+        above == null
+            ? RestoreMark.termAbove(before.term(), view.now())
+            : base(above, before.term());
     requireRoom(wanted);
-    TermDocument after = new TermDocument(wanted, before.node(), before.incarnation());
+    TermDocument after = before.marked(new RestoreMark(view.now(), wanted, before.hold()));
     OrderNumber base = new OrderNumber(wanted, MAX_NUMBER);
     return Plan.writing(
             List.of(Transaction.write(DocumentKey.TERM, stored, after)),

@@ -1,5 +1,8 @@
 package io.pacekeeper.core.document;
 
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Which node is DC. Every write of the DC checks the version of this document and of its own {@link
  * ElectedDocument}.
@@ -7,13 +10,31 @@ package io.pacekeeper.core.document;
  * @param term counts elections, from 1; only grows
  * @param node the DC
  * @param incarnation the DC's incarnation
+ * @param restored when the store last went back to an earlier state, or null
  */
-public record TermDocument(long term, String node, String incarnation) implements Document {
+public record TermDocument(
+    long term, String node, String incarnation, @Nullable RestoreMark restored)
+    implements Document {
   /** The largest term, so that a fencing token holds it. */
   public static final long MAX_TERM = Integer.MAX_VALUE;
 
   public TermDocument {
     requireTerm(term);
+  }
+
+  /** Creates the term of a store that never went back. */
+  public TermDocument(long term, String node, String incarnation) {
+    this(term, node, incarnation, null);
+  }
+
+  /** Returns the term that replaces this one in a store that went back. */
+  public TermDocument marked(RestoreMark mark) {
+    return new TermDocument(mark.term(), node, incarnation, mark);
+  }
+
+  /** Returns how long a candidate must have known this term before it may be elected. */
+  public Duration hold() {
+    return restored != null && restored.term() == term ? restored.hold() : Duration.ZERO;
   }
 
   static void requireTerm(long term) {

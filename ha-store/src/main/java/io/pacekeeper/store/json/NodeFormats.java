@@ -12,6 +12,7 @@ import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.PeerEndpoint;
 import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.ResourceKind;
+import io.pacekeeper.core.document.RestoreMark;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Witnesses;
 import io.pacekeeper.core.protocol.FeatureSet;
@@ -271,10 +272,27 @@ final class NodeFormats {
     out.number("term", term.term())
         .text("node", term.node())
         .text("incarnation", term.incarnation());
+    RestoreMark mark = term.restored();
+    if (mark != null) {
+      out.object(
+          "restored",
+          JsonWriter.empty()
+              .text("at", mark.at())
+              .number("term", mark.term())
+              .text("hold", mark.hold(), Duration.ZERO));
+    }
   }
 
   static TermDocument term(JsonReader fields) {
-    return new TermDocument(fields.number("term"), fields.text("node"), fields.text("incarnation"));
+    JsonReader mark = fields.objectOrNull("restored");
+    return new TermDocument(
+        fields.number("term"),
+        fields.text("node"),
+        fields.text("incarnation"),
+        mark == null
+            ? null
+            : new RestoreMark(
+                mark.instant("at"), mark.number("term"), mark.duration("hold", Duration.ZERO)));
   }
 
   static void write(JsonWriter out, ElectedDocument elected) {

@@ -18,6 +18,7 @@ import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.RestoreMark;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
@@ -337,9 +338,12 @@ public final class Election {
     Stored trace = documents.get(key);
     ElectedDocument last = trace == null ? null : trace.as(ElectedDocument.class);
     long next = Math.max(term, last == null ? 0 : last.term()) + 1;
+    RestoreMark restored = announced == null ? null : announced.restored();
     return List.of(
         Transaction.write(
-            DocumentKey.TERM, stored, new TermDocument(next, self.node(), lifecycle.incarnation())),
+            DocumentKey.TERM,
+            stored,
+            new TermDocument(next, self.node(), lifecycle.incarnation(), restored)),
         Transaction.write(key, trace, new ElectedDocument(next, lifecycle.incarnation())));
   }
 

@@ -1,0 +1,41 @@
+package io.pacekeeper.core.document;
+
+import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.ToolApi;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/**
+ * Says that the store went back to an earlier state. Each election carries it into the next term.
+ *
+ * @param at when that was noted. Due times of jobs until then may have run without a record
+ * @param term the term that was written with it. No DC has that term
+ * @param hold for how long nodes may be active by leases that the store has lost, so that no DC may
+ *     be elected. Zero if an administrator knows that there is no such node
+ */
+@ToolApi
+public record RestoreMark(Instant at, long term, Duration hold) {
+  private static final Instant FIRST_SECOND = Instant.parse("2020-01-01T00:00:00Z");
+
+  /** A term that is further ahead of the date does not come from the date. */
+  private static final long MAX_LEAD = 3_600;
+
+  private static final long TERMS_WITHOUT_DATE = 1_000_000;
+
+  public RestoreMark {
+    TermDocument.requireTerm(term);
+    at = at.truncatedTo(ChronoUnit.MILLIS);
+    hold = Durations.atMostTenYears(hold);
+  }
+
+  /**
+   * Returns a term above this one, and above all that the store may have lost: the seconds since
+   * 2020. Elections are rarer than seconds, so it also grows if one backup is restored twice.
+   */
+  public static long termAbove(long known, Instant now) {
+    long floor = Duration.between(FIRST_SECOND, now).toSeconds();
+    boolean fits = known <= floor + MAX_LEAD && floor <= TermDocument.MAX_TERM - TERMS_WITHOUT_DATE;
+    return fits ? Math.max(floor, known + 1) : known + TERMS_WITHOUT_DATE;
+  }
+}
