@@ -3,6 +3,7 @@ package io.pacekeeper.api;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a node does for one activation of a job, beyond what it does for any service. Thread-safe,
@@ -40,6 +41,11 @@ public interface JobHost {
   /** Returns whether, as of the last permit, a move of the job may restart other resources. */
   default boolean isTied() {
     return false;
+  }
+
+  /** Returns when the store last went back, as of the last permit; null if it never did. */
+  default @Nullable Instant restoredAt() {
+    return null;
   }
 
   /** Leaves the room to another job. The stop of the job does that, too. */

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *       it again. A step compares exactly the version that it names; none stands for "any".
  *   <li>Commits are linearizable and durable. One that was answered as committed, or whose result
  *       anybody has read, is never undone, not even when the store fails over. Leases and fencing
- *       tokens are safe only if this holds.
+ *       tokens are safe only if this holds. A store that goes back nevertheless must break its
+ *       connections, and report the older documents as they are: nodes then notice it.
  *   <li>A commit is sent once and never repeated. {@code Committed}, {@code Conflicted} and {@code
  *       Refused} must be certain. In doubt the answer is {@code Uncertain}.
  *   <li>An uncertain commit may still take effect, but not after a later commit of its session.
@@ -60,9 +61,10 @@ import org.jspecify.annotations.Nullable;
  *       Stored#problem problem}, never left out, and can be overwritten by its version.
  *   <li>Checkpoints belong only to an interest that {@linkplain Effect.Interest#inCheckpoints asks
  *       for them}.
- *   <li>A read sees the earlier commits of its session, and all commits that precede those. It also
- *       sees what other sessions have committed since, unless the store is changing its leader:
- *       ZooKeeper can be stale then. A node that must be sure commits before it reads.
+ *   <li>A read sees the earlier commits of its session, and all commits that precede those. A
+ *       commit that only checks counts, too. It also sees what other sessions have committed since,
+ *       unless the store is changing its leader: ZooKeeper can be stale then. A node that must be
+ *       sure commits before it reads.
  *   <li>A read need not be a snapshot. Each document is whole, but a transaction that is committed
  *       during the read may show in some documents and not in others.
  * </ul>

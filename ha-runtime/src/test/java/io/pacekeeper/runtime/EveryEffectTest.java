@@ -49,7 +49,7 @@ class EveryEffectTest {
           new Effect.Saved(1, Map.of()),
           new Effect.NotSaved(1, null, "no answer"),
           new Effect.JobCleanedUp("ledger", 1),
-          new Effect.RunPermitted("ledger", 1, Duration.ZERO, false),
+          new Effect.RunPermitted("ledger", 1, Duration.ZERO, false, null),
           new Effect.RevokeActivation("ledger", 1),
           new Effect.AskThreads(1),
           new Effect.Measure(),

@@ -56,6 +56,10 @@ public final class ClusterFollower implements AutoCloseable {
   private final SortedMap<DocumentKey, Stored> documents = new TreeMap<>();
   private final LeaseRenewals renewals = new LeaseRenewals();
   private final Set<DocumentKey> touched = new HashSet<>();
+
+  /** What an earlier connection has read. The store may have gone back since. */
+  private Set<DocumentKey> outdated = new HashSet<>();
+
   private boolean connected;
   private boolean complete;
   private boolean changed;
@@ -221,6 +225,7 @@ public final class ClusterFollower implements AutoCloseable {
     try {
       if (input instanceof Input.Connected) {
         connected = true;
+        outdated = new HashSet<>(documents.keySet());
         renewals.clear();
         readAll();
       } else if (input instanceof Input.Disconnected) {
@@ -250,7 +255,7 @@ public final class ClusterFollower implements AutoCloseable {
 
   private void put(Stored stored) {
     Stored before = documents.get(stored.key());
-    if (before != null && before.modified() > stored.modified()) {
+    if (!outdated.remove(stored.key()) && before != null && before.modified() > stored.modified()) {
       return;
     }
     documents.put(stored.key(), stored);

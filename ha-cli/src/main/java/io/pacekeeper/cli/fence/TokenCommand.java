@@ -32,6 +32,7 @@ public final class TokenCommand extends CommandGroup {
       description = {
         "Makes every new fencing token larger than all earlier ones. Run it after you restored"
             + " ZooKeeper from a backup, before you start the nodes.",
+        "Runs of jobs that were due until now begin only on request.",
         "Active resources keep their token until they are restarted."
       })
   static final class Raise implements Callable<Integer> {
@@ -48,12 +49,20 @@ public final class TokenCommand extends CommandGroup {
             "The largest token in use, such as 4294967306 or 1.10. By default, the base follows from the date.")
     private @Nullable String above;
 
+    @Option(
+        names = "--confirm-stopped",
+        description =
+            "Ends the wait after the store went back under running nodes. Use it only if every"
+                + " node has joined again or is dead, or a resource may run twice.")
+    private boolean stopped;
+
     @Override
     public Integer call() {
       String token = above;
       OrderNumber largest = token == null ? null : parse(token);
       try (ClusterClient client = parent.pk.connect()) {
-        return new VerbRunner(spec).run(client, new RaiseTokens(client.cluster(), largest));
+        return new VerbRunner(spec)
+            .run(client, new RaiseTokens(client.cluster(), largest, stopped));
       }
     }
 

@@ -121,6 +121,23 @@ public final class JobCommand extends CommandGroup {
       if (abandoned != null) {
         out.println("  no attempt left for: " + DisplayText.time(abandoned));
       }
+      JobStatus.Withheld withheld = status.setbacks().withheld();
+      if (withheld != null) {
+        out.println(
+            "  may have run before the restore: "
+                + DisplayText.time(withheld.first())
+                + (withheld.last().equals(withheld.first())
+                    ? ""
+                    : " to " + DisplayText.time(withheld.last())));
+        boolean open =
+            last == null
+                || withheld.first().equals(last.dueTime())
+                || withheld.last().isAfter(last.dueTime());
+        out.println(
+            "  to accept that: pk resource cleanup "
+                + job.id()
+                + (open ? "; to make up for it: pk job run " + job.id() : ""));
+      }
     }
 
     private static String text(JobStatus.Run run, boolean active) {

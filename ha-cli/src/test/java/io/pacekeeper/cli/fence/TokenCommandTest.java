@@ -16,6 +16,8 @@ import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.jdbc.FencedJdbc;
 import io.pacekeeper.jdbc.StaleTokenException;
+import io.pacekeeper.jobs.Job;
+import io.pacekeeper.store.ClusterFollower;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
@@ -27,10 +29,12 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -99,24 +103,31 @@ class TokenCommandTest {
   /** Two elections are held after the backup; then it is restored, and no node runs. */
   private void restoreABackup() throws IOException {
     node.close();
-    Path data = folder.resolve("zookeeper");
-    Path backup = folder.resolve("backup");
-    zooKeeper.stop();
-    copy(data, backup);
-    zooKeeper.start();
+    backUp();
     for (int election = 2; election <= 3; election++) {
       int expected = election;
       startNode();
       await().atMost(TIMEOUT).until(() -> accepted.size() == expected);
       node.close();
     }
+    restore();
+  }
+
+  private void backUp() throws IOException {
+    zooKeeper.stop();
+    copy(folder.resolve("zookeeper"), folder.resolve("backup"));
+    zooKeeper.start();
+  }
+
+  private void restore() throws IOException {
+    Path data = folder.resolve("zookeeper");
     zooKeeper.stop();
     try (Stream<Path> paths = Files.walk(data)) {
       for (Path path : paths.filter(Files::isRegularFile).toList()) {
         Files.delete(path);
       }
     }
-    copy(backup, data);
+    copy(folder.resolve("backup"), data);
     zooKeeper.start();
   }
 
@@ -266,5 +277,65 @@ class TokenCommandTest {
     Run unreachable = pk("token", "raise", "--timeout", "500ms");
     assertThat(unreachable.status()).isEqualTo(ExitStatus.FAILED);
     assertThat(unreachable.err()).contains("cannot be reached").hasLineCount(1);
+  }
+
+  @Test
+  @Tag("thorough")
+  void aNodeAndAFollowerRecoverWhenZooKeeperGoesBackUnderThem() throws Exception {
+    backUp();
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> pk("resource", "restart", "ledger").status() == ExitStatus.DONE);
+    await().atMost(TIMEOUT).until(() -> accepted.size() == 2);
+    try (ZooKeeperClusterClient client = client();
+        ClusterFollower follower = client.follower()) {
+      follower.next();
+
+      restore();
+
+      await()
+          .atMost(TIMEOUT.multipliedBy(2))
+          .ignoreExceptions()
+          .until(() -> follower.next().status().warnings().toString().contains("went back"));
+    }
+    await().atMost(TIMEOUT).until(() -> !node.isActive("ledger"));
+    assertThat(accepted).hasSize(2);
+    assertThat(pk("token", "raise", "--confirm-stopped").err()).isEmpty();
+    await().atMost(TIMEOUT).until(() -> accepted.size() == 3);
+    assertThat(refused).isEmpty();
+  }
+
+  @Test
+  @Tag("thorough")
+  void aRunThatTheBackupCallsUnfinishedIsRepeatedOnlyOnRequest() throws Exception {
+    List<Instant> billed = new CopyOnWriteArrayList<>();
+    CountDownLatch backedUp = new CountDownLatch(1);
+    Resource billing =
+        Job.fixedRate(
+                "billing",
+                Duration.ofDays(1),
+                run -> {
+                  billed.add(run.dueTime());
+                  backedUp.await();
+                })
+            .repeatInterrupted(true)
+            .build();
+    node.add(billing);
+    await().atMost(TIMEOUT).until(() -> billed.size() == 1);
+    backUp();
+    backedUp.countDown();
+    node.close();
+    restore();
+
+    assertThat(pk("token", "raise").err()).isEmpty();
+    startNode();
+    node.add(billing);
+
+    await().atMost(TIMEOUT).until(() -> pk("status").out().contains("job billing withholds"));
+    await().atMost(TIMEOUT).until(() -> pk("job", "list").out().contains("may have run"));
+    assertThat(billed).hasSize(1);
+    assertThat(pk("job", "run", "billing").err()).isEmpty();
+    await().atMost(TIMEOUT).until(() -> billed.size() == 2);
+    assertThat(billed).containsOnly(billed.get(0));
   }
 }

@@ -7,6 +7,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.status.ClusterView;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +21,19 @@ import org.jspecify.annotations.Nullable;
  * election in a higher one.
  *
  * @param above a token that all later ones must exceed, or null to go by the date
+ * @param stopped whether the caller confirms that no node is active by a lost lease
  */
-public record RaiseTokens(String cluster, @Nullable OrderNumber above) implements Verb {
+public record RaiseTokens(String cluster, @Nullable OrderNumber above, boolean stopped)
+    implements Verb {
   /** The number of terms that must remain, so that a mistyped token cannot use them up. */
   private static final long MIN_TOKENS_LEFT = 1_000_000;
 
   private static final long MAX_NUMBER = 0xFFFF_FFFFL;
+
+  /** Creates the verb that confirms nothing. */
+  public RaiseTokens(String cluster, @Nullable OrderNumber above) {
+    this(cluster, above, false);
+  }
 
   @Override
   public Plan plan(ClusterView view, Requester caller) {
@@ -40,12 +48,17 @@ public record RaiseTokens(String cluster, @Nullable OrderNumber above) implement
           "nothing was raised: cannot read dc/term: %s; the next election replaces it"
               .formatted(stored.problem()));
     }
+    if (stopped && before.hold().isZero()) {
+      throw Refusals.notPossible(
+          "nothing was raised: the cluster waits for no lost lease, so leave out --confirm-stopped");
+    }
     long wanted =
         above == null
             ? RestoreMark.termAbove(before.term(), view.now())
             : base(above, before.term());
     requireRoom(wanted);
-    TermDocument after = before.marked(new RestoreMark(view.now(), wanted, before.hold()));
+    TermDocument after =
+        before.marked(new RestoreMark(view.now(), wanted, stopped ? Duration.ZERO : before.hold()));
     OrderNumber base = new OrderNumber(wanted, MAX_NUMBER);
     return Plan.writing(
             List.of(Transaction.write(DocumentKey.TERM, stored, after)),

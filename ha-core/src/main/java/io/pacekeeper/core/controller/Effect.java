@@ -243,8 +243,10 @@ public sealed interface Effect {
    *
    * @param waited how long it has waited for room
    * @param tied whether other resources may have to stop or move if it moves
+   * @param restoredAt when the store last went back, or null
    */
-  record RunPermitted(String resource, long token, Duration waited, boolean tied)
+  record RunPermitted(
+      String resource, long token, Duration waited, boolean tied, @Nullable Instant restoredAt)
       implements ToJob {}
 
   /** Interrupt an operation. It is still answered when it returns. */

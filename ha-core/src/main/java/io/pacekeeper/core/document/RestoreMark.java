@@ -23,6 +23,8 @@ public record RestoreMark(Instant at, long term, Duration hold) {
 
   private static final long TERMS_WITHOUT_DATE = 1_000_000;
 
+  private static final Duration CLOCK_SKEW = Duration.ofSeconds(10);
+
   public RestoreMark {
     TermDocument.requireTerm(term);
     at = at.truncatedTo(ChronoUnit.MILLIS);
@@ -37,5 +39,19 @@ public record RestoreMark(Instant at, long term, Duration hold) {
     long floor = Duration.between(FIRST_SECOND, now).toSeconds();
     boolean fits = known <= floor + MAX_LEAD && floor <= TermDocument.MAX_TERM - TERMS_WITHOUT_DATE;
     return fits ? Math.max(floor, known + 1) : known + TERMS_WITHOUT_DATE;
+  }
+
+  /**
+   * Returns the last due time that may have run. A node marks a loss at once, when a faster clock
+   * may be past that time already.
+   */
+  public Instant lastDueTime() {
+    return hold.isZero() ? at : at.plus(CLOCK_SKEW);
+  }
+
+  /** Returns what the log and the status say during the hold. */
+  public String warning() {
+    return "the store went back to an earlier state, so nothing starts for %s from %s, until its lost leases are over: if every node has joined again or is dead, run pk token raise --confirm-stopped"
+        .formatted(Durations.format(hold), at.truncatedTo(ChronoUnit.SECONDS));
   }
 }

@@ -80,6 +80,11 @@ public record HeldLease(
     return new HeldLease(document, stored.version(), untilNanos, null, false, false);
   }
 
+  /** Returns a lease that is never renewed again. */
+  public HeldLease givenUp() {
+    return new HeldLease(document, version, untilNanos, sentNanos, unsure, true);
+  }
+
   /** Returns whether the right is valid at this time. */
   public boolean isValidAt(long nowNanos) {
     return nowNanos - untilNanos < 0;

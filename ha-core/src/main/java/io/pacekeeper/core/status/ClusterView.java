@@ -190,10 +190,15 @@ public final class ClusterView {
           "nothing can be explained, because config cannot be read: " + problem);
     }
     LeftAlone leftAlone = leftAlone();
-    if (leftAlone.everything()
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
+    boolean held = term != null && !term.hold().isZero();
+    if ((held || leftAlone.everything())
         && (cib.resources().containsKey(resource)
             || ShardPlacement.isShard(resource, cib.resources()))) {
-      return LeftAloneExplanation.undecided(cib, InstanceName.resource(resource));
+      return LeftAloneExplanation.undecided(
+          cib,
+          InstanceName.resource(resource),
+          held ? "the store went back to an earlier state" : "the DC cannot decide");
     }
     DirectivesDocument directives = documents.get(DocumentKey.DIRECTIVES, DirectivesDocument.class);
     List<ResourceLocation> locations =

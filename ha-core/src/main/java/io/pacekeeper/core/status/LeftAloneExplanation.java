@@ -14,10 +14,10 @@ final class LeftAloneExplanation {
   private LeftAloneExplanation() {}
 
   /**
-   * Returns the explanation while the DC cannot decide. The scheduler is not asked, because it
-   * would fail here, too.
+   * Returns the explanation while no DC can decide. The scheduler is not asked, because it may fail
+   * here, too.
    */
-  static Explanation undecided(Cib cib, String resource) {
+  static Explanation undecided(Cib cib, String resource, String why) {
     List<String> places = new ArrayList<>();
     List<NodeCase> nodes = new ArrayList<>();
     for (NodeState node : cib.nodes().values()) {
@@ -39,8 +39,8 @@ final class LeftAloneExplanation {
     return new Explanation(
         resource,
         places.isEmpty() ? null : where,
-        "%s %s, because the DC cannot decide."
-            .formatted(resource, places.isEmpty() ? "runs nowhere" : "is left on " + where),
+        "%s %s, because %s."
+            .formatted(resource, places.isEmpty() ? "runs nowhere" : "is left on " + where, why),
         nodes,
         "see the warnings of pk status");
   }

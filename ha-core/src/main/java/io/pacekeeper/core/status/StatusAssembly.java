@@ -125,7 +125,7 @@ record StatusAssembly(
 
   private @Nullable Dc dc() {
     TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
-    if (term == null) {
+    if (term == null || !term.hold().isZero()) {
       return null;
     }
     MemberDocument member = documents.get(DocumentKey.member(term.node()), MemberDocument.class);
@@ -383,6 +383,10 @@ record StatusAssembly(
   private Warnings warnings() {
     Warnings warnings = new Warnings();
     warnings.addAll(Kind.STORE, documents.problems());
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
+    if (term != null && term.restored() != null && !term.hold().isZero()) {
+      warnings.add(Kind.STORE, null, term.restored().warning());
+    }
     warnings.addAll(Kind.CONFIGURATION, effective.warnings());
     warnings.addAll(Kind.NO_CODE, idle.warnings(config));
     warnings.addAll(

@@ -20,6 +20,7 @@ final class HostedJob implements JobHost {
   private volatile @Nullable Runnable cleanup;
   private volatile @Nullable Consumer<Duration> asking;
   private volatile boolean tied;
+  private volatile @Nullable Instant restoredAt;
 
   HostedJob(
       String id,
@@ -56,6 +57,11 @@ final class HostedJob implements JobHost {
   }
 
   @Override
+  public @Nullable Instant restoredAt() {
+    return restoredAt;
+  }
+
+  @Override
   public void returnPermit() {
     mailbox.accept(new Input.PermitReturned(id, token));
   }
@@ -78,6 +84,7 @@ final class HostedJob implements JobHost {
       threads.execute(action);
     } else if (news instanceof Effect.RunPermitted permit && given != null) {
       tied = permit.tied();
+      restoredAt = permit.restoredAt();
       threads.execute(() -> given.accept(permit.waited()));
     }
   }

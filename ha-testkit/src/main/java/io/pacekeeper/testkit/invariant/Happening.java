@@ -201,6 +201,14 @@ public sealed interface Happening {
     }
   }
 
+  /** The store has lost confirmed writes. */
+  record StoreWentBack() implements Happening {
+    @Override
+    public String describe() {
+      return "-- the store goes back to a backup";
+    }
+  }
+
   /** The store's servers commit again. */
   record QuorumRegained() implements Happening {
     @Override

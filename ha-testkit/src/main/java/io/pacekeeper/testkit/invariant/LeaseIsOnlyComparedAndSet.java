@@ -25,7 +25,7 @@ public final class LeaseIsOnlyComparedAndSet implements Invariant {
   public void check(Happening happening, World world) {
     if (happening instanceof Happening.Written written && written.process() != null) {
       for (Happening.Change change : written.changes()) {
-        if (change.key().kind() == Kind.LEASE) {
+        if (change.key().kind() == Kind.LEASE && !OneWriterPerTerm.isEndedByMark(change, written)) {
           check(change, written.process(), world);
         }
       }

@@ -35,7 +35,9 @@ public final class OneWriterPerTerm implements Invariant {
       if (change.key().kind() == Kind.TERM) {
         requireLarger(change.after(), process);
       }
-      if (isTheDcsToWrite(change, world.nodeOf(process)) && !isCopied(change, written, before)) {
+      if (isTheDcsToWrite(change, world.nodeOf(process))
+          && !isCopied(change, written, before)
+          && !isEndedByMark(change, written)) {
         requireDc(change, process, transaction, world);
       }
     }
@@ -48,6 +50,17 @@ public final class OneWriterPerTerm implements Invariant {
     Stored after = change.after();
     LeaseDocument lease = after == null ? null : after.as(LeaseDocument.class);
     return lease != null && !change.key().node().equals(writersNode);
+  }
+
+  /** Returns whether a node ends this lease because it has seen the store go back. */
+  static boolean isEndedByMark(Happening.Change change, Happening.Written written) {
+    return document(change.before()) instanceof LeaseDocument lease
+        && !lease.state().isOver()
+        && lease.with(LeaseDocument.State.ENDING).equals(document(change.after()))
+        && written.changes().stream()
+            .anyMatch(
+                other ->
+                    document(other.after()) instanceof TermDocument term && !term.hold().isZero());
   }
 
   private static boolean isCopied(

@@ -19,6 +19,7 @@ import io.pacekeeper.testkit.invariant.NothingStartsBeforeWhatItNeeds;
 import io.pacekeeper.testkit.invariant.NothingStartsWhileUnclean;
 import io.pacekeeper.testkit.invariant.OlderTokensAreRefused;
 import io.pacekeeper.testkit.invariant.OneWriterPerTerm;
+import io.pacekeeper.testkit.invariant.OnlyLostWritesAreMarked;
 import io.pacekeeper.testkit.invariant.OnlyTheDeadAreConfirmed;
 import io.pacekeeper.testkit.invariant.OnlyTheNextStartGetsAState;
 import io.pacekeeper.testkit.invariant.OnlyTheOwnerSaves;
@@ -96,6 +97,7 @@ public final class SimulatedCluster implements World {
     this.scheduler = new FailingScheduler(random.fork());
     history.keep(alone);
     history.keep(new TokensGrow());
+    history.keep(new OnlyLostWritesAreMarked());
     history.keep(new OnlyTheNextStartGetsAState());
     history.keep(new DecisionsCanBeRepeated());
     history.keep(new OrdersRunOnce());
@@ -265,6 +267,12 @@ public final class SimulatedCluster implements World {
         companion.end("its host was switched off");
       }
     }
+  }
+
+  /** Has the store {@linkplain SimulatedStore#restore go back} under the nodes. */
+  public void restore(SimulatedStore.Backup backup, boolean numbersGoBack) {
+    happen(new Happening.StoreWentBack());
+    store.restore(backup, numbersGoBack);
   }
 
   /** Takes the quorum away from the store's servers, if they have one. */

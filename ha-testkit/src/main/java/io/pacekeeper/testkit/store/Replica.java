@@ -97,6 +97,13 @@ public final class Replica {
     }
   }
 
+  void restore(StoreLog log) {
+    behind.clear();
+    documents.clear();
+    documents.putAll(log.documents());
+    applied = log.zxid();
+  }
+
   private void applyUntil(long zxid) {
     while (!cutOff && !behind.isEmpty() && behind.getFirst().zxid() <= zxid) {
       apply(behind.removeFirst());

@@ -91,6 +91,34 @@ public final class SimulatedStore implements AutoCloseable {
     done(() -> publish(log.remove(key)));
   }
 
+  /** The persistent documents at one moment, and the number of the last transaction. */
+  public record Backup(List<Stored> documents, long number) {}
+
+  /** Returns what {@link #restore} goes back to. */
+  public Backup backup() {
+    return done(
+        () ->
+            new Backup(
+                log.documents().values().stream().filter(one -> one.owner() == 0).toList(),
+                log.zxid()));
+  }
+
+  /**
+   * Loses all sessions, and all writes since a backup.
+   *
+   * @param numbersGoBack false if the numbers of transactions have caught up before anybody looks
+   */
+  public void restore(Backup backup, boolean numbersGoBack) {
+    done(
+        () -> {
+          sessions.values().forEach(this::end);
+          sessions.clear();
+          log.restore(backup.documents(), numbersGoBack ? backup.number() : log.zxid());
+          replicas.forEach(replica -> replica.restore(log));
+          return null;
+        });
+  }
+
   /** Ends a session as if the servers had not heard of it for too long. */
   public void expire(long session) {
     done(
@@ -188,6 +216,9 @@ public final class SimulatedStore implements AutoCloseable {
 
   /** Connects a client, with a new session if it has none. */
   Attachment attach(StoreClient client, long sessionId, long seen, Replica replica) {
+    if (sessionId != 0 && !sessions.containsKey(sessionId)) {
+      return new Attachment(null, true);
+    }
     if (!quorum || !accepting || replica.isCutOff() || replica.applied() < seen) {
       return new Attachment(null, false);
     }

@@ -90,6 +90,12 @@ public final class StoreLog {
     return commit(zxid + 1, 0, null, after);
   }
 
+  void restore(List<Stored> saved, long number) {
+    documents.clear();
+    saved.forEach(stored -> documents.put(stored.key(), stored));
+    zxid = number;
+  }
+
   /** Begins a session, which is a transaction that changes no document. */
   Entry begin(long session) {
     return new Entry(++zxid, session, null, List.of());

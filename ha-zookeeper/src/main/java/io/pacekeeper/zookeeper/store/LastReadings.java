@@ -94,12 +94,16 @@ public final class LastReadings {
 
   /** Makes the next read of a document fetch its chunks again, and the next write send them all. */
   void distrust(DocumentKey key) {
+    distrust(key, false);
+  }
+
+  private void distrust(DocumentKey key, boolean outdated) {
     readings.computeIfPresent(
         key,
         (same, old) ->
             new Reading(
                 old.version(),
-                old.modified(),
+                outdated ? 0 : old.modified(),
                 old.created(),
                 old.mark(),
                 old.parts(),
@@ -107,9 +111,12 @@ public final class LastReadings {
                 null));
   }
 
-  /** Distrusts all documents, after a period in which damage would have gone unnoticed. */
+  /**
+   * Distrusts all documents, after a period in which damage would have gone unnoticed. Any reading
+   * replaces them, because the store may have gone back.
+   */
   void distrustAll() {
-    readings.keySet().forEach(this::distrust);
+    readings.keySet().forEach(key -> distrust(key, true));
   }
 
   /** Returns whether every member reads compressed documents. */

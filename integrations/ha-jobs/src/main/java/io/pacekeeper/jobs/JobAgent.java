@@ -186,7 +186,7 @@ final class JobAgent implements ResourceAgent {
         current.cancel();
         task.cancel(true);
       } else if (effect instanceof JobMachine.AskPermit) {
-        host.askPermit(waited -> tell(() -> machine.permitted(waited)));
+        host.askPermit(waited -> tell(() -> machine.permitted(waited, host.restoredAt())));
       } else if (effect instanceof JobMachine.ReturnPermit) {
         host.returnPermit();
       } else if (effect instanceof JobMachine.Release) {
@@ -208,6 +208,12 @@ final class JobAgent implements ResourceAgent {
             id,
             skipped.from(),
             skipped.before());
+      } else if (effect instanceof JobMachine.Withholds withholds) {
+        LOG.warn(
+            "job={} may have run for its due times from {} to {}, and begins them only on request",
+            id,
+            withholds.times().first(),
+            withholds.times().last());
       } else if (effect instanceof JobMachine.Warn warn && !warn.text().isEmpty()) {
         LOG.warn("job={} {}", id, warn.text());
       }

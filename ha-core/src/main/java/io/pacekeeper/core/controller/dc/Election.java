@@ -86,6 +86,12 @@ public final class Election {
   private long highestTerm;
   private @Nullable TermDocument announced;
 
+  /** The term whose hold has been counted. */
+  private @Nullable TermDocument counted;
+
+  /** Until when nodes may be active by leases that the store has lost; null afterwards. */
+  private @Nullable Long heldUntilNanos;
+
   public Election(
       NodeIdentity self,
       ClusterDocuments documents,
@@ -141,7 +147,31 @@ public final class Election {
       looks = 0;
       goneSince = null;
       vacantSince = null;
-      out.publish(new ClusterEvent.DcElected(term.node(), term.term()));
+      RestoreMark mark = term.restored();
+      if (mark == null || mark.term() != term.term()) {
+        out.publish(new ClusterEvent.DcElected(term.node(), term.term()));
+      }
+    }
+  }
+
+  /** Returns the mark of the last readable term, or null. */
+  public @Nullable RestoreMark restored() {
+    return announced == null ? null : announced.restored();
+  }
+
+  private void followHold(Moment now) {
+    read(); // This node may have written the mark itself.
+    TermDocument term = announced;
+    if (term != null && !term.equals(counted)) {
+      counted = term;
+      heldUntilNanos = now.nanos() + term.hold().toNanos();
+      RestoreMark mark = term.restored();
+      if (mark != null && !term.hold().isZero()) {
+        out.publish(new ClusterEvent.Warned(self.node(), mark.warning(), Warning.Kind.STORE));
+      }
+    }
+    if (heldUntilNanos != null && now.nanos() - heldUntilNanos >= 0) {
+      heldUntilNanos = null;
     }
   }
 
@@ -173,9 +203,11 @@ public final class Election {
 
   /** Decides whether the first candidates have failed to replace a lost DC. */
   public void look(Moment now) {
+    followHold(now);
     turnAtNanos = Long.MAX_VALUE;
     // Until the first look is answered, the known lease may be older than the term or an outage.
     if (looks < 2
+        || heldUntilNanos != null
         || hasMissedARenewal(now)
         || !lifecycle.mayAct(now)
         || (reads.observes() && !suspicious)) {
@@ -211,6 +243,7 @@ public final class Election {
   public void advance(Moment now) {
     Stored stored = documents.get(DocumentKey.TERM);
     if (underWay
+        || heldUntilNanos != null
         || !lifecycle.takesPart()
         || !reads.observes()
         || !lifecycle.mayAct(now)
@@ -338,12 +371,11 @@ public final class Election {
     Stored trace = documents.get(key);
     ElectedDocument last = trace == null ? null : trace.as(ElectedDocument.class);
     long next = Math.max(term, last == null ? 0 : last.term()) + 1;
-    RestoreMark restored = announced == null ? null : announced.restored();
     return List.of(
         Transaction.write(
             DocumentKey.TERM,
             stored,
-            new TermDocument(next, self.node(), lifecycle.incarnation(), restored)),
+            new TermDocument(next, self.node(), lifecycle.incarnation(), restored())),
         Transaction.write(key, trace, new ElectedDocument(next, lifecycle.incarnation())));
   }
 
@@ -430,6 +462,9 @@ public final class Election {
   }
 
   public long wakeAtNanos(Moment now) {
+    if (heldUntilNanos != null) {
+      return heldUntilNanos;
+    }
     if (underWay
         || !lifecycle.takesPart()
         || !reads.observes()

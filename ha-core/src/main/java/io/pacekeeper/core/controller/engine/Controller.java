@@ -89,6 +89,7 @@ public final class Controller {
   private final AdministratorRequests requests;
   private final Leaving leaving;
   private final LeaseObservations observations;
+  private final RollbackRecovery rollback;
   private final StaleReports staleReports;
   private final Election election;
   private final LostWitnesses lostWitnesses;
@@ -133,6 +134,8 @@ public final class Controller {
     leaving =
         new Leaving(self, documents, out, reads, lifecycle, notices, services, reporter, joining);
     observations = new LeaseObservations(documents, lifecycle, profile, promises.given());
+    rollback =
+        new RollbackRecovery(self, documents, out, reads, lifecycle, profile, reader, observations);
     staleReports = new StaleReports(self, documents, lifecycle);
     election = new Election(self, documents, out, reads, lifecycle, observations);
     lostWitnesses = new LostWitnesses(self, documents, out, reads, lifecycle, observations);
@@ -381,6 +384,7 @@ public final class Controller {
 
   private void advance(Moment now) {
     NodeLifecycle.Phase before = lifecycle.phase();
+    rollback.advance(now);
     services.follow(self, documents, profile);
     agentDevices.advance();
     checkpoints.send(now, conditions(now));
@@ -391,7 +395,7 @@ public final class Controller {
     }
     boolean deciding = duties != null && duties.awaitsDecision();
     leaving.advance(now, conditions(now), deciding);
-    if (predecessors.settle()) {
+    if (!rollback.isRecovering() && predecessors.settle()) {
       joining.advance(now);
     }
     if (before != lifecycle.phase() && lifecycle.phase() == NodeLifecycle.Phase.JOINING) {
@@ -412,6 +416,7 @@ public final class Controller {
           .permitRuns(
               self.options.settings().jobThreads(),
               () -> documents.effective().graph(),
+              election.restored(),
               now,
               conditions(now));
       forbidden.confirm();
@@ -466,7 +471,9 @@ public final class Controller {
   }
 
   private void settleInterest() {
-    boolean observes = lifecycle.takesPart() ? election.observes() : joining.needsAllLeases();
+    boolean observes =
+        rollback.isRecovering()
+            || (lifecycle.takesPart() ? election.observes() : joining.needsAllLeases());
     if (observes != reads.observes() && reads.hasRead()) {
       reads.setObserves(observes);
       reads.waitForRead();
@@ -518,7 +525,10 @@ public final class Controller {
       return Long.MAX_VALUE;
     }
 
-    long wake = WakeTimes.earlier(keeper.wakeAtNanos(now), joining.wakeAtNanos());
+    long wake = keeper.wakeAtNanos(now);
+    if (!rollback.isRecovering()) {
+      wake = WakeTimes.earlier(wake, joining.wakeAtNanos());
+    }
     wake = WakeTimes.earlier(wake, services.wakeAtNanos(conditions(now)));
     wake = WakeTimes.earlier(wake, reporter.wakeAtNanos());
     wake = WakeTimes.earlier(wake, checkpoints.wakeAtNanos());

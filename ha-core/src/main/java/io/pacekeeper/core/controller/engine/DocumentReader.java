@@ -9,14 +9,22 @@ import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Watches the documents of interest, and reads them all when that is wanted, one read at a time.
+ *
+ * <p>A read that is older than what the node knew is stale, or the store has lost writes. The node
+ * then commits and reads again, which no stale server can answer with the older version.
  */
 final class DocumentReader {
+  private static final long RETRY = Duration.ofMillis(100).toNanos();
+
   private final DocumentCache cache;
   private final Outbox out;
   private final ReadState reads;
@@ -28,6 +36,14 @@ final class DocumentReader {
   private long mark;
   private long readAtNanos;
   private long resyncAtNanos;
+  private long connections;
+  private boolean checking;
+
+  /** The mark of the cache before the last check that this connection has committed. */
+  private long checkedMark;
+
+  private @Nullable DocumentKey lost;
+  private boolean startsOver;
 
   DocumentReader(DocumentCache cache, Outbox out, ReadState reads, Duration resyncInterval) {
     this.cache = cache;
@@ -38,6 +54,8 @@ final class DocumentReader {
 
   /** The layer has connected: it watches nothing, and will not answer an earlier read. */
   void connected(Moment now) {
+    connections++;
+    checkedMark = 0;
     request = 0;
     readAtNanos = now.nanos();
     watched = null;
@@ -62,7 +80,7 @@ final class DocumentReader {
    * Takes in the answer to a read.
    *
    * @param news told what is new about each document, before the read counts as done
-   * @return what was read, or null if the answer is to an earlier read
+   * @return what was read, or null if the answer is to an earlier read or does not count
    */
   Effect.@Nullable Interest done(
       Input.ReadDone done, BiConsumer<DocumentKey, News> news, Moment now) {
@@ -72,10 +90,59 @@ final class DocumentReader {
     }
     request = 0;
     asked = null;
+    if (startsOver) {
+      startsOver = false;
+      lost = null;
+      cache.reset(done.documents()).forEach(key -> news.accept(key, News.CONTENT));
+      reads.waitForRead(); // News that has overtaken this read is forgotten, too.
+      return null;
+    }
+    Stored older = cache.olderThanKnown(done.documents(), mark);
+    if (older != null) {
+      reads.waitForRead();
+      Stored proof = cache.olderThanKnown(done.documents(), checkedMark);
+      if (proof == null) {
+        check(older, now);
+      } else {
+        lost = proof.key();
+      }
+      return null;
+    }
     cache.replace(done.documents(), interest, mark).forEach(news);
     reads.finishRead(interest, afterCommit);
     resyncAtNanos = now.nanos() + resyncNanos;
     return interest;
+  }
+
+  private void check(Stored older, Moment now) {
+    long connection = connections;
+    long before = cache.mark();
+    // The commit must not rest on a lease that the store may have lost.
+    DocumentCache read = new DocumentCache();
+    read.put(older);
+    checking = true;
+    out.commit(
+        read,
+        List.of(new Transaction.Check(older.key(), older.version())),
+        answer -> {
+          checking = false;
+          if (answer.isCommitted() && connection == connections) {
+            checkedMark = before;
+          } else {
+            pauseUntil(now.nanos() + RETRY);
+          }
+        });
+  }
+
+  /** Returns a document of which the store has certainly lost a write, or null. */
+  @Nullable DocumentKey lostWrite() {
+    return startsOver ? null : lost != null ? lost : cache.rewritten();
+  }
+
+  /** Has the next read replace all that is known. */
+  void startOver() {
+    startsOver = true;
+    reads.waitForRead();
   }
 
   void watch() {
@@ -105,7 +172,7 @@ final class DocumentReader {
   }
 
   private boolean isWanted() {
-    return reads.wantsRead() && reads.isConnected() && request == 0;
+    return reads.wantsRead() && reads.isConnected() && request == 0 && !checking;
   }
 
   long wakeAtNanos() {

@@ -8,6 +8,7 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.RestoreMark;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,7 +67,11 @@ public final class LocalJobs {
    * for other resources, or for the end of maintenance.
    */
   public void permitRuns(
-      int room, Supplier<ConstraintGraph> graph, Moment now, LocalResources.Conditions given) {
+      int room,
+      Supplier<ConstraintGraph> graph,
+      @Nullable RestoreMark restored,
+      Moment now,
+      LocalResources.Conditions given) {
     for (var all = asking.entrySet().iterator(); all.hasNext(); ) {
       Map.Entry<LocalResource, @Nullable Long> entry = all.next();
       LocalResource job = entry.getKey();
@@ -83,7 +88,8 @@ public final class LocalJobs {
                 job.id,
                 job.token(),
                 Duration.ofNanos(now.nanos() - since),
-                graph.get().affectedBy(job.resource).findAny().isPresent()));
+                graph.get().affectedBy(job.resource).findAny().isPresent(),
+                restored == null ? null : restored.lastDueTime()));
       }
     }
   }

@@ -14,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,12 +36,19 @@ public final class DocumentCache implements Documents {
 
   private final NavigableMap<DocumentKey, Entry> entries = new TreeMap<>();
   private long clock;
+  private @Nullable DocumentKey rewritten;
 
   /** Takes in a document as it was read, and returns what is new. */
   public News put(Stored stored) {
     Entry known = entries.get(stored.key());
     if (known != null && known.stored.modified() > stored.modified()) {
       return News.NONE;
+    }
+    if (known != null
+        && known.stored.created() == stored.created()
+        && known.stored.modified() < stored.modified()
+        && known.stored.version() >= stored.version()) {
+      rewritten = stored.key();
     }
     entries.put(stored.key(), new Entry(stored, ++clock));
     if (known == null
@@ -49,6 +57,35 @@ public final class DocumentCache implements Documents {
       return News.CONTENT;
     }
     return known.stored.modified() == stored.modified() ? News.NONE : News.VERSION;
+  }
+
+  /**
+   * Returns a document of which a later transaction wrote a version that it already had, or null.
+   * No stale read looks like that.
+   */
+  public @Nullable DocumentKey rewritten() {
+    return rewritten;
+  }
+
+  /** Returns a reading that is older than what was known at a {@link #mark}, or null. */
+  public @Nullable Stored olderThanKnown(Collection<Stored> read, long mark) {
+    for (Stored stored : read) {
+      Entry known = entries.get(stored.key());
+      if (known != null && known.learned <= mark && stored.modified() < known.stored.modified()) {
+        return stored;
+      }
+    }
+    return null;
+  }
+
+  /** Takes a read in place of all that is known, and returns the keys of both. */
+  public Set<DocumentKey> reset(Collection<Stored> read) {
+    Set<DocumentKey> keys = new TreeSet<>(entries.keySet());
+    entries.clear();
+    rewritten = null;
+    read.forEach(this::put);
+    keys.addAll(entries.keySet());
+    return keys;
   }
 
   /** Takes in that a document does not exist, and returns whether that is new. */

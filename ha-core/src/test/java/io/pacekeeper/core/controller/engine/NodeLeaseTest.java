@@ -124,7 +124,7 @@ class NodeLeaseTest {
   @Test
   void readingTheLeaseExtendsNothing() {
     node.pass(100);
-    assertThat(only(Effect.Guard.class, node.tell(new Input.Changed(node.put(LEASE, 0, held)))))
+    assertThat(only(Effect.Guard.class, node.tell(new Input.Changed(node.put(LEASE, 1, held)))))
         .isEmpty();
   }
 

@@ -64,6 +64,9 @@ public final class JobMachine {
   /** Log that the due times from one, and before another, do not run. */
   public record Skipped(Instant from, Instant before) implements Effect {}
 
+  /** Log that these due times begin only on request. */
+  public record Withholds(JobStatus.Withheld times) implements Effect {}
+
   /** Report a failure of the resource. */
   public record Fail(String reason) implements Effect {}
 
@@ -114,6 +117,7 @@ public final class JobMachine {
   /** How long the permit has waited for room; null without a permit. */
   private @Nullable Duration permit;
 
+  private @Nullable Instant restoredAt;
   private String warned = "";
 
   private record Unsaved(String problem, long sinceNanos, long againNanos) {}
@@ -139,8 +143,13 @@ public final class JobMachine {
     return open;
   }
 
-  /** A run may begin, after this wait for room. */
-  public void permitted(Duration waited) {
+  /**
+   * A run may begin, after this wait for room.
+   *
+   * @param restored when the store last went back, or null
+   */
+  public void permitted(Duration waited, @Nullable Instant restored) {
+    restoredAt = restored;
     asking = false;
     permit = waited;
   }
@@ -347,6 +356,13 @@ public final class JobMachine {
   }
 
   private void claim(Instant now, Duration waited, List<Effect> effects) {
+    if (restoredAt != null) {
+      JobStatus before = status;
+      status = rules.afterRestore(status, restoredAt, now);
+      if (!status.equals(before)) {
+        effects.add(new Withholds(Objects.requireNonNull(status.setbacks().withheld())));
+      }
+    }
     Instant first = status.nextDue();
     // A run that has waited for room is not missed.
     status = rules.skipped(status, now.minusMillis(waited.toMillis()));

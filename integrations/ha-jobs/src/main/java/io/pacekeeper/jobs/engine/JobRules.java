@@ -7,6 +7,7 @@ import io.pacekeeper.jobs.status.JobStatus.Count;
 import io.pacekeeper.jobs.status.JobStatus.Result;
 import io.pacekeeper.jobs.status.JobStatus.Run;
 import io.pacekeeper.jobs.status.JobStatus.Setbacks;
+import io.pacekeeper.jobs.status.JobStatus.Withheld;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -108,7 +109,7 @@ public record JobRules(
     if (last != null && last.result() == Result.FAILED && status.setbacks().equals(Setbacks.NONE)) {
       // Version 0.4 has stored this, and the retries must not begin anew.
       Count used = new Count(last.attempt(), 0);
-      return with(status, new Setbacks(Cause.THREW, used, used, null, null));
+      return with(status, new Setbacks(Cause.THREW, used, used, null, null, null));
     }
     return status.isRunning()
         ? ended(status, Cause.CRASHED, "its node did not store its end", now)
@@ -152,7 +153,8 @@ public record JobRules(
             so.ofDueTime(),
             so.inARow(),
             held == null ? null : earlier(held, now.plus(hold(so.inARow()))),
-            so.abandoned()));
+            so.abandoned(),
+            so.withheld()));
   }
 
   /** Returns the status without the missed due times that are not to run. */
@@ -161,20 +163,7 @@ public record JobRules(
     if (status.retryAt() != null || next.isAfter(now) || schedule instanceof Schedule.Delay) {
       return status;
     }
-    if (areTooMany(next, now)) {
-      // By halves, because millions may have been missed.
-      long tooEarly = next.toEpochMilli() - 1;
-      long lateEnough = now.toEpochMilli();
-      while (lateEnough - tooEarly > 1) {
-        long middle = tooEarly + (lateEnough - tooEarly) / 2;
-        if (areTooMany(schedule.after(Instant.ofEpochMilli(middle), next), now)) {
-          tooEarly = middle;
-        } else {
-          lateEnough = middle;
-        }
-      }
-      next = schedule.after(Instant.ofEpochMilli(lateEnough), next);
-    }
+    next = oldestOfLatest(catchUp, next, now);
     boolean missed =
         catchUp == 0 && (next.plus(ON_TIME).isBefore(now) || fellIntoRun(status, next, now));
     return withNext(status, missed ? schedule.after(now, next) : next);
@@ -186,23 +175,109 @@ public record JobRules(
     return ended != null && due.isBefore(ended) && !ended.isAfter(now);
   }
 
-  private boolean areTooMany(Instant first, Instant now) {
+  /** Returns the oldest of the latest so many due times from one until now; the latest for none. */
+  private Instant oldestOfLatest(int count, Instant next, Instant now) {
+    if (areTooMany(count, next, now)) {
+      // By halves, because millions may have been missed.
+      long tooEarly = next.toEpochMilli() - 1;
+      long lateEnough = now.toEpochMilli();
+      while (lateEnough - tooEarly > 1) {
+        long middle = tooEarly + (lateEnough - tooEarly) / 2;
+        if (areTooMany(count, schedule.after(Instant.ofEpochMilli(middle), next), now)) {
+          tooEarly = middle;
+        } else {
+          lateEnough = middle;
+        }
+      }
+      return schedule.after(Instant.ofEpochMilli(lateEnough), next);
+    }
+    return next;
+  }
+
+  private boolean areTooMany(int count, Instant first, Instant now) {
     Instant due = first;
-    for (int i = 0; i < Math.max(1, catchUp) && !due.isAfter(now); i++) {
+    for (int i = 0; i < Math.max(1, count) && !due.isAfter(now); i++) {
       due = schedule.after(due, first);
     }
     return !due.isAfter(now);
   }
 
-  /** Returns the status with a run that begins now: a retry, what is due, or else an extra one. */
+  /** Returns the status without the retry and the due times whose runs the store may have lost. */
+  JobStatus afterRestore(JobStatus status, Instant restoredAt, Instant now) {
+    Instant until = earlier(restoredAt, now);
+    Run last = status.last();
+    Withheld times = status.setbacks().withheld();
+    Instant retryAt = status.retryAt();
+    Instant next = status.nextDue();
+    if (last != null && retryAt != null && !last.began().isAfter(restoredAt)) {
+      times = including(times, last.dueTime(), last.dueTime());
+      retryAt = null;
+    }
+    if (!next.isAfter(until)) {
+      times =
+          including(
+              times,
+              next,
+              schedule instanceof Schedule.Delay ? next : oldestOfLatest(1, next, until));
+      next = schedule.after(until, next);
+    }
+    return new JobStatus(
+        status.schedule(),
+        next,
+        retryAt,
+        last,
+        status.lastSuccess(),
+        status.failures(),
+        status.setbacks().withholding(times));
+  }
+
+  private static Withheld including(@Nullable Withheld times, Instant first, Instant last) {
+    return times == null
+        ? new Withheld(first, last)
+        : new Withheld(earlier(times.first(), first), later(times.last(), last));
+  }
+
+  /** Returns the withheld due time that a request begins, or null. Due times only grow. */
+  private @Nullable Instant requested(JobStatus status) {
+    Withheld times = status.setbacks().withheld();
+    Run last = status.last();
+    if (times == null) {
+      return null;
+    }
+    Instant first = times.first();
+    if (last != null && !first.isAfter(last.dueTime())) {
+      if (first.equals(last.dueTime())) {
+        return first;
+      }
+      first = schedule.after(last.dueTime(), times.last());
+    }
+    if (first.isAfter(times.last())) {
+      return null;
+    }
+    return schedule instanceof Schedule.Delay
+        ? times.last()
+        : oldestOfLatest(catchUp, first, times.last());
+  }
+
+  private @Nullable Withheld withheldAfter(Instant begun, @Nullable Withheld times) {
+    return times == null || !times.last().isAfter(begun)
+        ? null
+        : new Withheld(earlier(schedule.after(begun, times.last()), times.last()), times.last());
+  }
+
+  /**
+   * Returns the status with a run that begins now: a retry, what is due, what is withheld, or else
+   * an extra one.
+   */
   JobStatus begun(JobStatus status, Instant now) {
     Run last = status.last();
     Instant next = status.nextDue();
+    Instant requested = status.retryAt() == null && next.isAfter(now) ? requested(status) : null;
     Run run =
-        last != null && status.retryAt() != null
+        last != null && (status.retryAt() != null || last.dueTime().equals(requested))
             ? new Run(last.dueTime(), last.attempt() + 1, now, null, Result.RUNNING, "")
             : new Run(
-                next.isAfter(now) ? afterLast(status, now) : next,
+                next.isAfter(now) ? afterLast(status, requested == null ? now : requested) : next,
                 1,
                 now,
                 null,
@@ -226,7 +301,8 @@ public record JobRules(
             run.attempt() == 1 ? Count.ZERO : so.ofDueTime(),
             so.inARow(),
             null,
-            so.abandoned()));
+            so.abandoned(),
+            requested == null ? so.withheld() : withheldAfter(requested, so.withheld())));
   }
 
   /** Returns the status after the success of its run. */
@@ -238,7 +314,8 @@ public record JobRules(
         null,
         new Run(run.dueTime(), run.attempt(), run.began(), now, Result.SUCCEEDED, ""),
         now,
-        0);
+        0,
+        Setbacks.NONE.withholding(status.setbacks().withheld()));
   }
 
   /** Returns the status after any other end of its run. */
@@ -269,7 +346,8 @@ public record JobRules(
             ofDueTime,
             inARow,
             hold.isZero() ? null : now.plus(hold),
-            wanted && !allowed ? run.dueTime() : status.setbacks().abandoned()));
+            wanted && !allowed ? run.dueTime() : status.setbacks().abandoned(),
+            status.setbacks().withheld()));
   }
 
   private Instant dueAfter(JobStatus status, Run run, Instant now) {
@@ -294,7 +372,7 @@ public record JobRules(
   /** Returns the status after a cleanup, which gives no due time more attempts. */
   static JobStatus cleanedUp(JobStatus status) {
     Setbacks so = status.setbacks();
-    return with(status, new Setbacks(so.cause(), so.ofDueTime(), Count.ZERO, null, null));
+    return with(status, new Setbacks(so.cause(), so.ofDueTime(), Count.ZERO, null, null, null));
   }
 
   /**
@@ -312,6 +390,9 @@ public record JobRules(
     }
     if (status.setbacks().abandoned() != null) {
       all.add("has used up the attempts of a due time");
+    }
+    if (status.setbacks().withheld() != null) {
+      all.add("withholds due times that may have run before the store was restored");
     }
     return all;
   }

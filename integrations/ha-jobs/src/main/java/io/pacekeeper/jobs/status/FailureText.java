@@ -3,6 +3,7 @@ package io.pacekeeper.jobs.status;
 import io.pacekeeper.jobs.status.JobStatus.Cause;
 import io.pacekeeper.jobs.status.JobStatus.Count;
 import io.pacekeeper.jobs.status.JobStatus.Setbacks;
+import io.pacekeeper.jobs.status.JobStatus.Withheld;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,12 +18,16 @@ final class FailureText {
   private FailureText() {}
 
   static String of(String message, Setbacks setbacks) {
+    Withheld withheld = setbacks.withheld();
     return message
         + field("cause", setbacks.cause())
         + fields("due.", setbacks.ofDueTime())
         + fields("", setbacks.inARow())
         + field("held", setbacks.heldUntil())
-        + field("abandoned", setbacks.abandoned());
+        + field("abandoned", setbacks.abandoned())
+        + (withheld == null
+            ? ""
+            : field("withheld.first", withheld.first()) + field("withheld.last", withheld.last()));
   }
 
   private static String fields(String prefix, Count count) {
@@ -45,6 +50,8 @@ final class FailureText {
         .map(field -> field.split("=", 2))
         .filter(pair -> pair.length == 2)
         .forEach(pair -> fields.put(pair[0], pair[1]));
+    Instant first = time(fields.get("withheld.first"));
+    Instant last = time(fields.get("withheld.last"));
     return new Setbacks(
         Stream.of(Cause.values())
             .filter(cause -> cause.name().equals(fields.get("cause")))
@@ -53,7 +60,8 @@ final class FailureText {
         count(fields, "due."),
         count(fields, ""),
         time(fields.get("held")),
-        time(fields.get("abandoned")));
+        time(fields.get("abandoned")),
+        first == null || last == null ? null : new Withheld(first, last));
   }
 
   private static Count count(Map<String, String> fields, String prefix) {

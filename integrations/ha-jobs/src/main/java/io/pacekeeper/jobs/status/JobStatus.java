@@ -71,16 +71,32 @@ public record JobStatus(
    * @param inARow all attempts since the last success or cleanup
    * @param heldUntil before when no run begins because of crashes, or null
    * @param abandoned the last due time whose retries or repetitions ran out, or null
+   * @param withheld the due times that may have run before a restore, or null. A success keeps them
    */
   public record Setbacks(
       @Nullable Cause cause,
       Count ofDueTime,
       Count inARow,
       @Nullable Instant heldUntil,
-      @Nullable Instant abandoned) {
+      @Nullable Instant abandoned,
+      @Nullable Withheld withheld) {
     /** Nothing has gone wrong. */
-    public static final Setbacks NONE = new Setbacks(null, Count.ZERO, Count.ZERO, null, null);
+    public static final Setbacks NONE =
+        new Setbacks(null, Count.ZERO, Count.ZERO, null, null, null);
+
+    /** Returns the same with other withheld due times. */
+    public Setbacks withholding(@Nullable Withheld times) {
+      return new Setbacks(cause, ofDueTime, inARow, heldUntil, abandoned, times);
+    }
   }
+
+  /**
+   * Due times that begin only on request, because the store went back and they may have run.
+   *
+   * @param first the oldest
+   * @param last the latest
+   */
+  public record Withheld(Instant first, Instant last) {}
 
   /** What came of a run. */
   public enum Result {
@@ -203,7 +219,7 @@ public record JobStatus(
     values.put("job.began", last == null ? "" : text(last.began()));
     values.put("job.ended", last == null ? "" : text(last.ended()));
     values.put("job.result", last == null ? "" : last.result().name());
-    values.put("job.failure", last == null ? "" : FailureText.of(last.failure(), setbacks));
+    values.put("job.failure", FailureText.of(last == null ? "" : last.failure(), setbacks));
     return values;
   }
 

@@ -85,7 +85,7 @@ class JobRulesTest {
   @Test
   void aStopGivesBackADueTimeThatMayBeStoredButHasNotBegun() {
     JobMachine machine = new JobMachine(nightly, due, THREE);
-    machine.permitted(Duration.ZERO);
+    machine.permitted(Duration.ZERO, null);
     assertThat(machine.step(THREE, 0, LEASE))
         .contains(new JobMachine.Save(nightly.begun(due, THREE)));
     machine.saved("no answer", 0);
@@ -100,7 +100,7 @@ class JobRulesTest {
   @Test
   void aJobThatCannotSaveForAMinuteHasFailed() {
     JobMachine machine = new JobMachine(nightly, due, THREE);
-    machine.permitted(Duration.ZERO);
+    machine.permitted(Duration.ZERO, null);
     machine.step(THREE, 0, LEASE);
     machine.saved("too large", 0);
 
@@ -130,7 +130,7 @@ class JobRulesTest {
   void setbacksChangeOnlyWhatAnOlderNodeTakesAsFreeText() {
     JobStatus plain = nightly.begun(due, THREE);
     Setbacks all =
-        new Setbacks(Cause.CRASHED, new Count(1, 2), new Count(3, 4), THREE, Instant.EPOCH);
+        new Setbacks(Cause.CRASHED, new Count(1, 2), new Count(3, 4), THREE, Instant.EPOCH, null);
     JobStatus full =
         new JobStatus(plain.schedule(), plain.nextDue(), null, plain.last(), null, 0, all);
     Map<String, String> values = new HashMap<>(full.toCheckpoints());

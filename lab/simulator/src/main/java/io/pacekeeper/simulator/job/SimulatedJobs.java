@@ -31,6 +31,7 @@ public final class SimulatedJobs {
     final JobStatus.Run run;
     boolean returned;
     boolean finished;
+    boolean beforeRestore;
 
     Call(String process, JobStatus.Run run) {
       this.process = process;
@@ -72,6 +73,9 @@ public final class SimulatedJobs {
         .history()
         .keep(
             (happening, world) -> {
+              if (happening instanceof Happening.StoreWentBack) {
+                last.values().forEach(call -> call.beforeRestore = true);
+              }
               // After a reset, a job begins anew.
               if (happening instanceof Happening.Written written) {
                 written.changes().stream()
@@ -117,11 +121,13 @@ public final class SimulatedJobs {
       require(before.returned || !cluster.canAct(before.process), "RunsNeverOverlap", what);
       Duration step = Duration.between(before.run.dueTime(), run.dueTime());
       require(
-          step.isZero() ? run.attempt() > before.run.attempt() : !step.isNegative(),
+          step.isZero()
+              ? run.attempt() > before.run.attempt() && !before.beforeRestore
+              : !step.isNegative(),
           "NoDueTimeBeginsTwice",
           what);
       boolean tooMany = before.run.dueTime().plus(period.multipliedBy(ALL)).isBefore(run.began());
-      if (losesNothing(id) && !step.isZero() && !tooMany) {
+      if (losesNothing(id) && !step.isZero() && !tooMany && !before.beforeRestore) {
         require(
             step.equals(period) && (before.finished || before.run.attempt() >= ATTEMPTS),
             "NoRunIsLost",
