@@ -5,6 +5,7 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.HostDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transfer;
 import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.util.SortedMap;
@@ -38,13 +39,18 @@ final class ClusterStatusCommand implements Callable<Integer> {
           listed == null
               ? "Open: every node may join. Feature set: " + config.featureSet() + "."
               : "Closed: %s nodes. Feature set: %s.".formatted(listed.size(), config.featureSet()));
+      Transfer transfer = config.transfer();
+      if (transfer != null) {
+        out.println("No node may join, because " + transfer.describe() + ".");
+      }
       SortedSet<String> nodes = snapshot.nodes();
       for (NodeSnapshot node : snapshot.nodes(nodes)) {
+        HostDocument waiting = node.host();
         out.println(
             "  * %s: %s%s, %s%s"
                 .formatted(
                     node.name(),
-                    node.describe(),
+                    transfer != null && waiting != null ? waiting.waitsFor() : node.describe(),
                     isTooOld(node, config) ? " but is too old to run resources" : "",
                     node.participation().enabled() ? "enabled" : "disabled",
                     node.place()));

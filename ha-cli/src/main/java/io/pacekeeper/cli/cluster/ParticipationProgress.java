@@ -5,6 +5,7 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.HostDocument;
+import io.pacekeeper.core.document.Transfer;
 import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -89,6 +90,10 @@ final class ParticipationProgress {
     while (true) {
       ClusterSnapshot snapshot = ClusterSnapshot.of(client);
       ConfigDocument config = snapshot.config();
+      Transfer transfer = config.transfer();
+      if (started && transfer != null) {
+        throw new HaException("no node can start, because " + transfer.describe());
+      }
       List<NodeSnapshot> unwilling = new ArrayList<>();
       List<String> beginning = new ArrayList<>();
       for (NodeSnapshot node : snapshot.nodes(List.copyOf(pending))) {

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  *     options have its value, since older tools change only those
  * @param agentValues what external agents have stored for the whole cluster, such as the name of a
  *     primary
+ * @param transfer the move or restore that keeps all nodes out, or null
  */
 public record ConfigDocument(
     int featureSet,
@@ -46,7 +47,8 @@ public record ConfigDocument(
     List<ChangeNote> changes,
     SortedMap<String, TicketStatus> tickets,
     SortedMap<String, String> properties,
-    Map<String, String> agentValues)
+    Map<String, String> agentValues,
+    @Nullable Transfer transfer)
     implements Document {
   /** Whether the resources that need a ticket may run. */
   public enum TicketStatus {
@@ -169,6 +171,34 @@ public record ConfigDocument(
     agentValues = ImmutableSortedMap.copyOf(agentValues);
   }
 
+  /** Creates the configuration of a cluster that is neither retired nor being restored. */
+  public ConfigDocument(
+      int featureSet,
+      ClusterOptions options,
+      @Nullable SortedMap<String, Integer> nodes,
+      SortedMap<String, Participation> participation,
+      SortedMap<String, Application> applications,
+      SortedMap<String, SortedMap<String, String>> overrides,
+      List<ResourceLocation> constraints,
+      List<ChangeNote> changes,
+      SortedMap<String, TicketStatus> tickets,
+      SortedMap<String, String> properties,
+      Map<String, String> agentValues) {
+    this(
+        featureSet,
+        options,
+        nodes,
+        participation,
+        applications,
+        overrides,
+        constraints,
+        changes,
+        tickets,
+        properties,
+        agentValues,
+        null);
+  }
+
   /** Creates a configuration in which agents have stored nothing. */
   public ConfigDocument(
       int featureSet,
@@ -278,7 +308,8 @@ public record ConfigDocument(
    * enabled.
    */
   public boolean wants(String node, MemberDocument member) {
-    return admits(node)
+    return transfer == null
+        && admits(node)
         && featureSet <= member.featureSet()
         && participation(node).isWanted(member.process());
   }
@@ -359,6 +390,11 @@ public record ConfigDocument(
     return changed(copy -> copy.agentValues = others);
   }
 
+  /** Returns the same at another stage of a move or restore; null lets nodes join. */
+  public ConfigDocument withTransfer(@Nullable Transfer other) {
+    return changed(copy -> copy.transfer = other);
+  }
+
   /** Returns the resources and devices that administrators made. */
   public Application administered() {
     return applications.getOrDefault(ADMINISTRATOR, new Application(1, ImmutableSortedMap.of()));
@@ -378,7 +414,8 @@ public record ConfigDocument(
         copy.changes,
         copy.tickets,
         copy.properties,
-        copy.agentValues);
+        copy.agentValues,
+        copy.transfer);
   }
 
   private final class Copy {
@@ -393,5 +430,6 @@ public record ConfigDocument(
     SortedMap<String, TicketStatus> tickets = tickets();
     SortedMap<String, String> properties = properties();
     Map<String, String> agentValues = agentValues();
+    @Nullable Transfer transfer = transfer();
   }
 }

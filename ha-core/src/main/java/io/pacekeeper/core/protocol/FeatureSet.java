@@ -112,6 +112,9 @@ public final class FeatureSet {
   /** The first feature set that stores the machine of a lease, and how long it was waited for. */
   public static final int LEASE_PROOFS = 11;
 
+  /** The first feature set in which no node joins a cluster that is retired or being restored. */
+  public static final int TRANSFERS = 11;
+
   /** The first feature set in which checkpoints say since when nobody declares their job. */
   public static final int FORMER_JOBS = 11;
 

@@ -39,6 +39,7 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.document.Transfer;
 import io.pacekeeper.core.node.NodeReading;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Scheduler;
@@ -386,6 +387,10 @@ record StatusAssembly(
     TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
     if (term != null && term.restored() != null && !term.hold().isZero()) {
       warnings.add(Kind.STORE, null, term.restored().warning());
+    }
+    Transfer transfer = config.transfer();
+    if (transfer != null) {
+      warnings.add(Kind.STORE, null, transfer.describe());
     }
     warnings.addAll(Kind.CONFIGURATION, effective.warnings());
     warnings.addAll(Kind.NO_CODE, idle.warnings(config));

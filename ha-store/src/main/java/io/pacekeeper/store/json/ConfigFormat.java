@@ -19,6 +19,7 @@ import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.FencingDocument.Means;
 import io.pacekeeper.core.document.FencingOptions;
 import io.pacekeeper.core.document.NoQuorumPolicy;
+import io.pacekeeper.core.document.Transfer;
 import io.pacekeeper.core.document.TransitionOptions;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.Set;
@@ -68,6 +69,16 @@ final class ConfigFormat {
     if (!config.agentValues().isEmpty()) {
       out.texts("agentValues", config.agentValues());
     }
+    Transfer transfer = config.transfer();
+    if (transfer != null) {
+      out.object(
+          "transfer",
+          JsonWriter.empty()
+              .word("stage", transfer.stage())
+              .text("id", transfer.id())
+              .text("by", transfer.by())
+              .text("at", transfer.at()));
+    }
     AdministrationFormats.writeChanges(out, config.changes());
   }
 
@@ -85,7 +96,18 @@ final class ConfigFormat {
         AdministrationFormats.readChanges(fields),
         fields.objects("tickets", (name, ticket) -> ticket.word("status", TicketStatus.class)),
         fields.texts("properties"),
-        fields.texts("agentValues"));
+        fields.texts("agentValues"),
+        transfer(fields.objectOrNull("transfer")));
+  }
+
+  private static @Nullable Transfer transfer(@Nullable JsonReader fields) {
+    return fields == null
+        ? null
+        : new Transfer(
+            fields.word("stage", Transfer.Stage.class),
+            fields.text("id"),
+            fields.text("by"),
+            fields.instant("at"));
   }
 
   static void write(JsonWriter out, DeclaredDocument declared) {

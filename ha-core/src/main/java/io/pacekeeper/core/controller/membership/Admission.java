@@ -10,6 +10,7 @@ import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Participation;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transfer;
 import io.pacekeeper.core.node.Documents;
 import java.util.SortedMap;
 
@@ -68,6 +69,16 @@ record Admission(Verdict verdict, String waitsFor, String reason) {
               "the cluster's configuration is unreadable, so it is unknown whether the node may"
                   + " join: "
                   + stored.problem());
+    }
+    Transfer transfer = config.transfer();
+    if (transfer != null) {
+      return switch (transfer.stage()) {
+        case RESTORING -> waits("waits for the cluster to be restored", transfer.describe());
+        case RETIRING, RETIRED -> waits("belongs to a retired cluster", transfer.describe());
+        case MOVED ->
+            new Admission(
+                Verdict.REFUSED, "uses a store that the cluster has left", transfer.describe());
+      };
     }
     Admission fits = features(self, documents, config);
     if (!fits.isGranted()) {
