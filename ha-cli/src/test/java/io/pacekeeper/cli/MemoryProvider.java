@@ -1,15 +1,20 @@
 package io.pacekeeper.cli;
 
 import io.pacekeeper.core.controller.LeaseOptions;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.runtime.Clock;
 import io.pacekeeper.runtime.ClusterLayer;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.runtime.admin.StoreConnection;
 import io.pacekeeper.runtime.admin.Waiting;
 import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.ClusterClient.WriteResult;
 import io.pacekeeper.store.ClusterFollower;
 import io.pacekeeper.store.StoreProvider;
 import io.pacekeeper.store.StoreSettings;
+import io.pacekeeper.store.json.UnknownFields;
 import io.pacekeeper.testkit.InMemoryStore;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** All that the tools need of a second store, for the address {@code memory://NAME}. */
 public final class MemoryProvider implements StoreProvider {
   /** The stores that exist, by address. */
-  static final Map<String, InMemoryStore> STORES = new ConcurrentHashMap<>();
+  public static final Map<String, InMemoryStore> STORES = new ConcurrentHashMap<>();
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -70,6 +75,18 @@ public final class MemoryProvider implements StoreProvider {
     @Override
     public ClusterFollower follower() {
       return new ClusterFollower("the memory", TIMEOUT, filter -> memory.newLayer());
+    }
+
+    /** This store keeps records, which have no unknown fields. */
+    @Override
+    public UnknownFields unknownFields(Stored read) {
+      return UnknownFields.NONE;
+    }
+
+    @Override
+    public WriteResult writeCopies(
+        Transaction transaction, Map<DocumentKey, UnknownFields> fields) {
+      return write(transaction);
     }
 
     @Override

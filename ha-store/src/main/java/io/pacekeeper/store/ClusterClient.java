@@ -11,7 +11,9 @@ import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.runtime.admin.StoreConnection;
+import io.pacekeeper.store.json.UnknownFields;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,15 @@ public interface ClusterClient extends AutoCloseable {
 
   /** Returns whether every client that can reach the store may change the cluster. */
   boolean isOpen();
+
+  /** Returns the fields that this version does not know, of a document that was just read. */
+  UnknownFields unknownFields(Stored read);
+
+  /**
+   * Commits as {@link #write} does, and gives documents the unknown fields that they had in another
+   * store.
+   */
+  WriteResult writeCopies(Transaction transaction, Map<DocumentKey, UnknownFields> fields);
 
   /** Ends the connection. */
   @Override

@@ -17,8 +17,10 @@ import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.runtime.admin.Administration;
 import io.pacekeeper.runtime.admin.StoreConnection;
 import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.ClusterClient.WriteResult;
 import io.pacekeeper.store.ClusterFollower;
 import io.pacekeeper.store.Credentials;
+import io.pacekeeper.store.json.UnknownFields;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.store.BlockingLayer;
 import io.pacekeeper.zookeeper.store.ZooKeeperLayer;
@@ -26,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -116,6 +119,16 @@ public final class ZooKeeperClusterClient implements ClusterClient {
   @Override
   public StoreConnection store() {
     return layer.store();
+  }
+
+  @Override
+  public UnknownFields unknownFields(Stored read) {
+    return layer.lastReadings().unknownFields(read.key());
+  }
+
+  @Override
+  public WriteResult writeCopies(Transaction transaction, Map<DocumentKey, UnknownFields> fields) {
+    return layer.lastReadings().copying(fields, () -> write(transaction));
   }
 
   /** Returns the API that manages the cluster's roles. */

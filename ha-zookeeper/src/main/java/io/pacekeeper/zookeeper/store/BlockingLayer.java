@@ -57,6 +57,10 @@ public final class BlockingLayer implements AutoCloseable {
     return zooKeeper;
   }
 
+  public LastReadings lastReadings() {
+    return layer.lastReadings();
+  }
+
   public ZooKeeperErrors errors() {
     return layer.errors();
   }

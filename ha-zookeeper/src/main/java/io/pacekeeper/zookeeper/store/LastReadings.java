@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,12 @@ public final class LastReadings {
   /** The stored declarations of nodes, keyed by the content of their znode. Most are equal. */
   private final Cache<ByteBuffer, StoredForm> declarations =
       CacheBuilder.newBuilder().weakValues().build();
+
+  /** The unknown fields of those declarations. A reading that shares them has none of its own. */
+  private final Cache<StoredForm, UnknownFields> declaredExtras =
+      CacheBuilder.newBuilder().weakKeys().build();
+
+  private final Map<DocumentKey, UnknownFields> copied = new ConcurrentHashMap<>();
 
   private volatile int featureSet = FeatureSet.OLDEST;
 
@@ -71,6 +78,7 @@ public final class LastReadings {
     if (form != null && form.document() instanceof ConfigDocument config) {
       featureSet = config.featureSet();
     } else if (form != null && key.kind() == DocumentKey.Kind.DECLARED) {
+      declaredExtras.asMap().putIfAbsent(form, reading.extras());
       declarations.put(ByteBuffer.wrap(form.own()), form);
     }
     readings.merge(key, reading, (old, now) -> now.modified() < old.modified() ? old : now);
@@ -90,6 +98,32 @@ public final class LastReadings {
 
   @Nullable Reading newest(DocumentKey key) {
     return readings.get(key);
+  }
+
+  /** Returns the unknown fields of a document, without those that only this store needs. */
+  public UnknownFields unknownFields(DocumentKey key) {
+    Reading reading = readings.get(key);
+    if (reading == null) {
+      return UnknownFields.NONE;
+    }
+    StoredForm form = reading.form();
+    UnknownFields shared = form == null ? null : declaredExtras.getIfPresent(form);
+    return LeaseMarks.naming(null, shared == null ? reading.extras() : shared);
+  }
+
+  /** Runs a write in which these documents get other unknown fields than were read. */
+  public <T> T copying(Map<DocumentKey, UnknownFields> fields, Supplier<T> write) {
+    copied.putAll(fields);
+    try {
+      return write.get();
+    } finally {
+      fields.keySet().forEach(copied::remove);
+    }
+  }
+
+  /** Returns the unknown fields for a document that replaces this reading, or is new. */
+  UnknownFields toWrite(DocumentKey key, @Nullable Reading before) {
+    return copied.getOrDefault(key, before == null ? UnknownFields.NONE : before.extras());
   }
 
   /** Makes the next read of a document fetch its chunks again, and the next write send them all. */

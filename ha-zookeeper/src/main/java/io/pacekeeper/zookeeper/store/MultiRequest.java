@@ -221,7 +221,7 @@ public final class MultiRequest {
         key.kind() == DocumentKey.Kind.LEASE && lastReadings.marksLeases()
             ? LeaseMarks.draw()
             : null;
-    UnknownFields extras = LeaseMarks.naming(mark, UnknownFields.NONE);
+    UnknownFields extras = LeaseMarks.naming(mark, lastReadings.toWrite(key, null));
     StoredForm form = form(key, document, extras, null);
     written.add(new Written(key, form, operations.size(), extras, mark));
     create(key, paths.of(key), form.own());
@@ -234,8 +234,7 @@ public final class MultiRequest {
   private void set(DocumentKey key, Transaction.Set set) {
     LastReadings.Reading reading = lastReadings.of(key, set.version());
     String mark = mark(key);
-    UnknownFields extras =
-        LeaseMarks.naming(mark, reading == null ? UnknownFields.NONE : reading.extras());
+    UnknownFields extras = LeaseMarks.naming(mark, lastReadings.toWrite(key, reading));
     StoredForm before = reading == null ? null : reading.form();
     StoredForm form = form(key, set.document(), extras, before);
     Set<String> present = new HashSet<>(present(key, set.version()));

@@ -238,6 +238,10 @@ public final class ZooKeeperLayer implements ClusterLayer {
     return access;
   }
 
+  LastReadings lastReadings() {
+    return lastReadings;
+  }
+
   ZooKeeperErrors errors() {
     return errors;
   }
