@@ -1,5 +1,6 @@
 package io.pacekeeper.cli.cluster;
 
+import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.agents.ClusterImport;
 import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.CommandInput;
@@ -14,7 +15,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "cluster",
     description =
-        "Sets up a cluster, starts and stops its nodes, adds and deletes them, and destroys it.",
+        "Sets up, saves, moves and destroys a cluster, and starts, stops, adds and deletes nodes.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       ClusterSetup.class,
@@ -24,6 +25,10 @@ import picocli.CommandLine.ParentCommand;
       ClusterEnable.Enable.class,
       ClusterEnable.Disable.class,
       ClusterNode.class,
+      ClusterBackup.class,
+      ClusterRestore.class,
+      ClusterRetire.class,
+      ClusterUnretire.class,
       ClusterDestroy.class,
       ClusterStatusCommand.class
     })
@@ -36,6 +41,25 @@ public final class ClusterCommand extends CommandGroup {
 
   ClusterClient connect() {
     return pk.connect();
+  }
+
+  /**
+   * Throws unless the user rules a risk out by typing the cluster's name. The option does that for
+   * scripts.
+   */
+  void confirm(String cluster, String risk, String option) {
+    String answer =
+        pk.prompt()
+            .line(
+                "Warning: %s. If you can rule that out, type its name (%s): "
+                    .formatted(risk, cluster));
+    if (answer == null) {
+      throw new HaException(
+          "nothing changed: %s; if you can rule that out, use %s".formatted(risk, option));
+    }
+    if (!answer.strip().equals(cluster)) {
+      throw new HaException("nothing changed: that is not the name of the cluster");
+    }
   }
 
   /** How long a command waits. */

@@ -64,7 +64,7 @@ final class ClusterDestroy implements Callable<Integer> {
         ask(client.cluster(), snapshot.nodes());
       }
       Set<String> stopping = stopAll(client, CommandAuthor.note(spec, "destroy"), out);
-      new LeaseExpiryWait(client, stopping, out).await(limit);
+      new LeaseExpiryWait(client, stopping, out).await(limit, "nothing was deleted");
       ClusterSnapshot stopped = ClusterSnapshot.of(client);
       stopped.nodes(stopped.nodes()).forEach(node -> node.leftovers().ifPresent(out::println));
       delete(client, out);

@@ -48,10 +48,11 @@ final class LeaseExpiryWait {
   /**
    * Waits until all leases have ended.
    *
+   * @param otherwise what the message says of the cluster if the time runs out
    * @throws HaException if a lease does not end in time, or its expiry would not prove the node
    *     dead
    */
-  void await(Duration limit) throws InterruptedException {
+  void await(Duration limit, String otherwise) throws InterruptedException {
     long until = System.nanoTime() + limit.toNanos();
     while (true) {
       ClusterSnapshot snapshot = ClusterSnapshot.of(client);
@@ -89,8 +90,8 @@ final class LeaseExpiryWait {
       }
       if (now - until >= 0) {
         throw new HaException(
-            "not all nodes stopped within %s; nothing was deleted; try again"
-                .formatted(Durations.format(limit)));
+            "not all nodes stopped within %s; %s; try again"
+                .formatted(Durations.format(limit), otherwise));
       }
       if (wake - now > 0 && changes.tryAcquire(wake - now, TimeUnit.NANOSECONDS)) {
         changes.drainPermits();

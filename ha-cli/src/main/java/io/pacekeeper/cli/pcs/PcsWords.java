@@ -34,7 +34,7 @@ public final class PcsWords {
       status --full = status
       status xml ! pk has no status in XML: use pk status --json
       config $ = resource config; constraint list --full; resource defaults; property list
-      config backup ! save the output of pk config show, for pk config restore; it lacks the resources and devices that pk resource config shows
+      config backup ! use pk cluster backup FILE, and pk cluster restore FILE to bring it back
       cluster cib ! %1$s; pk config shows what is configured
       cluster cib-push ! %1$s; pk cluster import makes a new cluster of a CIB
       cluster edit ! edit the output of pk config show, and give it to pk config apply

@@ -51,7 +51,7 @@ final class ClusterChecks {
           manual(
               "operation",
               "pk cannot see alerts, backups, drills, and who uses which credentials",
-              "give people roles, monitor the cluster, back up pk config show, and try the loss of a JVM, a host and"
+              "give people roles, monitor the cluster, run pk cluster backup, and try the loss of a JVM, a host and"
                   + " a server of the store"));
 
   private final ClusterView view;

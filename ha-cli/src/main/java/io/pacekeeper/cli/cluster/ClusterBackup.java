@@ -1,0 +1,55 @@
+package io.pacekeeper.cli.cluster;
+
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.backup.Backup;
+import io.pacekeeper.store.backup.BackupFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
+
+/** {@code pk cluster backup}: saves the whole cluster to a file. */
+@Command(
+    name = "backup",
+    description =
+        "Saves the cluster to a file, with its checkpoints and the records of its jobs. The cluster may be running.")
+final class ClusterBackup implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+  @ParentCommand private ClusterCommand parent;
+
+  @Parameters(paramLabel = "FILE", description = "The file. Only its owner can read it.")
+  private Path file;
+
+  @Option(names = "--force", description = "Replaces the file once the new backup is complete.")
+  private boolean force;
+
+  @Override
+  public Integer call() {
+    if (file.toString().equals("-")) {
+      throw new HaException("a backup cannot go to the standard output: name a file");
+    }
+    // After a disaster, the file may be all that is left of the cluster.
+    if (!force && Files.isRegularFile(file) && file.toFile().length() > 0) {
+      throw new HaException(
+          "nothing was saved: %s exists; choose another name, or use --force".formatted(file));
+    }
+    try (ClusterClient client = parent.connect()) {
+      Backup backup = Backup.take(client, Instant.now());
+      BackupFile.write(file, backup);
+      spec.commandLine()
+          .getOut()
+          .println(
+              "Cluster %s has been saved to %s. Services, shards and jobs with checkpoints: %s."
+                  .formatted(backup.cluster(), file, backup.checkpoints()));
+    }
+    return ExitStatus.DONE;
+  }
+}

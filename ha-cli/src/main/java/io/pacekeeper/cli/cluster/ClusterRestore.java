@@ -1,0 +1,176 @@
+package io.pacekeeper.cli.cluster;
+
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.cli.shared.CommandAuthor;
+import io.pacekeeper.cli.shared.CommandInput;
+import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.core.protocol.FeatureSet;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.StoreSettings;
+import io.pacekeeper.store.backup.Backup;
+import io.pacekeeper.store.backup.BackupFile;
+import io.pacekeeper.store.backup.Restoration;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
+
+/** {@code pk cluster restore}: creates a cluster from a backup. */
+@Command(
+    name = "restore",
+    sortOptions = false,
+    description = {
+      "Creates the cluster of a backup in a store that does not have it. Run it before you start the nodes, with their credentials.",
+      "If it is interrupted, repeat it."
+    })
+final class ClusterRestore implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+  @ParentCommand private ClusterCommand parent;
+
+  @Parameters(paramLabel = "FILE", description = "A file of pk cluster backup.")
+  private Path file;
+
+  @Option(
+      names = "--from",
+      paramLabel = "HOST:PORT,...",
+      description =
+          "For a move: the old store, where the cluster is retired. It is closed for good, and jobs catch up as after a restart.")
+  private @Nullable String from;
+
+  @Option(
+      names = "--from-chroot",
+      paramLabel = "PATH",
+      description = "The path in the old store, if it differs from --chroot.")
+  private @Nullable String fromChroot;
+
+  @Option(
+      names = "--source-is-dead",
+      description = "Confirms that no node of the saved cluster runs any more, without asking.")
+  private boolean sourceIsDead;
+
+  @Option(
+      names = "--unprotected",
+      description = "Allows a cluster that had roles to be open to everybody.")
+  private boolean unprotected;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    if (from == null && fromChroot != null) {
+      throw new ParameterException(spec.commandLine(), "--from-chroot needs --from");
+    }
+    Backup backup = BackupFile.read(file);
+    StoreSettings given = parent.pk().settings();
+    check(backup, given.cluster());
+    try (ClusterClient source = connectToSource(given, backup);
+        ClusterClient target = connectToTarget(given, backup)) {
+      if (source == null) {
+        // Tokens rest on the second, which must not be that of an earlier restore.
+        Thread.sleep(1_001 - System.currentTimeMillis() % 1_000);
+      }
+      Restoration.run(
+          backup,
+          target,
+          source,
+          CommandAuthor.note(spec, "restored from the backup of " + time(backup)));
+    }
+    report(backup, spec.commandLine().getOut());
+    return ExitStatus.DONE;
+  }
+
+  private void check(Backup backup, @Nullable String named) {
+    if (named != null && !named.equals(backup.cluster())) {
+      throw new HaException(
+          "nothing was restored: %s holds cluster %s, not %s; choose another file, or correct --cluster"
+              .formatted(file, backup.cluster(), named));
+    }
+    if (from != null && backup.retirement() == null) {
+      throw new HaException(
+          "nothing was restored: --from needs the backup of a retired cluster; run pk cluster retire, and take a new one");
+    }
+    if (!sourceIsDead && !backup.activeNodes().isEmpty()) {
+      parent.confirm(
+          backup.cluster(),
+          "the backup has held leases (%s), and services run twice if a node of that cluster still runs"
+              .formatted(String.join(", ", backup.activeNodes())),
+          "--source-is-dead");
+    }
+  }
+
+  private @Nullable ClusterClient connectToSource(StoreSettings given, Backup backup) {
+    return from == null
+        ? null
+        : connect(from, fromChroot == null ? given.chroot() : fromChroot, given, backup, false);
+  }
+
+  private ClusterClient connectToTarget(StoreSettings given, Backup backup) {
+    boolean needsRoles = backup.wasProtected() && !unprotected;
+    // What is created without credentials stays open, also for a second attempt with them.
+    boolean create = !needsRoles || given.credentials() != null;
+    String remedy =
+        "the saved cluster had roles, so give the credentials of its nodes, or use --unprotected";
+    ClusterClient client;
+    try {
+      client = connect(given.address(), given.chroot(), given, backup, create);
+    } catch (HaException e) {
+      throw create
+          ? e
+          : new HaException("nothing was restored: %s (%s)".formatted(remedy, e.getMessage()), e);
+    }
+    try {
+      if (needsRoles && client.isOpen()) {
+        throw new HaException(
+            "nothing was restored: the saved cluster had roles, and its place in this store is open to everybody; run pk access protect, or use --unprotected");
+      }
+      return client;
+    } catch (RuntimeException e) {
+      client.close();
+      throw e;
+    }
+  }
+
+  private static ClusterClient connect(
+      String address, @Nullable String chroot, StoreSettings given, Backup backup, boolean create) {
+    StoreSettings settings =
+        new StoreSettings(
+            address,
+            chroot,
+            backup.cluster(),
+            given.credentials(),
+            given.timeout(),
+            given.properties());
+    return CommandInput.checked(() -> settings.provider().connect(settings, create));
+  }
+
+  private void report(Backup backup, PrintWriter out) {
+    out.println(
+        "Cluster %s has been restored as of %s. Services, shards and jobs with checkpoints: %s."
+            .formatted(backup.cluster(), time(backup), backup.checkpoints()));
+    if (from != null) {
+      out.println("The old store refuses all nodes. Start them with the address of the new one.");
+    } else {
+      out.println(
+          "Due times of jobs since then may have run, and begin only on request: see pk job list.");
+      if (backup.config().featureSet() < FeatureSet.TRANSFERS) {
+        out.println(
+            "Nodes of Pacekeeper 0.4.0 would run them again: upgrade those, or pause the jobs first.");
+      }
+      out.println("Start the nodes only if no other copy of this cluster runs.");
+    }
+    if (backup.wasProtected()) {
+      out.println("Roles are not restored: give them with pk access grant.");
+    }
+  }
+
+  private static Instant time(Backup backup) {
+    return backup.takenAt().truncatedTo(ChronoUnit.SECONDS);
+  }
+}

@@ -1,0 +1,214 @@
+package io.pacekeeper.store.backup;
+
+import com.google.common.collect.Iterables;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.Document;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.document.Transfer;
+import io.pacekeeper.core.document.Transfer.Stage;
+import io.pacekeeper.core.protocol.FeatureSet;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.ClusterClient.WriteResult;
+import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.UnknownFields;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a backup into an empty store. The first commit creates a configuration that keeps nodes
+ * out, and the last replaces it with the saved one. Each commit compares and writes it, so a
+ * repeated restore stops an earlier one.
+ */
+public final class Restoration {
+  /** The size of a commit, unless one document is larger. Half of what ZooKeeper accepts. */
+  private static final int BATCH_BYTES = 500_000;
+
+  /** What a store may add to a document, such as its path and access list. */
+  private static final int OVERHEAD_BYTES = 3_000;
+
+  private final ClusterClient client;
+  private final Backup backup;
+  private final ChangeNote note;
+  private final Map<DocumentKey, Stored> present = new TreeMap<>();
+
+  /** The version of the configuration, or -1 before it exists. */
+  private int version = -1;
+
+  private Restoration(ClusterClient client, Backup backup, ChangeNote note) {
+    this.client = client;
+    this.backup = backup;
+    this.note = note;
+  }
+
+  /**
+   * Restores a cluster of which no node runs any more.
+   *
+   * @param retired the old store if this is a move, else null
+   * @param note its time decides the new tokens, which differ only from second to second
+   * @throws HaException if it is refused or interrupted
+   */
+  public static void run(
+      Backup backup, ClusterClient target, @Nullable ClusterClient retired, ChangeNote note) {
+    new Restoration(target, backup, note)
+        .restore(retired == null ? null : new RetiredSource(retired, backup));
+  }
+
+  private void restore(@Nullable RetiredSource source) {
+    // The configuration first: if the others change later, its version is outdated.
+    Stored config = client.read(DocumentKey.CONFIG);
+    Iterables.concat(client.documents(), client.store().readCheckpoints())
+        .forEach(one -> present.put(one.key(), one));
+    Transfer transfer = new Transfer(Stage.RESTORING, beginOrResume(config), note.by(), note.at());
+    if (source != null) {
+      source.check(transfer);
+    }
+    SortedMap<DocumentKey, Document> wanted =
+        RestoredDocuments.of(backup, present.values(), source != null, note);
+    List<DocumentKey> surplus =
+        present.values().stream()
+            .filter(one -> !isInEmptyStore(one) && !wanted.containsKey(one.key()))
+            .map(Stored::key)
+            .toList();
+    Document saved = Objects.requireNonNull(wanted.remove(DocumentKey.CONFIG));
+    Document term = Objects.requireNonNull(wanted.remove(DocumentKey.TERM));
+    ConfigDocument closed = closed(transfer);
+    for (List<Transaction.Step> batch : batches(wanted, surplus)) {
+      commit(closed, batch);
+    }
+    if (source != null) {
+      source.handOver(transfer);
+    }
+    // This fails if a node has slipped in and was elected.
+    commit(saved, List.of(step(DocumentKey.TERM, term)));
+  }
+
+  /** Returns the id of the interrupted restore, or a new one if the store is empty. */
+  private String beginOrResume(@Nullable Stored config) {
+    Transfer begun =
+        config != null && config.document() instanceof ConfigDocument read ? read.transfer() : null;
+    if (config == null && present.values().stream().allMatch(Restoration::isInEmptyStore)) {
+      return UUID.randomUUID().toString();
+    }
+    if (config == null || begun == null || begun.stage() != Stage.RESTORING) {
+      throw new HaException(
+          "nothing was restored: cluster %s already exists in this store; choose another store, or delete it with pk cluster destroy"
+              .formatted(client.cluster()));
+    }
+    for (Stored one : present.values()) {
+      if (one.key().kind() == Kind.LEASE && !isInEmptyStore(one)) {
+        throw new HaException(
+            "nothing was restored: %s has a lease in this store; try again when it has left, or after pk cluster destroy"
+                .formatted(one.key().node()));
+      }
+    }
+    version = config.version();
+    return begun.id();
+  }
+
+  /** Returns whether waiting JVMs, granted roles or a destroyed cluster explain a document. */
+  private static boolean isInEmptyStore(Stored stored) {
+    Document document = stored.document();
+    return switch (stored.key().kind()) {
+      case HOST, ACCESS, ELECTED, REQUESTS, ANSWERS -> true;
+      case LEASE -> document instanceof LeaseDocument lease && lease.state().isOver();
+      default -> NodeDocument.EMPTY.equals(document) || DirectivesDocument.EMPTY.equals(document);
+    };
+  }
+
+  /** Older nodes know no transfer. The feature set and the empty list keep them out. */
+  private ConfigDocument closed(Transfer transfer) {
+    int saved = backup.config().featureSet();
+    // The store decides by it whether to compress, and the nodes must be able to read the result.
+    int featureSet = saved < FeatureSet.COMPRESSION ? saved : FeatureSet.TRANSFERS;
+    return ConfigDocument.EMPTY
+        .withFeatureSet(featureSet)
+        .withNodes(new TreeMap<>())
+        .withTransfer(transfer)
+        .with(note.of("attempt " + UUID.randomUUID()));
+  }
+
+  /**
+   * Returns the commits, each for one kind. The first is for the records of elections, which only
+   * the role node may write: any other role is refused before it changes anything.
+   */
+  private List<List<Transaction.Step>> batches(
+      SortedMap<DocumentKey, Document> wanted, List<DocumentKey> surplus) {
+    List<List<Transaction.Step>> batches = new ArrayList<>();
+    Kind kind = null;
+    long bytes = 0;
+    for (DocumentKey key : Iterables.concat(wanted.keySet(), surplus)) {
+      Document document = wanted.get(key);
+      int size =
+          OVERHEAD_BYTES
+              + (document == null
+                  ? 0
+                  : DocumentFormat.bytes(BackupFormat.write(backup, key, document)).length);
+      if (key.kind() != kind || bytes + size > BATCH_BYTES) {
+        batches.add(new ArrayList<>());
+        kind = key.kind();
+        bytes = 0;
+      }
+      bytes += size;
+      Iterables.getLast(batches).add(step(key, document));
+    }
+    return batches;
+  }
+
+  private Transaction.Step step(DocumentKey key, @Nullable Document document) {
+    Stored before = present.get(key);
+    return document == null
+        ? new Transaction.Delete(key, Objects.requireNonNull(before).version())
+        : Transaction.write(key, before, document);
+  }
+
+  private void commit(Document config, List<Transaction.Step> others) {
+    List<Transaction.Step> steps = new ArrayList<>(others);
+    steps.add(
+        version < 0
+            ? new Transaction.Create(DocumentKey.CONFIG, config)
+            : new Transaction.Set(DocumentKey.CONFIG, version, config));
+    Map<DocumentKey, UnknownFields> unknown = new HashMap<>();
+    steps.forEach(
+        step ->
+            unknown.put(
+                step.key(), backup.unknownFields().getOrDefault(step.key(), UnknownFields.NONE)));
+    try {
+      WriteResult result =
+          client.writeCopies(new Transaction(steps).restingOnLeases(present::get), unknown);
+      if (result == WriteResult.CONFLICT) {
+        throw new HaException("a node or another command has written to the store");
+      } else if (result == WriteResult.UNKNOWN && !wasWritten((ConfigDocument) config)) {
+        throw new HaException("the connection broke");
+      }
+    } catch (HaException e) {
+      throw new HaException(
+          "the restore did not finish, and can be repeated: " + e.getMessage(), e);
+    }
+    version++;
+  }
+
+  private boolean wasWritten(ConfigDocument config) {
+    Stored stored = client.read(DocumentKey.CONFIG);
+    // Nodes may have changed the last one already. Any other must be exactly the next version.
+    return stored != null
+        && stored.document() instanceof ConfigDocument read
+        && (config.transfer() == null
+            ? read.changes().contains(note)
+            : stored.version() == version + 1 && read.equals(config));
+  }
+}

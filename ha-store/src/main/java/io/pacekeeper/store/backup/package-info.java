@@ -1,0 +1,11 @@
+/**
+ * Saves a whole cluster to a file, and restores it into a store of any kind.
+ *
+ * <p>Internal: not for applications; may change in any release.
+ */
+@NullMarked
+@ToolApi
+package io.pacekeeper.store.backup;
+
+import io.pacekeeper.api.ToolApi;
+import org.jspecify.annotations.NullMarked;
