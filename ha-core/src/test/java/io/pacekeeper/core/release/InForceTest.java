@@ -351,7 +351,8 @@ class InForceTest {
 
   @Test
   void whateverNodesDeclareNothingActiveChangesItsKindAndTheChoiceComesToRest() {
-    for (int seed = 0; seed < 3_000; seed++) {
+    int seeds = Boolean.getBoolean("pacekeeper.thorough") ? 3_000 : 300;
+    for (int seed = 0; seed < seeds; seed++) {
       Random random = new Random(seed);
       config = ConfigDocument.EMPTY;
       List<Declaration> nodes = new ArrayList<>();
