@@ -1,16 +1,19 @@
 package io.pacekeeper.core.controller.dc;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
+import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.constraint.ConstraintGraph;
+import io.pacekeeper.core.constraint.Edge;
 import io.pacekeeper.core.constraint.Edge.Act;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrdersDocument;
@@ -26,6 +29,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -62,6 +66,9 @@ final class DelayedActions {
 
   /** The instances that the transition stops or demotes, by node. */
   private final SetMultimap<String, String> ending = HashMultimap.create();
+
+  /** The instances that it starts, by node. */
+  private final SetMultimap<String, String> starting = HashMultimap.create();
 
   /** The ids of the actions that are not ordered now. */
   private final Set<Integer> delayed = new HashSet<>();
@@ -110,15 +117,10 @@ final class DelayedActions {
     actions.stream()
         .filter(action -> later.contains(act(action)))
         .forEach(action -> delayed.add(action.id()));
-    OrderPlanner hasty = planner();
-    // Any other new action could be a reason for another restart.
-    List<ResourceAction> news = actions.stream().filter(one -> !hasty.wasOrdered(one)).toList();
-    if (!news.isEmpty() && news.stream().allMatch(one -> isRepeatedStop(one, hasty))) {
-      news.forEach(stop -> delayed.add(stop.id()));
-      return planner();
-    }
+    OrderPlanner all = planner();
+    OrderPlanner hasty = delayed.addAll(repeatedStops(all)) ? planner() : all;
     List<String> behindHalt = behindHalt();
-    List<String> dependents = unstoppable(hasty);
+    List<String> dependents = unstoppable(all);
     dependents.addAll(behindHalt);
     Set<Act> causes = graph.restarting(ids(dependents));
     List<Integer> early =
@@ -149,6 +151,8 @@ final class DelayedActions {
         actions.add(ofResource);
         if (!ofResource.activates()) {
           ending.put(ofResource.node(), ofResource.resource());
+        } else if (ofResource.operation() == Operation.START) {
+          starting.put(ofResource.node(), ofResource.resource());
         }
       }
     }
@@ -166,17 +170,47 @@ final class DelayedActions {
     }
   }
 
-  private boolean isRepeatedStop(ResourceAction action, OrderPlanner orders) {
-    return action.operation() == Operation.STOP
-        && action.node().equals(transition.assignment().get(action.resource()))
-        && orders.startIsWaiting(action.node(), action.resource())
-        && (startsAgain(action) || hasLostNothing(action));
+  /** Returns the stops that only repeat a restart, unless there may be a reason for another one. */
+  private List<Integer> repeatedStops(OrderPlanner orders) {
+    List<ResourceAction> repeated = new ArrayList<>();
+    List<ResourceAction> news = new ArrayList<>();
+    for (ResourceAction action : actions) {
+      if (!orders.wasOrdered(action)) {
+        (isRepeatedStop(action, orders) ? repeated : news).add(action);
+      }
+    }
+    if (repeated.isEmpty()) {
+      return List.of();
+    }
+    Set<String> waiting =
+        repeated.stream().map(stop -> act(stop).resource()).collect(Collectors.toSet());
+    Set<Act> causes = graph.restarting(waiting);
+    // The other instances of what is waiting, and its dependents, start in the same restart.
+    news.removeIf(
+        one ->
+            one.operation() == Operation.START
+                && (waiting.contains(act(one).resource()) || !causes.contains(act(one))));
+    Set<String> disturbed =
+        ConstraintGraph.reach(
+            Lists.transform(news, one -> act(one).resource()),
+            id -> graph.ties(id, Edge.class).map(edge -> edge.other(id)));
+    return repeated.stream()
+        .filter(stop -> !disturbed.contains(act(stop).resource()))
+        .map(ResourceAction::id)
+        .toList();
   }
 
-  private boolean startsAgain(ResourceAction stop) {
-    return actions.stream()
-        .filter(one -> one.operation() == Operation.START)
-        .anyMatch(one -> one.resource().equals(stop.resource()) && one.node().equals(stop.node()));
+  private boolean isRepeatedStop(ResourceAction action, OrderPlanner orders) {
+    return action.operation() == Operation.STOP
+        && orders.startIsWaiting(action.node(), action.resource())
+        && isAssigned(action.resource(), action.node())
+        && (starting.containsEntry(action.node(), action.resource()) || hasLostNothing(action));
+  }
+
+  private boolean isAssigned(String name, String node) {
+    return Splitter.on(", ")
+        .splitToList(transition.assignment().getOrDefault(name, ""))
+        .contains(node);
   }
 
   /**
@@ -191,7 +225,22 @@ final class DelayedActions {
         .allMatch(
             anyOf ->
                 anyOf.stream()
-                    .anyMatch(need -> isOnlyOn(stop.node(), need.resource()) || isKept(need)));
+                    .anyMatch(
+                        need ->
+                            isOnlyOn(stop.node(), need.resource())
+                                || isKept(need)
+                                || hasInstanceOn(stop.node(), need)));
+  }
+
+  /** Returns whether any instance of a clone meets a need, and one keeps this node. */
+  private boolean hasInstanceOn(String node, Act need) {
+    ResourceDefinition definition = effective.definitions().get(need.resource());
+    ClonePolicy cloning = definition == null ? null : definition.cloning();
+    return cloning != null
+        && cloning.min() == 0
+        && !need.promotes()
+        && places.get(need.resource()).stream()
+            .anyMatch(one -> one.node().equals(node) && isAssigned(one.name(), node));
   }
 
   private boolean isOnlyOn(String node, String resource) {

@@ -125,6 +125,43 @@ class DelayedActionsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"single", "clone", "shards"})
+  void aGroupThatWaitsIsNotStoppedAgainWhateverHappensToOthers(String kind) {
+    List<Resource.Builder> members =
+        List.of(
+            resource("cache").group("shop", 1).after("ledger"), resource("cart").group("shop", 2));
+    if (kind.equals("clone")) {
+      members.forEach(one -> one.cloned(clone -> {}));
+    } else if (kind.equals("shards")) {
+      members.forEach(one -> one.shards(2));
+    }
+    ResourceDefinition cache = definition(members.get(0));
+    ResourceDefinition cart = definition(members.get(1));
+    Node node = join("n4", definition(resource("ledger")), cache, cart);
+    join("n5", cache, cart);
+    node.holdsOperations = true;
+    fail("n4", "ledger");
+    while (!node.held.get(0).resource().equals("ledger")) {
+      node.finish(node.held.remove(0));
+      pass(0);
+    }
+    long restart = orders("n4").number().token();
+    calls.clear();
+
+    pass(500);
+    fail("n3", "app");
+    assertThat(calls).containsExactly("stop app on n3", "start app on n3");
+    while (!node.held.isEmpty()) {
+      assertThat(orders("n4").actions())
+          .noneMatch(action -> action.operation() == Operation.STOP && action.token() > restart);
+      node.finish(node.held.remove(0));
+      pass(600);
+    }
+
+    assertThat(node.active).hasSize(kind.equals("shards") ? 5 : 3);
+  }
+
+  @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aDependentThatWaitsForItsStartIsStoppedIfItLosesWhatElseItNeeds(boolean comesBack) {
     ResourceDefinition queue = definition(resource("queue").prefers("n5", 100));
