@@ -8,7 +8,6 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.InstanceLimit;
 import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.constraint.Groups;
-import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
@@ -142,14 +141,7 @@ final class Additions {
           "%s needs %s more shards or numbered instances, and the limit of %s leaves room for %s: declare fewer"
               .formatted(name, instances, InstanceLimit.MAX_INSTANCES, Math.max(0, freeInstances)));
     } else if (checkpoints > Math.max(0, freeCheckpoints)) {
-      refuse(
-          unit,
-          "%s needs checkpoints for %s more instances, and the limit of %s leaves room for %s: declare fewer, or run pk checkpoint reset for services that are gone"
-              .formatted(
-                  name,
-                  checkpoints,
-                  CheckpointsDocument.MAX_DOCUMENTS,
-                  Math.max(0, freeCheckpoints)));
+      refuse(unit, StoredCheckpoints.shortage(name, checkpoints, freeCheckpoints));
     } else {
       freeInstances -= instances;
       freeCheckpoints -= checkpoints;

@@ -54,8 +54,14 @@ public final class StoredCheckpoints {
         : ClonePolicy.shards(last.instances());
   }
 
+  /** Words the refusal of a service whose checkpoints do not fit. */
+  public static String shortage(String name, long needed, long room) {
+    return "%s needs checkpoints for %s more instances, and the limit of %s leaves room for %s: declare fewer, or run pk checkpoint reset for services that are gone"
+        .formatted(name, needed, CheckpointsDocument.MAX_DOCUMENTS, Math.max(0, room));
+  }
+
   /** Returns how many more instances can get checkpoints. */
-  int room() {
+  public int room() {
     return CheckpointsDocument.MAX_DOCUMENTS - names.size();
   }
 
@@ -65,7 +71,7 @@ public final class StoredCheckpoints {
   }
 
   /** Returns how many of the first instances of a service have none yet. */
-  long missing(String id, int instances) {
+  public long missing(String id, int instances) {
     return instances
         - names.get(id).stream()
             .filter(

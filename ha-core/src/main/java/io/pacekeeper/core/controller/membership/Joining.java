@@ -108,8 +108,8 @@ public final class Joining {
     this.admissionWait = new AdmissionWait(self, documents, out, reads, lifecycle, services);
     this.takeover = new HostTakeover(self, documents, lifecycle, profile);
     this.vanished = new VanishedCluster(self, documents, lifecycle);
-    this.oversized = new OversizedServices(profile, out);
     this.witnesses = new WitnessRenewals(documents);
+    this.oversized = new OversizedServices(profile, documents, out);
   }
 
   public void advance(Moment now) {
@@ -136,7 +136,7 @@ public final class Joining {
       return;
     }
     // What was added since the first join must not keep the node's other services out.
-    if (!hasJoined && !oversized.admit(reason -> refuse(reason, now))) {
+    if (!hasJoined && !oversized.admit(reason -> refuse(reason, now), now)) {
       return;
     }
     Duration maxLease = maxLease();

@@ -20,6 +20,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the checkpoints in the store mean for new shards. */
 class StoredCheckpointsTest {
@@ -101,6 +103,30 @@ class StoredCheckpointsTest {
     shop.pass(1);
 
     assertThat(shop.inForce()).contains(tenant);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4996, true", "4997, false"})
+  void aNodeThatGivesCheckpointsToRunningShardsJoinsOnlyIfAllFit(int taken, boolean joins) {
+    ResourceDefinition audit = service("audit", it -> it.shards(2));
+    ResourceDefinition tenant = service("tenant", it -> it.shards(2));
+    shop.start(release(audit, tenant), "b");
+    store("gone", taken, null);
+
+    TinyCluster.Node node = shop.cluster.add("c", audit, tenant);
+    node.tell(new Input.CheckpointsWanted("audit"));
+    node.tell(new Input.CheckpointsWanted("tenant"));
+    node.connect();
+    shop.pass(1);
+
+    assertThat(shop.known().contains("c")).isEqualTo(joins);
+    assertThat(node.events.toString().contains("tenant needs checkpoints for 2 more instances"))
+        .isEqualTo(!joins);
+    assertThat(shop.active()).hasSize(5);
+
+    shop.cluster.delete(DocumentKey.checkpoints("gone:0"));
+    shop.pass(65);
+    assertThat(shop.known()).contains("c");
   }
 
   @Test
