@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What a node declares that is not in force, and why. */
@@ -67,8 +68,19 @@ public final class Differences {
     }
     Map<String, String> refused = refused();
     if (!refused.isEmpty()) {
-      return "the cluster refuses this declaration of %s, because %s"
-          .formatted(list(refused.keySet()), refused.values().iterator().next());
+      Map<String, Set<String>> byReason = new TreeMap<>();
+      refused.forEach(
+          (id, reason) -> byReason.computeIfAbsent(reason, any -> new TreeSet<>()).add(id));
+      return byReason.entrySet().stream()
+          .limit(MAX_NAMES)
+          .map(one -> "of %s, because %s".formatted(list(one.getValue()), one.getKey()))
+          .collect(
+              Collectors.joining(
+                  "; and that ",
+                  "the cluster refuses this declaration ",
+                  byReason.size() > MAX_NAMES
+                      ? "; and " + (byReason.size() - MAX_NAMES) + " more"
+                      : ""));
     }
     return "this node declares %s differently from version %s of application %s in the cluster: the cluster's declaration is used%s"
         .formatted(list(different), inForce.version(), document.application(), remedy());

@@ -189,6 +189,12 @@ public final class ClusterView {
       throw new IllegalArgumentException(
           "nothing can be explained, because config cannot be read: " + problem);
     }
+    for (ConfigDocument.Application application : config().applications().values()) {
+      String refusal = application.refused().get(whole);
+      if (refusal != null && !cib.resources().containsKey(whole)) {
+        throw new IllegalArgumentException(whole + " is refused, because " + refusal);
+      }
+    }
     LeftAlone leftAlone = leftAlone();
     TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
     boolean held = term != null && !term.hold().isZero();

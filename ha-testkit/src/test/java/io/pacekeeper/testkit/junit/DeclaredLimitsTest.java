@@ -57,11 +57,28 @@ class DeclaredLimitsTest {
     assertThat(started).containsExactly("tenant", "tenant", "mail");
     assertThat(node.status().toText())
         .contains("refuses this declaration of audit, report", "10000 leaves room for 9998");
+    assertThatThrownBy(() -> node.explain("report"))
+        .hasMessageContaining("report is refused, because audit needs 9999");
 
     node.remove("report");
     node.remove("audit");
     cluster.advance(A_WHILE);
     assertThat(node.status().health()).isEqualTo(Health.HEALTHY);
+  }
+
+  @Test
+  void eachRefusalHasItsOwnReason(TestCluster cluster) {
+    cluster.start(
+        node ->
+            node.resource(service("tenant").shards(2).checkpoints().build())
+                .resource(service("audit").shards(9_999).build())
+                .resource(service("index").shards(4_999).checkpoints().build()));
+    cluster.advance(A_WHILE);
+
+    assertThat(cluster.node("node1").status().toText())
+        .contains(
+            "of audit, because audit needs 9999 more",
+            "of index, because index needs checkpoints for 4999");
   }
 
   @Test
