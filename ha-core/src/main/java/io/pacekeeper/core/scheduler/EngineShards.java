@@ -18,6 +18,7 @@ import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.policy.working.WorkingSet;
 import io.pacekeeper.core.scheduler.ResourceStatus.NodeFailures;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
+import io.pacekeeper.core.scheduler.VacatedNodes.Vacancy;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
@@ -60,6 +61,13 @@ record EngineShards(DecisionIndex decisionIndex, History history) {
             .forEach(failures -> stop(working, failures.name()));
       }
     }
+    for (Vacancy vacancy : history.pins().hindsight().vacancies()) {
+      WorkingResource clone =
+          Objects.requireNonNull(working.resourceById(decisionIndex.engineTop(vacancy.shards())));
+      LocationConstraint ban =
+          LocationConstraint.onNode(decisionIndex.nodeName(vacancy.node()), -Score.INFINITY);
+      working.locations().add(location(working, vacancy.id(), clone, ban));
+    }
     decisionIndex.shards.stopped().forEach(name -> stop(working, name));
     for (ResourceLocation constraint : decisionIndex.shards.locations()) {
       WorkingPrimitive shard = shard(working, constraint.resource());
@@ -94,7 +102,6 @@ record EngineShards(DecisionIndex decisionIndex, History history) {
   }
 
   private void mark(WorkingSet working, WorkingClone clone, int r, Instant now) {
-
     if (pausedUntil(r, now) != null) {
       clone.shard(List.of(), 0);
       return;

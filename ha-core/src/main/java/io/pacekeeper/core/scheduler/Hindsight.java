@@ -7,10 +7,13 @@ import io.pacekeeper.core.policy.working.WorkingClone;
 import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.policy.working.WorkingSet;
+import io.pacekeeper.core.scheduler.VacatedNodes.Vacancy;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What the engine learns about instances of clones only when it applies the orders. It has created
@@ -23,14 +26,18 @@ import java.util.Set;
  *     needs their promotion, and be promoted again only by the next decision.
  * @param awaited the resources whose shards must not move for balance, because a start would then
  *     wait for one round after the other
+ * @param vacancies the nodes that shards have to leave to services
  */
 record Hindsight(
-    Map<String, String> blockedStarts, Map<String, String> restarts, Set<Integer> awaited) {
-  static final Hindsight NONE = new Hindsight(Map.of(), Map.of(), Set.of());
+    Map<String, String> blockedStarts,
+    Map<String, String> restarts,
+    Set<Integer> awaited,
+    List<Vacancy> vacancies) {
+  static final Hindsight NONE = new Hindsight(Map.of(), Map.of(), Set.of(), List.of());
 
   /** Returns what the engine has learned too late in a decision that it has finished. */
   static Hindsight of(WorkingSet working) {
-    Hindsight found = new Hindsight(new HashMap<>(), new HashMap<>(), Set.of());
+    Hindsight found = new Hindsight(new HashMap<>(), new HashMap<>(), Set.of(), List.of());
     working.resources().stream().filter(WorkingClone.class::isInstance).forEach(found::read);
     return found;
   }
@@ -62,7 +69,23 @@ record Hindsight(
   Hindsight withRestarts(Map<String, String> more) {
     Map<String, String> all = new HashMap<>(restarts);
     all.putAll(more);
-    return new Hindsight(blockedStarts, all, awaited);
+    return new Hindsight(blockedStarts, all, awaited, vacancies);
+  }
+
+  Hindsight withBlockedStarts(Map<String, String> starts) {
+    return new Hindsight(starts, restarts, awaited, vacancies);
+  }
+
+  Hindsight withAwaited(Set<Integer> resources) {
+    return new Hindsight(blockedStarts, restarts, resources, vacancies);
+  }
+
+  Hindsight withVacancies(List<Vacancy> more) {
+    return new Hindsight(
+        blockedStarts,
+        restarts,
+        awaited,
+        Stream.concat(vacancies.stream(), more.stream()).toList());
   }
 
   /** Tells the engine of it, before the engine decides. */

@@ -16,6 +16,7 @@ import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.NodeStatus.Obstacle;
 import io.pacekeeper.core.scheduler.ResourceStatus.Hold;
 import io.pacekeeper.core.scheduler.ResourceStatus.NodeFailures;
+import io.pacekeeper.core.scheduler.VacatedNodes.Vacancy;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -71,6 +72,11 @@ final class LivePhrases implements Phrases {
     if (id.startsWith(EngineInput.PINNED)) {
       return new Cause(
           "a resource that has to avoid it is left there", "change the colocation of the two");
+    }
+    for (Vacancy vacancy : history.pins().hindsight().vacancies()) {
+      if (vacancy.id().equals(id)) {
+        return new Cause("left to " + decisionIndex.resources.get(vacancy.service()).id(), null);
+      }
     }
     LocationConstraint location = origins.get(id);
     String name = decisionIndex.resources.get(number(resource)).id();

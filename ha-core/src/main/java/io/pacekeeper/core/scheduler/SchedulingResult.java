@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -62,21 +63,24 @@ record SchedulingResult(
   /** Decides about a cluster with these pins, and again if the engine learns something too late. */
   static SchedulingResult of(
       DecisionIndex decisionIndex, Instant now, Pins pins, boolean listScores) {
-    Hindsight known = Hindsight.NONE;
-    SchedulingResult decided = once(decisionIndex, now, pins.with(known), listScores);
+    Function<Hindsight, SchedulingResult> decider =
+        learned -> once(decisionIndex, now, pins.with(learned), listScores);
+    SchedulingResult decided =
+        new VacatedNodes(decisionIndex, decider).improve(decider.apply(Hindsight.NONE));
+    Hindsight known = decided.history.pins().hindsight();
     if (decided.steps.stream().noneMatch(decided::isVoluntary)) {
       return decided;
     }
     // Blocked starts come first, since a restart that only they cause is needless.
     Map<String, String> blocked = Hindsight.of(decided.decision.working()).blockedStarts();
     if (!blocked.isEmpty()) {
-      known = new Hindsight(blocked, Map.of(), Set.of());
-      decided = once(decisionIndex, now, pins.with(known), listScores);
+      known = known.withBlockedStarts(blocked);
+      decided = decider.apply(known);
     }
     Set<Integer> awaited = decided.awaitedShards();
     if (!awaited.isEmpty()) {
-      known = new Hindsight(blocked, Map.of(), awaited);
-      decided = once(decisionIndex, now, pins.with(known), listScores);
+      known = known.withAwaited(awaited);
+      decided = decider.apply(known);
     }
     // Each promotion that is added can restart the next promotable clone of a chain.
     for (int i = 0; i < MAX_ROUNDS; i++) {
@@ -85,7 +89,7 @@ record SchedulingResult(
         break;
       }
       known = more;
-      decided = once(decisionIndex, now, pins.with(known), listScores);
+      decided = decider.apply(known);
     }
     return decided;
   }
