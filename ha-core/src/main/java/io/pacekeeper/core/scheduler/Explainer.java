@@ -4,8 +4,10 @@ import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.Explanation.NodeCase;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.constraint.Edge.Act;
 import io.pacekeeper.core.constraint.Edge.Origin;
 import io.pacekeeper.core.document.PromotionState.Stage;
@@ -174,10 +176,25 @@ final class Explainer {
 
     if (decisionIndex.resources.get(resource).isSharded() && target != Decision.NOWHERE) {
       String until = new EngineShards(decisionIndex, history).pausedUntil(resource, now);
-      summary += until == null ? "" : " No shard moves for balance until " + until + ".";
+      summary += until == null ? keptGaps() : " No shard moves for balance until " + until + ".";
     }
     return new Explanation(
         name, target == Decision.NOWHERE ? null : places(), name + " " + summary, nodes, remedy);
+  }
+
+  /** Explains why nodes have fewer shards than their share after failed starts. */
+  private String keptGaps() {
+    String nodes =
+        history.of(resource).failures().stream()
+            .filter(one -> one.failcount() >= Score.INFINITY && !one.name().equals(name))
+            .map(one -> decisionIndex.nodeName(one.node()))
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining(", "));
+    return nodes.isEmpty()
+        ? ""
+        : " Shards that have failed on %s still count there, until that is forgotten or cleaned up."
+            .formatted(nodes);
   }
 
   /** Describes a node while the resource is left alone. */
@@ -298,9 +315,9 @@ final class Explainer {
       return "is to start on " + decisionIndex.nodeName(target) + afterWhat() + ": " + reason;
     }
     return stops.size() == 1 && stops.get(0).node() == target
-        ? "is to restart on " + decisionIndex.nodeName(target) + ": " + reason
-        : "is to move from %s to %s: %s"
-            .formatted(nodes(stops), decisionIndex.nodeName(target), reason);
+        ? "is to restart on " + decisionIndex.nodeName(target) + afterSlowStop() + ": " + reason
+        : "is to move from %s to %s%s: %s"
+            .formatted(nodes(stops), decisionIndex.nodeName(target), afterSlowStop(), reason);
   }
 
   /** Describes a resource with which nothing is to be done now. */
@@ -331,7 +348,7 @@ final class Explainer {
         .collect(Collectors.joining(" and "));
   }
 
-  /** Explains a start that waits for what has to start first. */
+  /** Explains a start that waits for what has to start first, or for a slow stop. */
   private String afterWhat() {
     if (decisionIndex.lackOfMembers != null) {
       return " once min-members nodes are online";
@@ -345,7 +362,16 @@ final class Explainer {
         return " once " + id + " has recovered";
       }
     }
-    return "";
+    return afterSlowStop();
+  }
+
+  private String afterSlowStop() {
+    return ConstraintGraph.reach(steps(Operation.START), step -> step.after().stream()).stream()
+        .filter(first -> first.operation() == Operation.STOP && first.resource() != resource)
+        .filter(first -> SlowStops.has(decisionIndex.resources.get(first.resource())))
+        .map(first -> " once " + first.name() + " has stopped")
+        .min(Comparator.naturalOrder())
+        .orElse("");
   }
 
   /** Returns what it starts after, without the alternatives to something that is there. */

@@ -340,11 +340,16 @@ record StatusAssembly(
   private void addLackingCapacity(Warnings warnings) {
     try {
       for (String resource : Scheduler.lackingCapacity(cib, now)) {
+        boolean active =
+            cib.nodes().values().stream()
+                .filter(node -> node.membership() == Membership.ONLINE)
+                .flatMap(node -> node.instances(resource))
+                .anyMatch(state -> state.phase().isPossiblyActive());
         warnings.add(
             Kind.CAPACITY,
             null,
-            "%s runs nowhere, as no node has enough capacity left for it: see pk resource explain %s"
-                .formatted(resource, resource));
+            "%s %s, as no node has enough capacity left for it: see pk resource explain %s"
+                .formatted(resource, active ? "has to stop" : "runs nowhere", resource));
       }
     } catch (RuntimeException | StackOverflowError e) {
       warnings.add(
