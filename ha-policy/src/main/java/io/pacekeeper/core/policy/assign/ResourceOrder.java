@@ -2,6 +2,7 @@ package io.pacekeeper.core.policy.assign;
 
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.policy.working.AllowedNodes;
+import io.pacekeeper.core.policy.working.ResourceFlag;
 import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.policy.working.WorkingSet;
@@ -61,6 +62,9 @@ final class ResourceOrder {
     if (own != otherOwn) {
       return own > otherOwn ? -1 : 1;
     }
+    if (leavesSlowly(one) != leavesSlowly(other)) {
+      return leavesSlowly(one) ? -1 : 1;
+    }
     for (int node : nodes) {
       int score = table.score(node);
       int otherScore = otherTable.score(node);
@@ -69,6 +73,14 @@ final class ResourceOrder {
       }
     }
     return 0;
+  }
+
+  /** Of two that want to stay as much, the one that stops quickly should make room. */
+  private static boolean leavesSlowly(WorkingResource resource) {
+    return (resource.has(ResourceFlag.SLOW_TO_STOP)
+            && !resource.has(ResourceFlag.FAILED)
+            && !resource.runningOn().isEmpty())
+        || resource.children().stream().anyMatch(ResourceOrder::leavesSlowly);
   }
 
   private static int scoreOf(AllowedNodes table, @Nullable WorkingNode node) {
