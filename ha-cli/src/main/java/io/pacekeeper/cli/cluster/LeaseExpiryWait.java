@@ -74,7 +74,7 @@ final class LeaseExpiryWait {
             LeaseObservation.of(
                     seen.get(node),
                     lease,
-                    OutageLimits.maxLeaseOf(node, maxLease, snapshot::stored),
+                    LeaseObservation.maxLeaseOf(node, maxLease, snapshot::stored),
                     now)
                 .withEndedWitnesses(lease, snapshot::stored, now);
         seen.put(node, observed);

@@ -1,9 +1,12 @@
 package io.pacekeeper.core.lease;
 
+import com.google.common.collect.Comparators;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.LeaseAge;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.Stored;
 import java.time.Duration;
@@ -80,6 +83,21 @@ public record LeaseObservation(
       wait = Math.max(wait, before.longestWaitNanos);
     }
     return new LeaseObservation(created, version, nowNanos, wait);
+  }
+
+  /** Returns this {@code max-lease}, or a longer one that the report or orders of a node name. */
+  public static Duration maxLeaseOf(
+      String node, Duration known, Function<DocumentKey, @Nullable Stored> documents) {
+    Duration longest = known;
+    Stored report = documents.apply(DocumentKey.report(node));
+    if (report != null && report.document() instanceof ReportDocument read) {
+      longest = Comparators.max(longest, read.maxLease());
+    }
+    Stored orders = documents.apply(DocumentKey.orders(node));
+    if (orders != null && orders.document() instanceof OrdersDocument read) {
+      longest = Comparators.max(longest, read.maxLease());
+    }
+    return longest;
   }
 
   /** Returns the same observation, given that a witness has promised nothing after this time. */

@@ -17,7 +17,6 @@ import io.pacekeeper.core.document.ReportDocument.Confirmed;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Witnesses;
 import io.pacekeeper.core.lease.LeaseObservation;
-import io.pacekeeper.core.promise.OutageLimits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -81,7 +80,8 @@ public final class NodeConfirmations {
           LeaseObservation.of(
               leases.get(node),
               reading.documents().get(DocumentKey.lease(node)),
-              OutageLimits.maxLeaseOf(node, config.options().maxLease(), reading.documents()::get),
+              LeaseObservation.maxLeaseOf(
+                  node, config.options().maxLease(), reading.documents()::get),
               answeredNanos);
       leases.put(node, lease);
       if (lease.hasLapsed(sentNanos) || isDone(node, reading)) {

@@ -10,16 +10,14 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
-import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.PeerEndpoint;
-import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.lease.LeaseObservation;
 import io.pacekeeper.core.node.Documents;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,21 +79,6 @@ public final class OutageLimits {
     return needed.compareTo(ClusterOptions.DEFAULTS.maxLease()) > 0 ? needed : Duration.ZERO;
   }
 
-  /** Returns this {@code max-lease}, or a longer one that the report or orders of a node name. */
-  public static Duration maxLeaseOf(
-      String node, Duration known, Function<DocumentKey, @Nullable Stored> documents) {
-    Duration longest = known;
-    Stored report = documents.apply(DocumentKey.report(node));
-    if (report != null && report.document() instanceof ReportDocument read) {
-      longest = Comparators.max(longest, read.maxLease());
-    }
-    Stored orders = documents.apply(DocumentKey.orders(node));
-    if (orders != null && orders.document() instanceof OrdersDocument read) {
-      longest = Comparators.max(longest, read.maxLease());
-    }
-    return longest;
-  }
-
   /**
    * Returns how long a missing or unreadable lease may last. The configuration may have been lost
    * with it, and an older holder names no limit in its report. So every limit in these documents
@@ -116,7 +99,7 @@ public final class OutageLimits {
       Documents documents,
       @Nullable PeerEndpoint own) {
     Duration configured = (config == null ? ClusterOptions.DEFAULTS : config.options()).maxLease();
-    Duration named = maxLeaseOf(node, configured, documents::get);
+    Duration named = LeaseObservation.maxLeaseOf(node, configured, documents::get);
     return maxLease(
         own == null ? named : Comparators.max(named, own.limit()),
         Iterables.concat(
