@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,19 +45,24 @@ record RoomWaits(DecisionIndex decisionIndex) {
       return;
     }
     Map<String, Long> free = free(node);
+    Set<Step> restarts = new LinkedHashSet<>();
     List<Step> waiting = new ArrayList<>();
     for (Step start : only(Operation.START, steps)) {
       if (stops.remove(start.name()) != null) {
-        continue; // A restart keeps its room.
-      }
-      if (lacking(free, start).isEmpty()) {
+        restarts.add(start);
+      } else if (lacking(free, start).isEmpty()) {
         add(free, start.resource(), -1);
       } else {
         waiting.add(start);
       }
     }
     List<Step> awaited = new ArrayList<>();
+    // A restart keeps its room, unless that is promised to a start which the node has accepted.
+    waiting.addAll(0, restarts);
     for (Step start : waiting) {
+      if (restarts.contains(start)) {
+        add(free, start.resource(), 1);
+      }
       for (Iterator<Step> left = stops.values().iterator();
           left.hasNext() && !lacking(free, start).isEmpty(); ) {
         Step stop = left.next();
