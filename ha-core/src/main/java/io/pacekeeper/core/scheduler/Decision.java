@@ -122,7 +122,7 @@ final class Decision {
     for (Map.Entry<Action, Step> entry : stepOf.entrySet()) {
       entry.getValue().after().addAll(before(entry.getKey()));
     }
-    instanceWaits = new InstanceWaits(decisionIndex, history, steps);
+    instanceWaits = new InstanceWaits(decisionIndex, history, steps, working);
     instanceWaits.dropNeedless();
     roomWaits = new RoomWaits(decisionIndex).of(steps);
     roomWaits.forEach((start, stops) -> start.after().addAll(stops));
@@ -204,6 +204,7 @@ final class Decision {
             input, KnownNodes.of(decisionIndex, nodes, history, independent), time(now));
     new EnginePins(decisionIndex, history).applyTo(unpacked.working());
     new EngineShards(decisionIndex, history).applyTo(unpacked.working(), now, origins);
+    new UnreadyNodes(decisionIndex, history).applyTo(unpacked.working());
     SlowStops.mark(unpacked.working(), decisionIndex);
     history.pins().hindsight().applyTo(unpacked.working());
     return unpacked;

@@ -8,15 +8,19 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.constraint.Edge;
 import io.pacekeeper.core.constraint.Edge.Wait;
-import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.policy.working.WorkingClone;
+import io.pacekeeper.core.policy.working.WorkingSet;
 import io.pacekeeper.core.scheduler.Decision.Step;
+import io.pacekeeper.core.scheduler.ResourceStatus.Place;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Says which instances others need not wait for, while some instance of their resource goes on. The
@@ -26,7 +30,10 @@ final class InstanceWaits {
   private final DecisionIndex decisionIndex;
   private final History history;
   private final List<Step> steps;
+  private final WorkingSet working;
+  private final Map<String, Boolean> failed = new HashMap<>();
   private final Map<Integer, Set<Integer>> needs = new HashMap<>();
+  private final Map<List<Integer>, List<Edge>> ties = new HashMap<>();
   private Set<Step> slow = Set.of();
 
   /** Shards queue for their stops, so together they are slow, too. */
@@ -35,7 +42,9 @@ final class InstanceWaits {
   private final SetMultimap<String, Integer> stops = HashMultimap.create();
   private final Map<Integer, Boolean> goingOn = new HashMap<>();
 
-  InstanceWaits(DecisionIndex decisionIndex, History history, List<Step> steps) {
+  InstanceWaits(
+      DecisionIndex decisionIndex, History history, List<Step> steps, WorkingSet working) {
+    this.working = working;
     this.decisionIndex = decisionIndex;
     this.history = history;
     this.steps = steps;
@@ -61,13 +70,13 @@ final class InstanceWaits {
         && elsewhere
         && first.operation() == Operation.STOP
         && then.operation() == Operation.START) {
-      return meetOnlyInClone(first, then);
+      return meetOnlyInClone(first, then) || areOnlyApart(first, then);
     }
     if (areOfOneClone(first, then)) {
       return false;
     }
     if (first.operation() == Operation.START) {
-      return isDispensable(first.resource(), first.name())
+      return isDispensable(first.resource(), first.name(), first.node(), then.node())
           || (slow.contains(first)
               && elsewhere
               && isPlainClone(first.resource())
@@ -78,46 +87,93 @@ final class InstanceWaits {
         && first.operation() == Operation.STOP
         && then.operation() == Operation.STOP
         && (definition(then.resource()).isSharded() || (elsewhere && isPlainClone(then.resource())))
-        && goesOn(then.resource());
+        && goesOn(then.resource())
+        && !losesItsHost(first, then);
+  }
+
+  /** Returns whether a dependent has to be with a resource that leaves its node. */
+  private boolean losesItsHost(Step dependent, Step stop) {
+    return (dependent.node() == stop.node()
+            || !decisionIndex.graph.colocationAttributes().isEmpty())
+        && ties(dependent, stop).stream()
+            .anyMatch(edge -> edge instanceof Edge.Colocation with && with.needed())
+        && goingOn(stop.resource()).noneMatch(place -> place.node() == stop.node());
+  }
+
+  /** The engine keeps shards apart from another resource as a whole, whatever their nodes. */
+  private boolean areOnlyApart(Step stop, Step start) {
+    List<Edge> ties = ties(stop, start);
+    return (definition(stop.resource()).isSharded() || definition(start.resource()).isSharded())
+        && !ties.isEmpty()
+        && ties.stream()
+            .allMatch(edge -> edge instanceof Edge.Colocation apart && !apart.attracts())
+        && decisionIndex.graph.colocationAttributes().isEmpty()
+        && Collections.disjoint(withNeeds(stop.resource()), withNeeds(start.resource()));
+  }
+
+  /** Returns the edges between the resources of two steps, or their groups. */
+  private List<Edge> ties(Step one, Step other) {
+    return ties.computeIfAbsent(
+        List.of(one.resource(), other.resource()),
+        any ->
+            members(one.resource()).stream()
+                .map(decisionIndex::graphId)
+                .flatMap(
+                    id ->
+                        decisionIndex
+                            .graph
+                            .ties(id, Edge.class)
+                            .filter(
+                                edge ->
+                                    members(other.resource())
+                                        .contains(decisionIndex.resource(edge.other(id)))))
+                .toList());
+  }
+
+  private List<Integer> members(int r) {
+    return Objects.requireNonNullElse(decisionIndex.groupOf(r), List.of(r));
   }
 
   /**
-   * Returns whether what starts after shards does not wait for this one: it is retried, or has yet
-   * to stop.
+   * Returns whether a dependent on a node does not wait for an instance. That is a shard which is
+   * retried, has yet to stop or queues on a node where starts fail, or the retry of a clone on
+   * another node.
    */
-  boolean isDispensable(int r, String name) {
+  boolean isDispensable(int r, String name, int node, int dependentOn) {
     return definition(r).isSharded()
-        && goesOn(r)
-        && (stops.containsKey(name) || hasFailed(r, name));
+        ? goesOn(r)
+            && (stops.containsKey(name)
+                || failed.computeIfAbsent(name, any -> hasFailed(r, name))
+                || refuses(node, r))
+        : isPlainClone(r)
+            && node != dependentOn
+            && goesOn(r)
+            && Retries.isRetried(decisionIndex, r, node);
+  }
+
+  private boolean refuses(int node, int r) {
+    return !history.of(r).failures().isEmpty()
+        && working.resourceById(decisionIndex.engineTop(r)) instanceof WorkingClone clone
+        && clone.refusing().stream().anyMatch(one -> decisionIndex.node(one.name()) == node);
   }
 
   private boolean hasFailed(int r, String name) {
-    return Objects.requireNonNullElse(decisionIndex.groupOf(r), List.of(r)).stream()
+    return members(r).stream()
         .map(member -> decisionIndex.engineName(member, name))
         .anyMatch(
             part ->
                 decisionIndex.nodes.stream()
                     .map(node -> node.resource(part))
-                    .anyMatch(InstanceWaits::hasFailed));
-  }
-
-  /** Of a failed start whose ban is lifted, only the token is left. */
-  private static boolean hasFailed(ResourceState state) {
-    return state.failure() != null || (state.phase() == Phase.STOPPED && state.token() > 0);
+                    .anyMatch(state -> state.failure() != null || Retries.isLifted(state)));
   }
 
   /** The engine puts all stops of a clone and its dependents before all their starts. */
   private boolean meetOnlyInClone(Step stop, Step start) {
     if (areOfOneClone(stop, start)) {
-      return isOnEveryNode(start.resource());
+      return isOnEveryNode(definition(start.resource()));
     }
-    String starting = decisionIndex.graphId(start.resource());
-    String stopping = decisionIndex.graphId(stop.resource());
     boolean excluded =
-        decisionIndex
-            .graph
-            .ties(starting, Edge.class)
-            .filter(edge -> edge.other(starting).equals(stopping))
+        ties(start, stop).stream()
             .anyMatch(
                 edge ->
                     edge instanceof Edge.Colocation apart
@@ -125,7 +181,7 @@ final class InstanceWaits {
                         : edge.first().activates() != edge.then().activates());
     return !excluded
         && Sets.intersection(withNeeds(stop.resource()), withNeeds(start.resource())).stream()
-            .anyMatch(r -> isOnEveryNode(r) && goesOn(r));
+            .anyMatch(r -> isOnEveryNode(definition(r)) && goesOn(r));
   }
 
   private Set<Integer> withNeeds(int r) {
@@ -142,29 +198,33 @@ final class InstanceWaits {
   }
 
   /** Such a clone has no maximum, so no instance has to stop for another. */
-  private boolean isOnEveryNode(int r) {
-    return isPlainClone(r) && Objects.requireNonNull(definition(r).cloning()).max() == 0;
+  static boolean isOnEveryNode(ResourceDefinition definition) {
+    return isPlainClone(definition) && Objects.requireNonNull(definition.cloning()).max() == 0;
   }
 
   private boolean goesOn(int r) {
-    return goingOn.computeIfAbsent(
-        r,
-        any ->
-            history.of(r).active().stream()
-                .anyMatch(
-                    place ->
-                        place.phase() == Phase.STARTED
-                            && !stops.containsEntry(place.name(), place.node())));
+    return goingOn.computeIfAbsent(r, any -> goingOn(r).findAny().isPresent());
+  }
+
+  private Stream<Place> goingOn(int r) {
+    return history.of(r).active().stream()
+        .filter(
+            place ->
+                place.phase() == Phase.STARTED && !stops.containsEntry(place.name(), place.node()));
   }
 
   private boolean isPlainClone(int r) {
-    ClonePolicy cloning = definition(r).cloning();
+    return isPlainClone(definition(r));
+  }
+
+  private static boolean isPlainClone(ResourceDefinition definition) {
+    ClonePolicy cloning = definition.cloning();
     return cloning != null
         && !cloning.globallyUnique()
         && !cloning.ordered()
         && cloning.promotion() == null
         && cloning.min() == 0
-        && definition(r).handling().notifyTimeout() == null;
+        && definition.handling().notifyTimeout() == null;
   }
 
   private boolean areOfOneClone(Step first, Step then) {

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.scheduler;
 
+import com.google.common.collect.Lists;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.PromotionPolicy;
@@ -246,7 +247,7 @@ final class PendingStepFilter {
     if (group == null) {
       return false;
     }
-    for (int member : group.subList(0, group.indexOf(step.resource()))) {
+    for (int member : Lists.reverse(group.subList(0, group.indexOf(step.resource())))) {
       String name = decisionIndex.engineName(member, step.name());
       Place place = history.place(member, name, step.node());
       boolean done =
@@ -254,8 +255,9 @@ final class PendingStepFilter {
               && isStarted(member, place)
               && (step.operation() == Operation.START
                   || (!place.isFailed() && place.promotion().stage() == Stage.PROMOTED));
-      if (!done && !follows(step, step.operation(), name, step.node())) {
-        return true;
+      if (!done) {
+        // The step of that member has been asked the same about those before it.
+        return !follows(step, step.operation(), name, step.node());
       }
     }
     return false;
@@ -310,17 +312,17 @@ final class PendingStepFilter {
   /** Returns whether a step comes after this operation of an instance on a node. */
   private static boolean follows(Step step, Operation operation, String name, int node) {
     Set<Step> seen = new HashSet<>();
-    Deque<Step> open = new ArrayDeque<>(step.after());
+    Deque<Step> open = new ArrayDeque<>(List.of(step));
     while (!open.isEmpty()) {
-      Step before = open.pop();
-      if (seen.add(before)) {
+      Set<Step> earlier = open.pop().after();
+      for (Step before : earlier) {
         if (before.operation() == operation
             && before.node() == node
             && before.name().equals(name)) {
           return true;
         }
-        open.addAll(before.after());
       }
+      earlier.stream().filter(seen::add).forEach(open::add);
     }
     return false;
   }
@@ -432,7 +434,7 @@ final class PendingStepFilter {
     places.removeIf(
         place ->
             !isStarted(first, place)
-                && decision.instanceWaits().isDispensable(first, place.name()));
+                && decision.instanceWaits().isDispensable(first, place.name(), place.node(), node));
     long started = places.stream().filter(place -> isStarted(first, place)).count();
     boolean enough = cloning != null && cloning.min() > 0 && started >= cloning.min();
     if (cloning != null && cloning.min() == 0 && started > 0) {

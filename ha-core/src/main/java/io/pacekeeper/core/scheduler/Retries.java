@@ -66,17 +66,32 @@ record Retries(Cib cib, SchedulingResult decided) {
     return retry.due() && underWay ? 0 : Score.INFINITY;
   }
 
+  /** Returns whether the last start of an anonymous clone on a node has failed. */
+  static boolean isRetried(DecisionIndex decisionIndex, int r, int node) {
+    ResourceState state =
+        decisionIndex.nodes.get(node).resource(decisionIndex.resources.get(r).id());
+    return state.retry() != null || isLifted(state);
+  }
+
+  /** Of a failed start whose ban is lifted, only the token is left. */
+  static boolean isLifted(ResourceState state) {
+    return state.phase() == Phase.STOPPED && state.failure() == null && state.token() > 0;
+  }
+
   /** Decides about a cluster, and again with fewer bans while that could give more a node. */
   static Retries decide(Cib cib, Function<Cib, SchedulingResult> decider) {
     Retries banned = AvoidedNodes.decide(cib, decider);
     List<Ban> lifted = new ArrayList<>();
     Retries inTurn = banned.lift(decider, IN_TURN, ban -> true, lifted);
-    if (lifted.isEmpty() || lifted.stream().anyMatch(Ban::old) || !inTurn.disturbs(banned)) {
+    if (lifted.isEmpty()
+        || lifted.stream().anyMatch(Ban::old)
+        || !inTurn.disturbs(banned, any -> true)) {
       return inTurn;
     }
     // What runs with an instance has followed it to its last attempt.
     Retries again = banned.lift(decider, IN_TURN.reversed(), ban -> true, new ArrayList<>());
-    return again.disturbs(banned)
+    // Shards that make room there do so once, since balance leaves it free.
+    return again.disturbs(banned, step -> !again.movesShard(step))
         ? banned.lift(decider, IN_TURN, ban -> !banned.runsElsewhere(ban), new ArrayList<>())
         : again;
   }
@@ -100,13 +115,20 @@ record Retries(Cib cib, SchedulingResult decided) {
   }
 
   /** Returns whether this stops or demotes something healthy that the other decision does not. */
-  private boolean disturbs(Retries other) {
-    return !other.endings().containsAll(endings());
+  private boolean disturbs(Retries other, Predicate<Decision.Step> counted) {
+    return !other.endings(any -> true).containsAll(endings(counted));
   }
 
-  private Set<Placement> endings() {
+  private boolean movesShard(Decision.Step stop) {
+    return decided.decisionIndex().options.placement().countsCapacity()
+        && decided.decisionIndex().resources.get(stop.resource()).isSharded()
+        && decided.decision().assigned(stop.resource(), stop.name()).stream()
+            .anyMatch(place -> place.node() != stop.node());
+  }
+
+  private Set<Placement> endings(Predicate<Decision.Step> counted) {
     return decided.steps().stream()
-        .filter(decided::isVoluntary)
+        .filter(counted.and(decided::isVoluntary))
         .map(step -> Placement.endedBy(step, decided.decisionIndex()))
         .collect(Collectors.toSet());
   }

@@ -73,7 +73,7 @@ import org.jspecify.annotations.Nullable;
  *     [capacity=NAME:N,NAME:N] [released=ID:TOKEN,ID:TOKEN] [ATTRIBUTE=VALUE]...
  * resource ID [priority=N] [stickiness=N] [threshold=N] [timeout=SECONDS] [stopped | unpromoted] [unmanaged] [maintenance]
  *     [takes=NAME:N,NAME:N] [unhealthy] [group=NAME:POSITION] [cloned[=MAX]] [unique=MAX:NODEMAX] [promotable [promotedmax=N]] [interleave] [ordered] [min=N]
- *     [multiple-active=RESPONSE] [migratable] [shards=N]
+ *     [multiple-active=RESPONSE] [migratable] [shards=N] [longstop]
  * colocate ID WITH SCORE [ROLE WITHROLE]
  * after ID FIRST [mandatory | optional | serialize] [promoted]
  * constraint ID EXTENDED-CONSTRAINT
@@ -333,7 +333,9 @@ public final class Scenario {
             details.containsKey("migratable")
                 ? new MigrationPolicy(Duration.ofSeconds(1), Duration.ofSeconds(1))
                 : null,
-            null));
+            null,
+            null,
+            details.containsKey("longstop")));
   }
 
   private static TargetRole targetRole(Map<String, String> details) {

@@ -88,6 +88,21 @@ class RetryNeighboursTest {
   }
 
   @Test
+  void aServiceThatRunsWithoutTheInstanceOnItsNodeDoesNotHoldUpItsRetries() {
+    broken.add("cache@n2");
+    start(
+        service("cache", it -> it.cloned(clone -> {})),
+        service("app", it -> it.after("cache").prefers("n2", Score.INFINITY)));
+    pass(100);
+    assertThat(cluster.node("n2").active).containsOnlyKeys("app");
+
+    broken.clear();
+    pass(35);
+    assertThat(cluster.node("n2").active).containsOnlyKeys("app", "cache");
+    assertThat(stops).doesNotContain("app");
+  }
+
+  @Test
   void aGroupUsesANodeThatOneMemberAvoidsIfAnotherCanRunOnlyThere() {
     broken.add("a@n1");
     start(

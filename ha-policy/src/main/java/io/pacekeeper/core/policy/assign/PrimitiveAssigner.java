@@ -137,6 +137,10 @@ final class PrimitiveAssigner {
     WorkingNode current = Places.current(primitive);
     AllowedNodes table = primitive.allowed();
     WorkingNode best = order.best(table, current == null ? NodeOrder.NOWHERE : current.index());
+    if (best != null && best != current && isShunned(primitive, best)) {
+      best = bestReady(primitive, best);
+      prefer = null;
+    }
     WorkingNode chosen = best;
     Chooser chooser = choosers.isEmpty() ? null : choosers.remove(primitive);
     if (chooser != null) {
@@ -153,6 +157,25 @@ final class PrimitiveAssigner {
       reasons.choose(primitive, new Choice(current, best, chosen, counts));
     }
     assignment.finish(primitive, chosen, false, trial);
+  }
+
+  private static boolean isShunned(WorkingPrimitive primitive, WorkingNode node) {
+    return primitive.top().isUnready(node)
+        && !(primitive.top() instanceof WorkingClone)
+        && primitive.allowed().score(node.index()) < Score.INFINITY;
+  }
+
+  /** Returns the best node on which a service need not wait, or else the given one. */
+  private WorkingNode bestReady(WorkingPrimitive primitive, WorkingNode otherwise) {
+    WorkingNode current = Places.current(primitive);
+    AllowedNodes ready = primitive.allowed().copy();
+    for (WorkingNode node : working.nodes()) {
+      if (node != current && isShunned(primitive, node)) {
+        ready.put(node.index(), -Score.INFINITY);
+      }
+    }
+    WorkingNode best = order.best(ready, current == null ? NodeOrder.NOWHERE : current.index());
+    return best != null && best.available() && ready.score(best.index()) >= 0 ? best : otherwise;
   }
 
   private static boolean isAsGood(AllowedNodes table, WorkingNode prefer, WorkingNode best) {

@@ -7,6 +7,7 @@ import io.pacekeeper.core.policy.working.Colocation;
 import io.pacekeeper.core.policy.working.Reason;
 import io.pacekeeper.core.policy.working.Reasons;
 import io.pacekeeper.core.policy.working.ResourceFlag;
+import io.pacekeeper.core.policy.working.Role;
 import io.pacekeeper.core.policy.working.WorkingClone;
 import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingPrimitive;
@@ -61,6 +62,7 @@ final class ShardAssigner {
   private enum Drawback {
     NONE,
     STARTS_FAIL,
+    UNREADY,
     ROOM_IS_HELD,
     STOPS_A_SERVICE
   }
@@ -100,6 +102,12 @@ final class ShardAssigner {
   void assign() {
     clone.children().forEach(this::read);
     assignment.room().setAside(clone);
+    nodes.stream().filter(clone::isUnready).forEach(node -> shunned.put(node, Drawback.UNREADY));
+    for (Colocation colocation : assignment.lists().thisWith(clone)) {
+      if (colocation.score() <= -Score.INFINITY && colocation.primaryRole() == Role.UNKNOWN) {
+        colocation.primary().runningOn().forEach(node -> shunned.put(node, Drawback.UNREADY));
+      }
+    }
     for (Colocation colocation : assignment.lists().withThis(clone)) {
       if (colocation.score() <= -Score.INFINITY) {
         colocation

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +49,7 @@ final class SharedRoom {
 
   private final List<Aside> aside = new ArrayList<>();
 
-  /** What slow stops hold on each node while shards are assigned. */
+  /** What slow stops and the retries of clones hold on each node while shards are assigned. */
   private final Map<WorkingNode, int[]> held = new HashMap<>();
 
   SharedRoom(WorkingSet working, Capacity capacity, ColocationLists lists) {
@@ -142,6 +143,25 @@ final class SharedRoom {
       }
     }
     setAsideFor(homeless, survey);
+    working.resources().forEach(this::holdForRetries);
+  }
+
+  /** The instance of a clone can only be tried again on its own node. */
+  private void holdForRetries(WorkingResource resource) {
+    if (resource instanceof WorkingClone clone && !clone.sharded()) {
+      for (WorkingNode node : clone.refusing()) {
+        takers.stream()
+            .filter(one -> one.top() == clone)
+            .collect(Collectors.groupingBy(one -> one.definition().id()))
+            .values()
+            .stream()
+            .filter(instances -> instances.stream().noneMatch(one -> one.assigned() == node))
+            .forEach(
+                instances ->
+                    capacity.addNeeds(
+                        held.computeIfAbsent(node, any -> capacity.nothing()), instances.get(0)));
+      }
+    }
   }
 
   private void setAsideFor(Set<WorkingResource> homeless, RoomSurvey survey) {
@@ -217,7 +237,7 @@ final class SharedRoom {
     held.clear();
   }
 
-  /** Returns whether a shard would have to wait for a slow stop on a node. */
+  /** Returns whether a shard would need room on a node that is held. */
   boolean isHeld(WorkingNode node, WorkingResource shard) {
     int[] slow = held.get(node);
     if (slow == null || shard.runningOn().contains(node)) {

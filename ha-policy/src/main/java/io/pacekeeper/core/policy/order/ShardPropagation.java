@@ -38,12 +38,23 @@ final class ShardPropagation {
     boolean spares =
         first.resource() instanceof WorkingClone clone
             && then.resource() != clone
-            && (clone.sharded() || followsClone(first, then))
+            && (clone.sharded() || followsClone(first, then) || doesWithout(clone, first, then))
             && clone.children().stream().anyMatch(ShardPropagation::goesOn);
     if (spares) {
       spared.add(then);
     }
     return spares;
+  }
+
+  /** A service that runs where the clone has failed to start does not restart with each retry. */
+  private static boolean doesWithout(WorkingClone clone, Action first, Action then) {
+    WorkingResource service = then.resource();
+    return service != null
+        && first.task().equals(Task.RUNNING)
+        && !(service.top() instanceof WorkingClone)
+        && service.runningOn().stream()
+            .anyMatch(
+                node -> service.top().isUnready(node) && clone.instancesActiveOn(node).isEmpty());
   }
 
   private static boolean followsClone(Action first, Action then) {
@@ -83,12 +94,12 @@ final class ShardPropagation {
    * Updates what was postponed, and what was spared: the last shard may have got its stop since.
    */
   void finish(Consumer<Action> update) {
-    while (!postponed.isEmpty()) {
+    do {
       List<Action> due = new ArrayList<>(postponed);
       postponed.clear();
       due.forEach(update);
       List.copyOf(spared).forEach(update);
-    }
+    } while (!postponed.isEmpty());
   }
 
   /** Returns the flags of an action as the other end of an edge sees them. */

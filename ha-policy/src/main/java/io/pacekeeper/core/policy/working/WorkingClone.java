@@ -112,7 +112,7 @@ public final class WorkingClone extends WorkingResource {
     return movable;
   }
 
-  /** Returns the nodes on which the starts of shards keep failing, and that balance leaves out. */
+  /** Returns the nodes on which its starts keep failing. Balance sends it no shards there. */
   public Set<WorkingNode> refusing() {
     return refusing;
   }

@@ -22,6 +22,7 @@ public abstract sealed class WorkingResource permits WorkingPrimitive, WorkingGr
   private final ActionTable actions = new ActionTable();
   private AllowedNodes allowed;
   private int flags;
+  private @Nullable BitSet unready;
   private Role role = Role.STOPPED;
   private Role nextRole = Role.UNKNOWN;
   private Role targetRole = Role.UNKNOWN;
@@ -95,6 +96,18 @@ public abstract sealed class WorkingResource permits WorkingPrimitive, WorkingGr
   /** Returns a meta attribute; null: it has none of that name. */
   public @Nullable String meta(String name) {
     return meta.get(name);
+  }
+
+  /** Returns whether it would wait long on a node for what it starts after. Never in Pacemaker. */
+  public boolean isUnready(WorkingNode node) {
+    return unready != null && unready.get(node.index());
+  }
+
+  public void setUnready(WorkingNode node) {
+    if (unready == null) {
+      unready = new BitSet();
+    }
+    unready.set(node.index());
   }
 
   public boolean has(ResourceFlag flag) {
