@@ -265,6 +265,102 @@ class NeighbourCostsTest {
     assertThat(cluster.awaitActive("web")).isEqualTo("node3");
   }
 
+  @Test
+  void whatStartsAfterACloneLeavesTheNodeOnWhichThatWaitsForARun() {
+    List<Activation> onFirstNode = new CopyOnWriteArrayList<>();
+    AtomicInteger nodes = new AtomicInteger();
+    start(
+        node ->
+            node.resource(
+                    service("pool", nodes.incrementAndGet() == 1 ? onFirstNode::add : any -> {})
+                        .cloned(clone -> {})
+                        .build())
+                .resource(service("api").after("pool").prefers("node1", 100).build())
+                .resource(service("tenant").shards(12).after("pool").build())
+                .resource(report().resource(it -> it.after("pool").prefers("node1", 100)).build()));
+    onFirstNode.get(0).failed("a fault");
+    cluster.advance(ofSeconds(10));
+
+    assertThat(stops).containsOnlyOnce("api").doesNotContain("pool");
+    assertThat(running("api")).isOne();
+    assertThat(running("tenant")).isEqualTo(12);
+    cluster.advance(ofMinutes(5));
+    assertThat(cluster.awaitActive("api")).isEqualTo("node1");
+  }
+
+  @Test
+  void aStartThatTwoCrashesHaveHitIsNotKeptDownByRetries() {
+    AtomicInteger attempts = new AtomicInteger();
+    Resource.Body slowly =
+        own -> {
+          attempts.incrementAndGet();
+          own.timer().pause(ofSeconds(10));
+        };
+    start(
+        node ->
+            node.operationThreads(8)
+                .resource(service("web", slowly).prefers("node1", 100).prefers("node2", 50).build())
+                .resource(
+                    service("tenant", shard -> connect(shard, 5 + shard.instance() % 11))
+                        .shards(40)
+                        .prefers("node1", -Score.INFINITY)
+                        .prefers("node2", -Score.INFINITY)
+                        .build()));
+    broken = true;
+    fail("tenant", 40);
+    attempts.set(0);
+    fail("web", 1);
+    for (String node : List.of("node1", "node2")) {
+      while (attempts.getAndSet(0) == 0) {
+        cluster.advance(ofSeconds(1));
+      }
+      cluster.advance(ofSeconds(2));
+      cluster.crash(node);
+    }
+    cluster.advance(ofMinutes(2));
+
+    assertThat(running("web")).isOne();
+  }
+
+  @Test
+  void underABatchLimitShardsComeBackWhileOthersStillStop() {
+    Resource tenant =
+        Resource.whileOpen(
+                "tenant",
+                shard -> {
+                  open.add(shard);
+                  return () -> shard.timer().pause(ofSeconds(2));
+                })
+            .shards(90)
+            .build();
+    start(node -> node.clusterProperty("batch-limit", "4").resource(tenant));
+    cluster.admin().standby("node1").apply();
+
+    for (int second = 0; second < 40; second++) {
+      cluster.advance(ofSeconds(1));
+      assertThat(running("tenant")).isGreaterThanOrEqualTo(82);
+    }
+    assertThat(open).hasSize(120);
+  }
+
+  @Test
+  void aServiceAfterShardsDoesNotWaitForThoseThatQueueOnABrokenNode() {
+    Resource api = service("api").after("tenant").prefers("node1", 100).build();
+    start(node -> node.resource(api).resource(service("tenant").shards(60).build()));
+    broken = true;
+    cluster.addNode(
+        node ->
+            node.operationThreads(2)
+                .resource(api)
+                .resource(service("tenant", shard -> connect(shard, 10)).shards(60).build()));
+    cluster.advance(ofSeconds(5));
+    cluster.crash("node1");
+    cluster.advance(ofSeconds(45));
+
+    assertThat(running("tenant")).isLessThanOrEqualTo(50);
+    assertThat(running("api")).isOne();
+  }
+
   private void start(Consumer<NodeBuilder<?>> release) {
     cluster.start(release);
     cluster.advance(ofSeconds(40));

@@ -1,7 +1,9 @@
 package io.pacekeeper.core.controller.dc;
 
+import com.google.common.collect.HashMultimap;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import com.google.common.collect.SetMultimap;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.EffectiveResources;
@@ -30,6 +32,13 @@ final class Batch {
   private final TransitionOptions limits;
   private final Lane everywhere;
   private final Map<String, Lane> byNode = new HashMap<>();
+
+  /** The actions of each node that wait for a slow stop, directly or through others. */
+  private final SetMultimap<String, After> late = HashMultimap.create();
+
+  /** The places that each operation of each resource has. */
+  private final Multiset<After> held = HashMultiset.create();
+
   private boolean empty = true;
 
   Batch(SortedMap<String, NodeTracker.Entry> nodes, EffectiveResources effective) {
@@ -49,6 +58,7 @@ final class Batch {
     empty = false;
     ResourceDefinition stopped = stopped(operation, name);
     if (stopped == null || !stopped.handling().longStop()) {
+      held.add(new After(operation, InstanceName.resource(name)));
       everywhere.enter(InstanceName.resource(name));
       lane(node).enter(InstanceName.resource(name));
     }
@@ -63,30 +73,42 @@ final class Batch {
         && after.stream().noneMatch(first -> holdsUp(first, action));
   }
 
-  /** Behind a slow stop, an action would keep its place idle, and a start also its capacity. */
+  /** Notes what an action in the orders waits for on its node. */
+  void queue(ResourceAction action, List<After> after) {
+    if (after.stream().anyMatch(first -> takesLong(action.node(), first))) {
+      late.put(action.node(), new After(action.operation(), action.resource()));
+    }
+  }
+
+  /** Behind a slow stop, an action would keep its place idle, and a start also its node. */
   private boolean holdsUp(After first, ResourceAction action) {
-    ResourceDefinition stopped = stopped(first.operation(), first.resource());
-    return stopped != null
-        && SlowStops.has(stopped)
+    return takesLong(action.node(), first)
         && (isLimited() || (action.activates() && !first.resource().equals(action.resource())));
+  }
+
+  private boolean takesLong(String node, After action) {
+    ResourceDefinition stopped = stopped(action.operation(), action.resource());
+    return (stopped != null && SlowStops.has(stopped)) || late.containsEntry(node, action);
   }
 
   /**
    * Returns the actions in the order in which they get places: first attempts before retries, and
-   * the numbered instances of each resource in turn with the others.
+   * the numbered instances of each resource in turn with the others. Their starts take turns with
+   * their stops, or all shards of a node would be down before the first is back.
    */
   List<Action> inTurn(List<Action> actions) {
     if (!isLimited() && actions.size() <= OrderPlanner.ACTIONS_PER_WRITE) {
       return actions;
     }
     long[] turns = new long[actions.size()];
-    Multiset<String> earlier = HashMultiset.create();
+    Multiset<After> earlier = HashMultiset.create(held);
     List<Action> sorted = new ArrayList<>(actions);
-    sorted.sort(Comparator.comparingLong(this::lastAttempt));
+    sorted.sort(
+        Comparator.comparingLong(this::lastAttempt).thenComparing(one -> !one.after().isEmpty()));
     for (Action action : sorted) {
       if (action instanceof ResourceAction one && InstanceName.isNumbered(one.resource())) {
         String id = InstanceName.resource(one.resource());
-        turns[one.id()] = (long) everywhere.heldBy(id) + earlier.add(id, 1);
+        turns[one.id()] = earlier.add(new After(one.operation(), id), 1);
       }
     }
     // One retry does not yield to the further instances of others, which may be hundreds.
@@ -114,7 +136,7 @@ final class Batch {
   }
 
   /** Returns the token of the failed start that an action repeats on its node, or 0. */
-  private long lastAttempt(Action action) {
+  long lastAttempt(Action action) {
     NodeTracker.Entry entry = nodes.get(action.node());
     ResourceState state =
         entry != null && action instanceof ResourceAction one && one.activates()

@@ -78,6 +78,7 @@ final class OrderPlanner {
     this.notifications =
         new NotificationPlanner(transition, nodes, effective.definitions().values());
     nodes.forEach(this::countOpen);
+    boolean countsCapacity = effective.options().placement().countsCapacity();
     int count = 0;
     for (Action action : batch.inTurn(transition.actions())) {
       if (!(action instanceof ResourceAction resourceAction) || count >= ACTIONS_PER_WRITE) {
@@ -90,6 +91,9 @@ final class OrderPlanner {
       }
       if (known(resourceAction, entry) == null) {
         if (!batch.admits(resourceAction, after)
+            || (countsCapacity
+                && resourceAction.activates()
+                && mayRestart(after, action.node(), entry, transition))
             || delayed.contains(action.id())
             || !migrations.allows(resourceAction)
             || !notifications.allows(resourceAction)) {
@@ -97,6 +101,7 @@ final class OrderPlanner {
         }
         batch.add(action.node(), resourceAction.operation(), resourceAction.resource());
       }
+      batch.queue(resourceAction, after);
       here.put(action.id(), resourceAction);
       release(resourceAction, entry, after);
       count++;
@@ -114,6 +119,21 @@ final class OrderPlanner {
       after.add(new After(first.operation(), first.resource()));
     }
     return after;
+  }
+
+  /**
+   * Returns whether one of these stops may free no room: earlier orders restart the instance, and
+   * the node may get to that before it learns of the move.
+   */
+  private boolean mayRestart(
+      List<After> after, String node, NodeTracker.Entry entry, Transition transition) {
+    return after.stream()
+        .filter(
+            first ->
+                first.operation() == Operation.STOP
+                    && !node.equals(transition.assignment().get(first.resource())))
+        .map(first -> ordered(node, entry.orders(), Operation.START, first.resource()))
+        .anyMatch(start -> start != null && isOpen(start, entry));
   }
 
   private void release(ResourceAction action, NodeTracker.Entry entry, List<After> after) {
@@ -140,6 +160,11 @@ final class OrderPlanner {
   /** Returns whether an action is in these orders. */
   boolean includes(ResourceAction action) {
     return here.containsKey(action.id());
+  }
+
+  /** Returns the token of the failed start that an action repeats on its node, or 0. */
+  long lastAttempt(ResourceAction action) {
+    return batch.lastAttempt(action);
   }
 
   /** Returns whether an action is in earlier orders, and is still to be done. */

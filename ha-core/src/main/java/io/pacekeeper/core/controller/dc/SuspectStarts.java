@@ -48,6 +48,7 @@ final class SuspectStarts {
     // The suspects, and what has to follow them. Actions come after those that they wait for.
     Set<Integer> waiting = new HashSet<>();
     List<ResourceAction> starts = new ArrayList<>();
+    List<ResourceAction> others = new ArrayList<>();
     for (Transition.Action any : transition.actions()) {
       if (any instanceof ResourceAction action
           && orders.includes(action)
@@ -59,21 +60,41 @@ final class SuspectStarts {
           waiting.add(action.id());
           starts.add(action);
         } else if (start) {
-          busy.add(action.node());
+          others.add(action);
         }
+      }
+    }
+    // Retries may never end, so they pass no suspect that was tried longer ago.
+    Map<String, Long> oldest = new HashMap<>();
+    starts.stream()
+        .filter(start -> start.after().isEmpty() && !tried.contains(start.resource()))
+        .forEach(start -> oldest.merge(start.node(), orders.lastAttempt(start), Math::min));
+    for (ResourceAction other : others) {
+      if (orders.lastAttempt(other) > oldest.getOrDefault(other.node(), Long.MAX_VALUE)
+          || other.after().stream().anyMatch(waiting::contains)) {
+        waiting.add(other.id());
+      } else {
+        busy.add(other.node());
       }
     }
     // The smallest batches come last, since they are the most likely to end the JVM.
     ToIntFunction<ResourceAction> batch =
         start ->
             1 + (Objects.requireNonNull(suspects.get(start.resource())).together() - 1) / BATCHES;
-    starts.sort(Comparator.comparingInt(batch).reversed());
+    starts.removeIf(start -> start.after().stream().anyMatch(waiting::contains));
+    starts.sort(
+        Comparator.comparingLong(orders::lastAttempt)
+            .thenComparing(Comparator.comparingInt(batch).reversed()));
     Multiset<String> begun = HashMultiset.create();
+    Map<String, Integer> sizes = new HashMap<>();
     for (ResourceAction start : starts) {
+      int size =
+          Math.min(batch.applyAsInt(start), sizes.getOrDefault(start.node(), Integer.MAX_VALUE));
       if (!busy.contains(start.node())
-          && begun.count(start.node()) < batch.applyAsInt(start)
+          && begun.count(start.node()) < size
           && tried.add(start.resource())) {
         begun.add(start.node());
+        sizes.put(start.node(), size);
         waiting.remove(start.id());
       }
     }

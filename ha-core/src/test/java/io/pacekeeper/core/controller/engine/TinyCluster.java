@@ -39,6 +39,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +73,7 @@ final class TinyCluster {
   /** The application of the nodes that are added from now on. */
   ApplicationVersion application = new ApplicationVersion("shop", 1);
 
+  UnaryOperator<NodeOptions> options = it -> it;
   Duration startupDelay = TimingOptions.DEFAULTS.startupDelay();
 
   /** The machine on which a node of this name is added. */
@@ -338,9 +340,9 @@ final class TinyCluster {
                     () -> name + "-" + nodes.size() + "-" + lives.merge(name, 1, Integer::sum),
                     List.of(resources),
                     FencingDefinition.NONE,
-                    NodeOptions.DEFAULTS
+                    options
+                        .apply(NodeOptions.DEFAULTS.withApplication(application))
                         .withLease(lease)
-                        .withApplication(application)
                         .withOperationThreads(8)
                         .withJoining(joining)
                         .withTiming(
