@@ -70,6 +70,9 @@ final class JobOperations implements OperationRunner {
                   mailbox.accept(answer);
                 }
               });
+      if (jobs.length != null && job.call != null && !job.call.returned) {
+        process.post(new Input.StopAwaitsRun(operation.resource(), job.start.token(), job.latest));
+      }
       job.machine.stop(now().nanos());
       job.step();
     } else {
@@ -194,13 +197,17 @@ final class JobOperations implements OperationRunner {
         call = jobs.begins(start.resource(), process.name(), begin.run());
         beganNanos = now().nanos();
         latest = begin.run().dueTime();
-        long longest = jobs.period.toNanos() * (jobs.random.chance(0.1) ? 4 : 1) / 2;
-        endWithin(longest, jobs.random.chance(0.2) ? Result.FAILED : Result.SUCCEEDED);
+        if (jobs.length != null) {
+          endAfter(jobs.length.toNanos(), Result.SUCCEEDED);
+        } else {
+          long longest = jobs.period.toNanos() * (jobs.random.chance(0.1) ? 4 : 1) / 2;
+          endWithin(longest, jobs.random.chance(0.2) ? Result.FAILED : Result.SUCCEEDED);
+        }
       } else if (effect instanceof JobMachine.AskPermit) {
         process.post(new Input.PermitAsked(start.resource(), start.token()));
       } else if (effect instanceof JobMachine.ReturnPermit) {
         process.post(new Input.PermitReturned(start.resource(), start.token()));
-      } else if (effect instanceof JobMachine.Interrupt) {
+      } else if (effect instanceof JobMachine.Interrupt && jobs.length == null) {
         endWithin(REACTS_WITHIN_NANOS, Result.INTERRUPTED);
       } else if (effect instanceof JobMachine.Fail fail) {
         process.post(new Input.ServiceFailed(start.resource(), start.token(), fail.reason()));
@@ -211,11 +218,16 @@ final class JobOperations implements OperationRunner {
     }
 
     private void endWithin(long nanos, Result result) {
+      endAfter(jobs.random.between(0, nanos), result);
+    }
+
+    private void endAfter(long nanos, Result result) {
       SimulatedJobs.Call ending = Objects.requireNonNull(call);
+      ending.endsAtNanos = jobs.cluster.nanos() + nanos;
       process
           .timeline()
           .after(
-              jobs.random.between(0, nanos),
+              nanos,
               () -> {
                 if (!ending.returned) {
                   ending.returned = true;

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets some resources of a simulated cluster be jobs, and judges their runs by what the code of the
@@ -32,6 +33,7 @@ public final class SimulatedJobs {
     boolean returned;
     boolean finished;
     boolean beforeRestore;
+    long endsAtNanos;
 
     Call(String process, JobStatus.Run run) {
       this.process = process;
@@ -48,6 +50,10 @@ public final class SimulatedJobs {
   final SeededRandom random;
   final Duration period;
   final List<String> ids;
+
+  /** How long each run takes, whatever happens; null for short runs that heed interrupts. */
+  final @Nullable Duration length;
+
   private final Map<String, Call> last = new HashMap<>();
   private final List<JobOperations> processes = new ArrayList<>();
   private int calls;
@@ -59,6 +65,20 @@ public final class SimulatedJobs {
    * @param period about how often they run, in seconds that divide a minute
    */
   public SimulatedJobs(SimulatedCluster cluster, List<String> ids, Duration period) {
+    this(cluster, ids, period, null);
+  }
+
+  /**
+   * Makes jobs whose runs take this long and ignore their interrupts, with a delay between them.
+   */
+  public static SimulatedJobs withLongRuns(
+      SimulatedCluster cluster, List<String> ids, Duration delay, Duration length) {
+    return new SimulatedJobs(cluster, ids, delay, length);
+  }
+
+  private SimulatedJobs(
+      SimulatedCluster cluster, List<String> ids, Duration period, @Nullable Duration length) {
+    this.length = length;
     this.cluster = cluster;
     this.random = cluster.random().fork();
     this.ids = List.copyOf(ids);
@@ -89,11 +109,14 @@ public final class SimulatedJobs {
   }
 
   private boolean losesNothing(String id) {
-    return ids.indexOf(id) % 2 == 0;
+    return length == null && ids.indexOf(id) % 2 == 0;
   }
 
   JobRules rules(String id) {
     Duration brief = Duration.ofMillis(500);
+    if (length != null) {
+      return new JobRules(new Schedule.Delay(period), 1, true, 0, brief, length, false, 0, null);
+    }
     Schedule cron = CronSchedule.parse("*/" + period.toSeconds() + " * * * * *", ZoneOffset.UTC);
     if (losesNothing(id)) {
       return new JobRules(cron, ALL, true, 0, brief, brief, false, Integer.MAX_VALUE, null);
@@ -140,6 +163,14 @@ public final class SimulatedJobs {
   /** Fails if an active job is behind its schedule. Call it when the cluster has rested. */
   public void requireOnTime() {
     processes.forEach(JobOperations::requireOnTime);
+  }
+
+  /** Returns how long the run of a job in a process goes on. */
+  public Duration restOfRun(String id, String process) {
+    Call call = last.get(id);
+    return call == null || call.returned || !call.process.equals(process)
+        ? Duration.ZERO
+        : Duration.ofNanos(call.endsAtNanos - cluster.nanos());
   }
 
   /** Returns how many runs have begun. */

@@ -2,9 +2,12 @@ package io.pacekeeper.simulator.neighbour;
 
 /** The known exceptions to the three rules. The manual lists each under its guarantees. */
 enum Exemption {
-  /** As in Pacemaker, a service restarts when the clone that it needs starts on its node. */
-  CLONE_STARTS_BESIDE_ITS_DEPENDENT,
+  /**
+   * A service may be given a node on which the clone that it needs waits for quick stops, or those
+   * of its own shards.
+   */
+  CLONE_RESTARTS_BEHIND_QUICK_STOPS,
 
-  /** A service may be given a node on which the clone that it needs waits for its restart. */
-  CLONE_RESTARTS_ON_THE_CHOSEN_NODE
+  /** A start during which two JVMs have died waits for other starts, and retries wait for it. */
+  SUSPECTS_START_APART
 }

@@ -1,7 +1,9 @@
 package io.pacekeeper.simulator.neighbour;
 
 import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multiset;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ReportDocument;
@@ -26,6 +28,8 @@ import java.util.stream.Stream;
  * What the services do, and what was done to the cluster. Nothing here comes from the scheduler.
  */
 final class Facts {
+  /** Seconds until the cluster knows that a host is gone. */
+  private static final int LOST_HOST = 25;
 
   final Workload workload;
   final Set<String> living = new TreeSet<>();
@@ -35,8 +39,10 @@ final class Facts {
   /** The nodes to which administrators have moved services. */
   final Map<Service, String> moved = new LinkedHashMap<>();
 
-  double hostLostAt = Instance.NEVER;
+  /** When nodes have lost their hosts. */
+  final Map<String, Double> hostsLost = new LinkedHashMap<>();
 
+  private final Multiset<String> deaths = HashMultiset.create();
   private final World world;
   private final Map<String, Instance> byName = new LinkedHashMap<>();
   private final ListMultimap<String, Instance> byService = ArrayListMultimap.create();
@@ -87,6 +93,14 @@ final class Facts {
     return living.contains(node) && !leaving.contains(node) && !standby.contains(node);
   }
 
+  /** Returns the lost nodes that the cluster may still take for alive. */
+  List<String> unnoticed() {
+    return hostsLost.entrySet().stream()
+        .filter(lost -> now() - lost.getValue() < LOST_HOST)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
   List<String> openNodes() {
     return living.stream().filter(this::isOpen).toList();
   }
@@ -119,6 +133,11 @@ final class Facts {
         : Stream.empty();
   }
 
+  /** Returns the instances that were to start on two JVMs when these died. */
+  List<Instance> suspects() {
+    return all().stream().filter(one -> deaths.count(one.name) >= 2).toList();
+  }
+
   void take(Happening happening) {
     if (happening instanceof Happening.OperationBegan began) {
       String node = world.nodeOf(began.process());
@@ -130,10 +149,19 @@ final class Facts {
         case STOP -> one.become(State.STOPPING, now());
         default -> one.inMonitor = true;
       }
+    } else if (happening instanceof Happening.Called called
+        && called.operation().operation() == Operation.STOP) {
+      Instance one = get(called.operation().resource(), world.nodeOf(called.process()));
+      one.stopsSlowly =
+          one.service.kind() == Service.Kind.JOB || called.operation().timeout().toSeconds() > 60;
     } else if (happening instanceof Happening.OperationEnded ended) {
       ended(get(ended.resource(), world.nodeOf(ended.process())), ended);
     } else if (happening instanceof Happening.ProcessEnded ended) {
       String node = world.nodeOf(ended.process());
+      Stream.concat(
+              expectedOn(node),
+              all().stream().filter(one -> one.isOn(node) && one.state == State.STARTING))
+          .forEach(one -> deaths.add(one.name));
       living.remove(node);
       leaving.remove(node);
       all().forEach(one -> one.failedStarts.remove(node));
@@ -143,6 +171,9 @@ final class Facts {
 
   private void ended(Instance one, Happening.OperationEnded ended) {
     boolean failed = ended.failure() != null;
+    if (one.inMonitor) {
+      one.monitorEndedAt = now();
+    }
     one.inMonitor = false;
     one.checkedAt = now();
     if (ended.operation() == Operation.START) {

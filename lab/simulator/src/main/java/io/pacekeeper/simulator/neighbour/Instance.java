@@ -32,6 +32,7 @@ final class Instance {
   double downSince;
   double checkedAt;
   boolean inMonitor;
+  double monitorEndedAt = NEVER;
 
   /** When its last start has failed; never if that has succeeded. */
   double failedAt = NEVER;
@@ -49,6 +50,12 @@ final class Instance {
 
   /** The same for the time in which others had the places. */
   int queued;
+
+  /** The same for the time that an exception covers. */
+  int excused;
+
+  /** Whether its last stop was that of a job, or had a timeout of over a minute. */
+  boolean stopsSlowly;
 
   Instance(Service service, String name, String node) {
     this.service = service;
@@ -85,6 +92,7 @@ final class Instance {
     inMonitor = false;
     idle = 0;
     queued = 0;
+    excused = 0;
     if (next == State.DOWN) {
       mayStop = false;
       toldToStop = false;

@@ -4,6 +4,9 @@ import java.util.List;
 
 /** A monitor is on time, unless the monitors of its own node take the places that it may use. */
 final class NoBlindSpot {
+  /** Seconds until the place of a monitor that has ended is taken again. */
+  private static final double HANDOVER = 0.05;
+
   private final Facts facts;
   private final Verdicts verdicts;
 
@@ -32,7 +35,12 @@ final class NoBlindSpot {
   private long turns(Instance one) {
     int places = facts.workload.threads();
     List<Instance> running =
-        facts.all().stream().filter(it -> it.inMonitor && it.isOn(one.node)).toList();
+        facts.all().stream()
+            .filter(
+                it ->
+                    (it.inMonitor || facts.now() - it.monitorEndedAt < HANDOVER)
+                        && it.isOn(one.node))
+            .toList();
     if (running.stream().anyMatch(it -> it.service.equals(one.service))) {
       return running.size() < places * 7 / 8 ? 0 : 1 + one.service.shards() * 3L / places;
     }

@@ -10,6 +10,7 @@ import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.invariant.World;
 import java.util.List;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * Each stop follows from a fault, request or move of that instance or of what it needs, evens
@@ -91,7 +92,7 @@ final class NoNeedlessStop {
   private void stops(Instance one, String reason) {
     if (!one.mayStop && one.state != State.FAILED) {
       look();
-      if (!one.mayStop && !makesRoom(one) && !isExcepted(one)) {
+      if (!one.mayStop && !makesRoom(one)) {
         one.balancing = evensOut(one);
         if (!one.balancing) {
           fail(one + " has no reason to stop; the cluster says: " + reason);
@@ -100,16 +101,6 @@ final class NoNeedlessStop {
     }
     one.mayStop = true;
     one.toldToStop = true;
-  }
-
-  private boolean isExcepted(Instance one) {
-    Service needs = one.service.needs();
-    return verdicts.excepts(
-        Exemption.CLONE_STARTS_BESIDE_ITS_DEPENDENT,
-        !one.service.isSharded()
-            && needs != null
-            && needs.isClone()
-            && !facts.get(needs.id(), one.node).goesOn());
   }
 
   private boolean evensOut(Instance one) {
@@ -126,7 +117,7 @@ final class NoNeedlessStop {
                     .count()
                 * 10
             < shards.size()
-        && facts.openNodes().stream()
+        && Stream.concat(facts.openNodes().stream(), facts.unnoticed().stream())
             .anyMatch(node -> !node.equals(one.node) && own - count.applyAsLong(node) >= 2);
   }
 

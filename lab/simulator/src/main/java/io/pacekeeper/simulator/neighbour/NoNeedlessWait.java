@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What could run is back within the documented times, and those of the operations that it needs.
@@ -13,7 +14,6 @@ final class NoNeedlessWait {
   /** Seconds for reports, decisions and orders, and the longest restartDelay. */
   private static final int REACTION = 15;
 
-  private static final int LOST_HOST = 25;
   private static final int RETRY = 30;
 
   /** Seconds for a place among the starts: the timeout of one start. */
@@ -29,7 +29,7 @@ final class NoNeedlessWait {
 
   /** Call it once a second. */
   void look() {
-    if (facts.now() - facts.hostLostAt < LOST_HOST) {
+    if (!facts.unnoticed().isEmpty()) {
       return;
     }
     for (Service service : facts.workload.services()) {
@@ -47,7 +47,7 @@ final class NoNeedlessWait {
   }
 
   private void judge(Instance one) {
-    if (lacksWhatItNeeds(one) || awaitsDependents(one) || lacksRoom(one) || isExcepted(one)) {
+    if (lacksWhatItNeeds(one) || awaitsDependents(one) || lacksRoom(one)) {
       return;
     }
     Service needs = one.service.needs();
@@ -57,6 +57,10 @@ final class NoNeedlessWait {
     // One round of moves can have more starts than a node has places.
     if (round ? one.queued < 2 * TURN : one.queued < TURN && isCrowded(any -> true)) {
       one.queued++;
+    } else if (takesTurnsWithSuspects(one)) {
+      verdicts.excepts(Exemption.SUSPECTS_START_APART, ++one.excused >= REACTION);
+    } else if (restartsQuickly(needs, one)) {
+      verdicts.excepts(Exemption.CLONE_RESTARTS_BEHIND_QUICK_STOPS, ++one.excused >= REACTION);
     } else if (++one.idle == REACTION) {
       verdicts.fail(
           NoNeedlessWait.class,
@@ -72,6 +76,13 @@ final class NoNeedlessWait {
                               TreeMap::new,
                               Collectors.counting()))));
     }
+  }
+
+  private boolean takesTurnsWithSuspects(Instance one) {
+    List<Instance> suspects = facts.suspects();
+    return (suspects.contains(one)
+            || (one.isRetried() && suspects.stream().anyMatch(it -> it.state != State.RUNNING)))
+        && facts.all().stream().anyMatch(it -> it.state == State.STARTING);
   }
 
   /** Shards take turns with each other. */
@@ -163,12 +174,28 @@ final class NoNeedlessWait {
         && facts.all().stream().anyMatch(it -> it.isOn(node) && it.mayStop);
   }
 
-  private boolean isExcepted(Instance one) {
-    Service needs = one.service.needs();
-    return verdicts.excepts(
-        Exemption.CLONE_RESTARTS_ON_THE_CHOSEN_NODE,
-        needs != null
-            && needs.isClone()
-            && facts.of(needs).stream().anyMatch(it -> it.mayStop && facts.isOpen(it.node)));
+  /**
+   * Returns whether an instance of a clone waits for stops on its node, but for no slow one of
+   * others.
+   */
+  private boolean restartsQuickly(@Nullable Service clone, Instance one) {
+    return clone != null
+        && clone.isClone()
+        && facts.of(clone).stream()
+            .filter(it -> it.mayStop && facts.isOpen(it.node))
+            .map(
+                it ->
+                    facts.all().stream()
+                        .filter(
+                            other ->
+                                other.state == State.STOPPING
+                                    && other.isOn(it.node)
+                                    && other.service.dependsOn(clone))
+                        .toList())
+            .anyMatch(
+                stops ->
+                    !stops.isEmpty()
+                        && stops.stream()
+                            .noneMatch(it -> it.stopsSlowly && !it.service.equals(one.service)));
   }
 }

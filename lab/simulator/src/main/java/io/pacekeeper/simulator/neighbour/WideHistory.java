@@ -3,6 +3,7 @@ package io.pacekeeper.simulator.neighbour;
 import io.pacekeeper.core.admin.MoveResource;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.simulator.job.SimulatedJobs;
 import io.pacekeeper.testkit.invariant.DecisionsCanBeRepeated;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.simulation.SeededRandom;
@@ -25,10 +26,11 @@ final class WideHistory {
 
   final SimulatedCluster cluster;
   final Verdicts verdicts;
+  final SimulatedJobs jobs;
   final List<String> story = new ArrayList<>();
 
   private final SeededRandom random;
-  private final Workload workload;
+  final Workload workload;
   private final Facts facts;
   private final NoNeedlessStop stops;
   private final NoNeedlessWait waits;
@@ -49,6 +51,10 @@ final class WideHistory {
     cluster =
         new SimulatedCluster(
             SimulationOptions.defaults(workload.definitions(release)), random.fork());
+    Service job = workload.job();
+    jobs =
+        SimulatedJobs.withLongRuns(
+            cluster, List.of(job.id()), Duration.ofSeconds(20), Duration.ofSeconds(job.stop()));
     facts = new Facts(workload, cluster);
     verdicts = new Verdicts(facts);
     stops = new NoNeedlessStop(facts, verdicts);
@@ -74,7 +80,10 @@ final class WideHistory {
           cutOff.contains(one) || one.node.equals(broken)
               ? course(FAILING_START, "no database")
               : course(one.service.start(), null);
-      case STOP -> course(stopTime(one, call), null);
+      case STOP ->
+          one.service.kind() == Service.Kind.JOB
+              ? new Course(jobs.restOfRun(one.name, process).toNanos(), null, false)
+              : course(stopTime(one, call), null);
       default ->
           cutOff.contains(one)
               ? course(Service.MONITOR_TIMEOUT - 1, "no database")
@@ -86,16 +95,8 @@ final class WideHistory {
     return new Course(Duration.ofSeconds(seconds).toNanos(), failure, false);
   }
 
-  private long stopTime(Instance one, Effect.RunOperation call) {
-    if (one.isRetried()) {
-      return 0;
-    }
-    if (one.service.kind() != Service.Kind.JOB) {
-      return Math.min(one.service.stop(), call.timeout().toSeconds() - 1);
-    }
-    // Its runs follow each other, and ignore their interrupts.
-    post(one, new Input.StopAwaitsRun(one.name, one.token, cluster.wall()));
-    return one.service.stop() - (long) facts.now() % one.service.stop();
+  private static long stopTime(Instance one, Effect.RunOperation call) {
+    return one.isRetried() ? 0 : Math.min(one.service.stop(), call.timeout().toSeconds() - 1);
   }
 
   private void post(Instance one, Input input) {
@@ -158,7 +159,7 @@ final class WideHistory {
     facts.leaving.add(node);
     if (random.chance(0.5)) {
       tell(node + " loses its host");
-      facts.hostLostAt = facts.now();
+      facts.hostsLost.put(node, facts.now());
       cluster.powerOff(node, "accident");
     } else {
       tell(node + " is killed");

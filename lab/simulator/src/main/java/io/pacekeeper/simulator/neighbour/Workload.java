@@ -62,6 +62,14 @@ record Workload(List<Service> services, int capacity, int threads, int batch) {
     return choice == choices.length ? null : choices[choice];
   }
 
+  Service job() {
+    return services.stream().filter(one -> one.kind() == Kind.JOB).findFirst().orElseThrow();
+  }
+
+  int mostShards() {
+    return services.stream().mapToInt(Service::shards).max().orElse(0);
+  }
+
   List<ResourceDefinition> definitions(int release) {
     return services.stream().map(one -> one.definition(release)).toList();
   }

@@ -12,15 +12,17 @@ import org.junit.jupiter.api.Test;
 
 /** Wide histories under the three rules. A replay prints its history. */
 class NeighboursTest {
-  private static final Seeds SEEDS = Seeds.startingAt(9, 3, 20);
+  private final Seeds seeds = Seeds.startingAt(150, 3, 10);
 
   @Test
   void whatHappensToOneResourceCostsTheOthersNothing() {
     List<String> failures = new ArrayList<>();
     Map<Exemption, Integer> exceptions = new TreeMap<>();
-    for (long seed : SEEDS.stream().toArray()) {
+    Map<Integer, Integer> sizes = new TreeMap<>();
+    int runs = 0;
+    for (long seed : seeds.stream().toArray()) {
       WideHistory history = new WideHistory(seed);
-      if (SEEDS.isReplay()) {
+      if (seeds.isReplay()) {
         history.cluster.history().listen(System.out::println);
       }
       try {
@@ -28,6 +30,8 @@ class NeighboursTest {
       } catch (RuntimeException | AssertionError e) {
         history.verdicts.fail(e.getClass(), Throwables.getStackTraceAsString(e));
       }
+      sizes.merge(history.workload.mostShards(), 1, Integer::sum);
+      runs += history.jobs.calls();
       history.verdicts.used.forEach(one -> exceptions.merge(one, 1, Integer::sum));
       if (!history.verdicts.violations.isEmpty()) {
         failures.add(
@@ -35,6 +39,7 @@ class NeighboursTest {
                 .formatted(history.verdicts.violations, String.join("\n", history.story), seed));
       }
     }
+    System.out.println("histories by their shards: " + sizes + ", runs of jobs: " + runs);
     System.out.println("histories that needed an exception: " + exceptions);
     assertThat(failures).withFailMessage(() -> String.join("\n\n", failures)).isEmpty();
   }
