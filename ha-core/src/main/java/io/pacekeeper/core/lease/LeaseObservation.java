@@ -1,6 +1,6 @@
 package io.pacekeeper.core.lease;
 
-import com.google.common.collect.Comparators;
+import com.google.common.collect.Ordering;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.LeaseAge;
@@ -91,11 +91,11 @@ public record LeaseObservation(
     Duration longest = known;
     Stored report = documents.apply(DocumentKey.report(node));
     if (report != null && report.document() instanceof ReportDocument read) {
-      longest = Comparators.max(longest, read.maxLease());
+      longest = Ordering.natural().max(longest, read.maxLease());
     }
     Stored orders = documents.apply(DocumentKey.orders(node));
     if (orders != null && orders.document() instanceof OrdersDocument read) {
-      longest = Comparators.max(longest, read.maxLease());
+      longest = Ordering.natural().max(longest, read.maxLease());
     }
     return longest;
   }

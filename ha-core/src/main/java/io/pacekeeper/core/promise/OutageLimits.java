@@ -1,7 +1,7 @@
 package io.pacekeeper.core.promise;
 
-import com.google.common.collect.Comparators;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Ordering;
 import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.document.ChangeNote;
@@ -75,7 +75,7 @@ public final class OutageLimits {
 
   /** Returns the {@code max-lease} that a node needs, or zero if the default is enough. */
   public static Duration beyondDefault(Duration lease, @Nullable PeerEndpoint peer) {
-    Duration needed = peer == null ? lease : Comparators.max(lease, peer.limit());
+    Duration needed = peer == null ? lease : Ordering.natural().max(lease, peer.limit());
     return needed.compareTo(ClusterOptions.DEFAULTS.maxLease()) > 0 ? needed : Duration.ZERO;
   }
 
@@ -87,7 +87,7 @@ public final class OutageLimits {
   public static Duration maxLease(Duration configured, Iterable<Stored> documents) {
     Duration longest = configured;
     for (Stored stored : documents) {
-      longest = Comparators.max(longest, limitIn(stored));
+      longest = Ordering.natural().max(longest, limitIn(stored));
     }
     return longest;
   }
@@ -101,7 +101,7 @@ public final class OutageLimits {
     Duration configured = (config == null ? ClusterOptions.DEFAULTS : config.options()).maxLease();
     Duration named = LeaseObservation.maxLeaseOf(node, configured, documents::get);
     return maxLease(
-        own == null ? named : Comparators.max(named, own.limit()),
+        own == null ? named : Ordering.natural().max(named, own.limit()),
         Iterables.concat(
             documents.all(DocumentKey.Kind.LEASE), documents.all(DocumentKey.Kind.MEMBER)));
   }
