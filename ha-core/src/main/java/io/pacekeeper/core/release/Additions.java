@@ -101,7 +101,7 @@ final class Additions {
   }
 
   private Application withoutRefused(Application chosen) {
-    Map<String, String> reasons = Maps.filterKeys(refused, chosen.resources()::containsKey);
+    Map<String, String> reasons = Maps.filterKeys(refused, chosen.resources().keySet()::contains);
     SortedMap<String, ResourceDefinition> services = new TreeMap<>(chosen.resources());
     services.keySet().removeAll(reasons.keySet());
     services.putAll(Maps.filterKeys(before, reasons::containsKey));
