@@ -80,6 +80,7 @@ final class PlanFollower {
 
   /** Has everything read again, because the connection has come or gone. */
   void wake() {
+    lease.distrustAll();
     current.clear();
     changes.release();
   }

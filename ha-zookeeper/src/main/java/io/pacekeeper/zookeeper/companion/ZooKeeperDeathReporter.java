@@ -115,6 +115,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
             options,
             () -> {
               reconnected.set(true);
+              lastReadings.distrustAll();
               plan.wake();
             });
     this.encoder = steps -> new MultiRequest(paths, lastReadings, access.get(), steps).operations();

@@ -149,7 +149,7 @@ public final class LastReadings {
    * Distrusts all documents, after a period in which damage would have gone unnoticed. Any reading
    * replaces them, because the store may have gone back.
    */
-  void distrustAll() {
+  public void distrustAll() {
     readings.keySet().forEach(key -> distrust(key, true));
   }
 

@@ -3,6 +3,8 @@ package io.pacekeeper.zookeeper.companion;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.DocumentKey;
@@ -24,6 +26,7 @@ import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import io.pacekeeper.zookeeper.fixture.LayerUser;
 import io.pacekeeper.zookeeper.fixture.TcpProxy;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,6 +47,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deaths that are written to a real server. */
 class ZooKeeperDeathReporterTest {
@@ -285,9 +290,9 @@ class ZooKeeperDeathReporterTest {
         false);
   }
 
-  private static PlanDocument plan(int starts) {
+  private static PlanDocument plan(String incarnation, int starts) {
     return new PlanDocument(
-        "i1",
+        incarnation,
         TERM,
         new OrderNumber(1, 2),
         new TreeMap<>(Map.of(DocumentKey.TERM, 0, DocumentKey.elected("node2"), 0, ORDERS, 0)),
@@ -297,14 +302,18 @@ class ZooKeeperDeathReporterTest {
   }
 
   /** The survivor's earlier orders are so large that they have parts. */
-  private void storePlan(LayerUser user, ZooKeeperDeathReporter record) {
+  private static void storeCluster(LayerUser user, String incarnation) {
     user.committed(
-        new Transaction.Create(LEASE, lease(State.HELD, "i1")),
+        new Transaction.Create(LEASE, lease(State.HELD, incarnation)),
         new Transaction.Create(DocumentKey.TERM, TERM),
         new Transaction.Create(DocumentKey.elected("node2"), new ElectedDocument(1, "i2")),
         new Transaction.Create(ORDERS, orders(1, 2_000)));
+  }
+
+  private void storePlan(LayerUser user, ZooKeeperDeathReporter record) {
+    storeCluster(user, "i1");
     record.open(log);
-    user.committed(new Transaction.Create(PLAN, plan(1_000)));
+    user.committed(new Transaction.Create(PLAN, plan("i1", 1_000)));
     await().atMost(TIMEOUT).until(() -> record.hasPlan("i1"));
   }
 
@@ -321,6 +330,42 @@ class ZooKeeperDeathReporterTest {
       assertThat(read(user, ORDERS))
           .extracting(Stored::document, Stored::modified)
           .containsExactly(orders(2, 1_000), read(user, LEASE).modified());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("thorough")
+  void aDeathIsConfirmedAfterTheStoreWentBack(boolean planned, @TempDir Path data)
+      throws IOException {
+    try (EmbeddedZooKeeper own = new EmbeddedZooKeeper(data)) {
+      own.start();
+      ZooKeeperOptions options =
+          ZooKeeperOptions.of(own.connectString(), "back")
+              .withSessionTimeout(Duration.ofSeconds(4));
+      try (ZooKeeperDeathReporter record = record(options)) {
+        try (LayerUser user = new LayerUser(options).connect()) {
+          // The numbers of the transactions must not catch up.
+          for (int i = 0; i < 100; i++) {
+            user.commit(new Transaction.Check(LEASE, 0));
+          }
+          storePlan(user, record);
+        }
+        own.stop();
+        await().atMost(TIMEOUT).until(() -> !obstacle.isEmpty());
+        MoreFiles.deleteDirectoryContents(data, RecursiveDeleteOption.ALLOW_INSECURE);
+        own.start();
+        try (LayerUser user = new LayerUser(options).connect()) {
+          storeCluster(user, "i3");
+          if (planned) {
+            user.committed(new Transaction.Create(PLAN, plan("i3", 1)));
+            await().atMost(TIMEOUT).until(() -> record.hasPlan("i3"));
+          }
+
+          assertThat(record.confirm("i3", soon()))
+              .contains(planned ? "its succession plan is in use" : "its lease has ended");
+        }
+      }
     }
   }
 
@@ -343,7 +388,7 @@ class ZooKeeperDeathReporterTest {
     try (LayerUser user = new LayerUser(options("large")).connect();
         ZooKeeperDeathReporter record = record(options("large"))) {
       storePlan(user, record);
-      user.committed(new Transaction.Set(PLAN, 0, plan(6_000)));
+      user.committed(new Transaction.Set(PLAN, 0, plan("i1", 6_000)));
 
       await().during(Duration.ofMillis(500)).atMost(TIMEOUT).until(() -> !record.hasPlan("i1"));
       record.confirm("i1", soon());
