@@ -220,6 +220,13 @@ public record JobRules(
               next,
               schedule instanceof Schedule.Delay ? next : oldestOfLatest(1, next, until));
       next = schedule.after(until, next);
+    } else if (last == null && times == null && !(schedule instanceof CronSchedule)) {
+      // Its first run begins at once, but its whole record may have been lost.
+      Instant safe = schedule.after(until, until);
+      if (!next.isAfter(now) && next.isBefore(safe)) {
+        times = new Withheld(next, next);
+        next = safe;
+      }
     }
     return new JobStatus(
         status.schedule(),

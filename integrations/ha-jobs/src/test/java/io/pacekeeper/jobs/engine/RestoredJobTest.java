@@ -84,6 +84,22 @@ class RestoredJobTest {
   }
 
   @Test
+  void aJobThatTheBackupDoesNotKnowWaitsForOnePeriodAfterTheRestore() {
+    Duration hour = Duration.ofHours(1);
+    for (Schedule schedule : List.of(new Schedule.Rate(hour), new Schedule.Delay(hour))) {
+      JobRules rules = rules(schedule, 1);
+
+      JobStatus held = rules.afterRestore(rules.resumed(null, at(10)), at(5), at(10));
+
+      assertThat(held.nextRun()).isEqualTo(at(65));
+      assertThat(rules.begun(held, at(11)).last().dueTime()).isEqualTo(at(10));
+      for (JobStatus free : List.of(held, JobRules.cleanedUp(held), rules.resumed(null, at(65)))) {
+        assertThat(rules.afterRestore(free, at(5), at(65))).isEqualTo(free);
+      }
+    }
+  }
+
+  @Test
   void aFixedDelayCountsFromTheRestore() {
     JobRules delay = rules(new Schedule.Delay(Duration.ofHours(1)), 1);
 
