@@ -68,6 +68,21 @@ public record OrdersDocument(
   /** An operation of an instance that is ordered as soon as the active instances know of it. */
   public record Planned(Operation operation, String name, String node) {}
 
+  /**
+   * Returns what stands for the orders that a store has lost before this term. They may have
+   * started anything, so the node's host may run whatever it has an agent for.
+   */
+  public static OrdersDocument lost(String incarnation, long term) {
+    return new OrdersDocument(
+        incarnation,
+        new OrderNumber(term, 1),
+        List.of(),
+        new TreeSet<>(),
+        new TreeSet<>(),
+        true,
+        new TreeMap<>());
+  }
+
   /** Creates orders for a node for which the default {@code max-lease} is enough. */
   public OrdersDocument(
       String incarnation,

@@ -52,11 +52,18 @@ public final class OneWriterPerTerm implements Invariant {
     return lease != null && !change.key().node().equals(writersNode);
   }
 
-  /** Returns whether a node ends this lease because it has seen the store go back. */
+  /**
+   * Returns whether a node ends this lease or these orders because it has seen the store go back.
+   */
   static boolean isEndedByMark(Happening.Change change, Happening.Written written) {
-    return document(change.before()) instanceof LeaseDocument lease
-        && !lease.state().isOver()
-        && lease.with(LeaseDocument.State.ENDING).equals(document(change.after()))
+    boolean ended =
+        document(change.before()) instanceof LeaseDocument lease
+            ? (lease.state().isOver() ? lease : lease.with(LeaseDocument.State.ENDING))
+                .equals(document(change.after()))
+            : document(change.after()) instanceof OrdersDocument orders
+                && orders.sync()
+                && orders.actions().isEmpty();
+    return ended
         && written.changes().stream()
             .anyMatch(
                 other ->

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.engine;
 
+import com.google.common.collect.Iterables;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Moment;
@@ -13,11 +14,13 @@ import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.RestoreMark;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.HeldLease;
+import io.pacekeeper.core.lease.LeaseObservation;
 import io.pacekeeper.core.promise.OutageLimits;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
@@ -41,9 +44,12 @@ final class RollbackRecovery {
   private final DocumentReader reader;
   private final LeaseObservations observations;
 
-  // Both are from before the loss.
+  // These three are from before the loss.
   private long knownTerm;
   private Duration knownMaxLease = Duration.ZERO;
+
+  /** The configuration, if it kept all nodes out for a move or a restore. */
+  private @Nullable Stored closed;
 
   private boolean recovering;
   private boolean hadRight;
@@ -92,16 +98,25 @@ final class RollbackRecovery {
     if (recovering && reads.hasRead() && reads.observes() && !underWay) {
       Duration hold = hold();
       // A node that comes back late and runs nothing must not stop the cluster a second time.
-      recovering = news == null || (hadRight && news.hold().compareTo(hold) < 0);
+      recovering =
+          hadRight ? news == null || news.hold().compareTo(hold) < 0 : news == null && !hasMoved();
       if (recovering) {
         mark(term, hold, now);
       }
     }
     if (!recovering && reads.hasRead()) {
       ConfigDocument config = documents.config();
+      closed =
+          config == null || config.transfer() == null ? null : documents.get(DocumentKey.CONFIG);
       knownTerm = Math.max(knownTerm, term == null ? 0 : term.term());
       knownMaxLease = config == null ? knownMaxLease : config.options().maxLease();
     }
+  }
+
+  /** Returns whether the address now leads to a copy. Its restore has marked what was lost. */
+  private boolean hasMoved() {
+    Stored config = documents.get(DocumentKey.CONFIG);
+    return closed != null && config != null && config.created() != closed.created();
   }
 
   private void begin(String evidence, Moment now) {
@@ -110,9 +125,11 @@ final class RollbackRecovery {
     reader.startOver();
     observations.clear();
     observations.sessionChanged();
-    warn(
-        "the store went back to an earlier state, and %s: this node stops its resources, and joins again"
-            .formatted(evidence));
+    if (closed == null || hadRight) {
+      warn(
+          "the store went back to an earlier state, and %s: this node stops its resources, and joins again"
+              .formatted(evidence));
+    }
   }
 
   /** Returns how long any lease may last with its promises. */
@@ -121,6 +138,11 @@ final class RollbackRecovery {
         longer(
             knownMaxLease,
             OutageLimits.maxLease(self.node(), documents.config(), documents, profile.peer()));
+    for (Stored trace :
+        Iterables.concat(
+            documents.all(DocumentKey.Kind.REPORT), documents.all(DocumentKey.Kind.ORDERS))) {
+      longest = LeaseObservation.maxLeaseOf(trace.key().node(), longest, documents::get);
+    }
     return longest.plus(longest.dividedBy(10));
   }
 
@@ -136,7 +158,7 @@ final class RollbackRecovery {
             DocumentKey.TERM,
             documents.get(DocumentKey.TERM),
             new TermDocument(mark.term(), before.node(), NOBODY, mark)));
-    documents.all(DocumentKey.Kind.LEASE).forEach(lease -> steps.addAll(ending(lease)));
+    documents.all(DocumentKey.Kind.LEASE).forEach(lease -> steps.addAll(ending(lease, mark)));
     underWay = true;
     out.commit(
         steps,
@@ -150,21 +172,35 @@ final class RollbackRecovery {
         });
   }
 
-  /**
-   * Returns the steps after which a lease cannot be renewed. It is created anew, because its next
-   * version may be the lost one that its holder compares.
-   */
-  private List<Transaction.Step> ending(Stored stored) {
-    if (!(stored.document() instanceof LeaseDocument lease) || lease.state().isOver()) {
+  /** Returns the steps after which a lease cannot be renewed, and no outdated orders count. */
+  private List<Transaction.Step> ending(Stored stored, RestoreMark mark) {
+    if (!(stored.document() instanceof LeaseDocument lease)) {
       return List.of();
     }
-    LeaseDocument ending = lease.with(LeaseDocument.State.ENDING);
+    String node = stored.key().node();
+    if (lease.state().isOver()) {
+      // Beside an older lease, the others would count as new names that replace its node.
+      return documents.has(DocumentKey.report(node)) ? replacing(stored, lease) : List.of();
+    }
+    List<Transaction.Step> steps =
+        new ArrayList<>(replacing(stored, lease.with(LeaseDocument.State.ENDING)));
+    DocumentKey orders = DocumentKey.orders(node);
+    steps.add(
+        Transaction.write(
+            orders, documents.get(orders), OrdersDocument.lost(lease.incarnation(), mark.term())));
+    return steps;
+  }
+
+  /**
+   * Creates a lease anew, because its next version may be the lost one that its holder compares.
+   */
+  private List<Transaction.Step> replacing(Stored stored, LeaseDocument lease) {
     ConfigDocument config = documents.config();
     return config != null && config.featureSet() < FeatureSet.DELETED_LEASES
-        ? List.of(new Transaction.Set(stored.key(), stored.version(), ending))
+        ? List.of(new Transaction.Set(stored.key(), stored.version(), lease))
         : List.of(
             new Transaction.Delete(stored.key(), stored.version()),
-            new Transaction.Create(stored.key(), ending));
+            new Transaction.Create(stored.key(), lease));
   }
 
   private void warn(String text) {

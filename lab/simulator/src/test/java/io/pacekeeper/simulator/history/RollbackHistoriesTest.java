@@ -2,13 +2,18 @@ package io.pacekeeper.simulator.history;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.admin.RaiseTokens;
+import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.document.Transfer;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.simulator.job.SimulatedJobs;
 import io.pacekeeper.simulator.seed.Seeds;
@@ -16,11 +21,13 @@ import io.pacekeeper.testkit.invariant.DecisionsCanBeRepeated;
 import io.pacekeeper.testkit.invariant.NothingStartsWhileUnclean;
 import io.pacekeeper.testkit.simulation.SeededRandom;
 import io.pacekeeper.testkit.simulation.SimulatedCluster;
+import io.pacekeeper.testkit.simulation.SimulatedMachine;
 import io.pacekeeper.testkit.simulation.SimulatedNode;
 import io.pacekeeper.testkit.simulation.SimulationOptions;
 import io.pacekeeper.testkit.store.SimulatedStore;
 import java.time.Duration;
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** The store goes back. The invariants judge overlaps, tokens and the due times of jobs. */
@@ -30,7 +37,11 @@ class RollbackHistoriesTest {
   private SimulatedCluster cluster;
 
   private void create(long seed, boolean peers) {
-    cluster = new SimulatedCluster(SimulationOptions.USUAL, new SeededRandom(seed));
+    create(SimulationOptions.USUAL, seed, peers);
+  }
+
+  private void create(SimulationOptions options, long seed, boolean peers) {
+    cluster = new SimulatedCluster(options, new SeededRandom(seed));
     cluster.history().omit(DecisionsCanBeRepeated.class);
     // Nobody can confirm the death of a node that the store has forgotten.
     cluster.history().omit(NothingStartsWhileUnclean.class);
@@ -131,6 +142,118 @@ class RollbackHistoriesTest {
   }
 
   @Test
+  void theLimitInTheReportOfAnotherNodeIsWaitedFor() {
+    create(1, false);
+    cluster.startAll();
+    cluster.runFor(ofSeconds(5));
+    cluster
+        .store()
+        .write(
+            DocumentKey.report("away"),
+            new ReportDocument("away/1.1", OrderNumber.NONE, false, new TreeMap<>())
+                .withMaxLease(ofSeconds(100)));
+
+    cluster.restore(startAndBackUp(), true);
+    awaitHold();
+
+    assertThat(term().hold()).isEqualTo(ofSeconds(110));
+  }
+
+  @Test
+  void anAddressThatMovedToALostHostAfterTheBackupStartsNowhereElse() {
+    create(1, false);
+    cluster.hosts().declare("address", address -> {});
+    SimulatedStore.Backup backup = startAndBackUp();
+    holderOfTheAddress().leave();
+    cluster.runFor(ofSeconds(5));
+    cluster.startAll();
+    cluster.runFor(ofSeconds(5));
+    SimulatedNode lost = holderOfTheAddress();
+
+    lost.kill();
+    cluster.restore(backup, true);
+    cluster.runFor(ofSeconds(30));
+
+    assertThat(cluster.hosts().hosts("address"))
+        .containsExactly(cluster.hosts().machine(lost.name()));
+    lost.start();
+    servesWithin(20);
+  }
+
+  private SimulatedNode holderOfTheAddress() {
+    List<SimulatedMachine> hosts = cluster.hosts().hosts("address");
+    return cluster.nodes().stream()
+        .filter(node -> hosts.contains(cluster.hosts().machine(node.name())))
+        .findAny()
+        .orElseThrow();
+  }
+
+  @Test
+  void theSurvivorsDoNotCountAsReplacementsOfACrashedNode() {
+    create(1, false);
+    cluster.startAll();
+    cluster.runFor(ofSeconds(5));
+    cluster.node("node3").kill();
+    cluster.runFor(ofSeconds(10));
+    SimulatedStore.Backup backup = cluster.store().backup();
+    cluster.runFor(ofSeconds(3));
+
+    cluster.restore(backup, true);
+    cluster.runFor(ofSeconds(60));
+
+    assertThat(ClusterView.of(cluster.store().readAll(), cluster.wall()).status().nodes())
+        .hasSize(3);
+  }
+
+  @Test
+  void aMoveIsNoLossForWaitingNodesWhoseAddressNowLeadsToTheNewStore() {
+    create(1, false);
+    startAndBackUp();
+    ConfigDocument open = retire();
+    List<Stored> copies =
+        cluster.store().backup().documents().stream()
+            .map(
+                one ->
+                    new Stored(
+                        one.key(),
+                        0,
+                        7,
+                        0,
+                        7,
+                        one.key().equals(DocumentKey.CONFIG) ? open : one.document(),
+                        null))
+            .toList();
+
+    cluster.store().restore(new SimulatedStore.Backup(copies, 7), true);
+
+    servesWithin(5);
+    assertThat(term().restored()).isNull();
+  }
+
+  @Test
+  void aLostRetirementIsALoss() {
+    create(1, false);
+    SimulatedStore.Backup backup = startAndBackUp();
+    retire();
+
+    cluster.restore(backup, true);
+
+    awaitHold();
+  }
+
+  /** Returns the configuration from before. */
+  private ConfigDocument retire() {
+    ConfigDocument open = cluster.stored(DocumentKey.CONFIG).as(ConfigDocument.class);
+    cluster
+        .store()
+        .write(
+            DocumentKey.CONFIG,
+            open.withTransfer(new Transfer(Transfer.Stage.RETIRED, "move", "ann", cluster.wall())));
+    cluster.runFor(ofSeconds(10));
+    return open;
+  }
+
+  @Test
   void onlyAConfirmationEndsTheWaitEarly() {
     create(1, true);
     cluster.restore(startAndBackUp(), false);
@@ -160,6 +283,25 @@ class RollbackHistoriesTest {
       cluster.startAll();
       cluster.runFor(ofSeconds(12));
       assertThat(jobs.calls()).isGreaterThan(before);
+    }
+  }
+
+  @Test
+  void groupsClonesAndAgentsRecover() {
+    for (long seed : Seeds.of(2, 50).stream().toArray()) {
+      SeededRandom random = new SeededRandom(seed);
+      create(SimulationOptions.draw(random).withAllFeatures(random), seed, seed % 2 == 0);
+      cluster.supervise(true);
+      cluster.hosts().declareAddresses();
+
+      assertThatCode(
+              () -> {
+                cluster.restore(startAndBackUp(), random.chance(0.5));
+                awaitHold();
+                servesWithin(120);
+              })
+          .as("-Dpacekeeper.seed=" + seed)
+          .doesNotThrowAnyException();
     }
   }
 
