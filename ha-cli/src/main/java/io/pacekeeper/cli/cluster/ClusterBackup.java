@@ -2,6 +2,7 @@ package io.pacekeeper.cli.cluster;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.core.document.Transfer;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.backup.Backup;
 import io.pacekeeper.store.backup.BackupFile;
@@ -31,6 +32,11 @@ final class ClusterBackup implements Callable<Integer> {
   @Option(names = "--force", description = "Replaces the file once the new backup is complete.")
   private boolean force;
 
+  @Option(
+      names = "--moved",
+      description = "Saves what a move has left in the old store, if all later copies are lost.")
+  private boolean moved;
+
   @Override
   public Integer call() {
     if (file.toString().equals("-")) {
@@ -43,6 +49,16 @@ final class ClusterBackup implements Callable<Integer> {
     }
     try (ClusterClient client = parent.connect()) {
       Backup backup = Backup.take(client, Instant.now());
+      Transfer transfer = backup.config().transfer();
+      if (transfer != null && transfer.stage() == Transfer.Stage.MOVED) {
+        // A nightly script with the old address would succeed for ever.
+        if (!moved) {
+          throw new HaException(
+              "nothing was saved, because " + transfer.describe() + ", or --moved if it is lost");
+        }
+      } else if (moved) {
+        throw new HaException("nothing was saved: the cluster has not moved, so leave out --moved");
+      }
       BackupFile.write(file, backup);
       spec.commandLine()
           .getOut()

@@ -102,6 +102,11 @@ final class ClusterRestore implements Callable<Integer> {
           "the backup has held leases (%s), and services run twice if a node of that cluster still runs"
               .formatted(String.join(", ", backup.activeNodes())),
           "--source-is-dead");
+    } else if (!sourceIsDead && from == null && backup.config().transfer() != null) {
+      parent.confirm(
+          backup.cluster(),
+          "the backup was taken for a move, which needs --from, and services run twice if another store has that cluster",
+          "--source-is-dead");
     }
   }
 
@@ -158,7 +163,7 @@ final class ClusterRestore implements Callable<Integer> {
       out.println("The old store refuses all nodes. Start them with the address of the new one.");
     } else {
       out.println(
-          "Due times of jobs since then may have run, and begin only on request: see pk job list.");
+          "Due times of jobs since then may have run, and begin only on request: see pk job list when the nodes run.");
       if (backup.config().featureSet() < FeatureSet.TRANSFERS) {
         out.println(
             "Nodes of Pacekeeper 0.4.0 would run them again: upgrade those, or pause the jobs first.");

@@ -16,9 +16,12 @@ import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ElectedDocument;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.protocol.FeatureSet;
+import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.ClusterClient.WriteResult;
 import io.pacekeeper.store.backup.Backup;
@@ -44,6 +47,20 @@ import org.junit.jupiter.api.Test;
 /** {@code pk cluster backup} and {@code restore}. */
 @Tag("slow")
 class ClusterBackupTest extends BackupFixture {
+  @Test
+  void aRestoredClusterDoesNotLookDamaged() {
+    put(LEASE, HELD);
+    put(
+        DocumentKey.report("node1"),
+        new ReportDocument("a-life", new OrderNumber(7, 1), false, new TreeMap<>()));
+    ClusterClient target = connect("new");
+
+    Restoration.run(backupOf(old), target, null, note(0));
+
+    assertThat(ClusterView.of(target.documents(), Instant.now()).status().warnings())
+        .noneMatch(text -> text.contains("is missing"));
+  }
+
   @Test
   void aFileIsPrivateAndReplacedOnlyByAWholeBackup() throws Exception {
     succeeds(cluster("", "backup FILE"));

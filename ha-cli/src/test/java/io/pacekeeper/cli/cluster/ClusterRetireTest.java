@@ -13,6 +13,7 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.RestoreMark;
+import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.document.Witnesses;
 import io.pacekeeper.runtime.ClusterLayer;
 import io.pacekeeper.runtime.NodeBuilder;
@@ -86,6 +87,55 @@ class ClusterRetireTest extends BackupFixture {
     succeeds(pk("property", "set", "cluster-delay=30s"));
 
     fails(moveTo("new"), "changed after this backup");
+  }
+
+  @Test
+  void aMoveDoesNotDropTokensThatWereRaisedAfterItsBackup() {
+    succeeds(cluster("", "retire"));
+    succeeds(cluster("", "backup FILE"));
+    succeeds(pk("token", "raise"));
+
+    fails(moveTo("new"), "changed after this backup");
+  }
+
+  private void moveAway() {
+    succeeds(cluster("", "retire"));
+    succeeds(cluster("", "backup FILE"));
+    succeeds(moveTo("new"));
+  }
+
+  @Test
+  void aMovedClusterReturnsToAStoreThatIsNeverEmpty() {
+    moveAway();
+    nodes.add(builder("node1").startupDelay(Duration.ZERO).start());
+    ClusterClient away = connect("new");
+    away.write(Transaction.of(new Transaction.Delete(IMPORTER, 0)));
+    fails(cluster("", "restore FILE --source-is-dead"), "already exists");
+    fails(moveTo(""), "was moved");
+    succeeds(cluster("new", "retire"));
+    succeeds(cluster("new", "backup FILE --force"));
+
+    succeeds(cluster("", "restore FILE --from " + servers() + " --from-chroot " + chroot("new")));
+
+    awaitStarted("ledger", "node1");
+    assertThat(backupOf(old).documents()).doesNotContainKey(IMPORTER);
+    fails(cluster("new", "unretire --force"), "was moved");
+  }
+
+  @Test
+  void aMovedClusterIsSavedInItsOldStoreOnlyOnPurpose() {
+    moveAway();
+
+    fails(cluster("", "backup FILE --force"), "was moved");
+    succeeds(cluster("", "backup FILE --force --moved"));
+  }
+
+  @Test
+  void aMovedClusterIsRestoredAgainOnlyWithAConfirmation() {
+    moveAway();
+
+    fails(cluster("third", "restore FILE"), "--source-is-dead");
+    succeeds(cluster("third", "restore FILE --source-is-dead"));
   }
 
   @Test

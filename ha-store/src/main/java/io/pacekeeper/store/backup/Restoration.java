@@ -73,7 +73,8 @@ public final class Restoration {
     Stored config = client.read(DocumentKey.CONFIG);
     Iterables.concat(client.documents(), client.store().readCheckpoints())
         .forEach(one -> present.put(one.key(), one));
-    Transfer transfer = new Transfer(Stage.RESTORING, beginOrResume(config), note.by(), note.at());
+    Transfer transfer =
+        new Transfer(Stage.RESTORING, beginOrResume(config, source != null), note.by(), note.at());
     if (source != null) {
       source.check(transfer);
     }
@@ -97,14 +98,16 @@ public final class Restoration {
     commit(saved, List.of(step(DocumentKey.TERM, term)));
   }
 
-  /** Returns the id of the interrupted restore, or a new one if the store is empty. */
-  private String beginOrResume(@Nullable Stored config) {
+  /** Returns the id of the interrupted restore, or a new one if no cluster lives here. */
+  private String beginOrResume(@Nullable Stored config, boolean moves) {
     Transfer begun =
         config != null && config.document() instanceof ConfigDocument read ? read.transfer() : null;
     if (config == null && present.values().stream().allMatch(Restoration::isInEmptyStore)) {
       return UUID.randomUUID().toString();
     }
-    if (config == null || begun == null || begun.stage() != Stage.RESTORING) {
+    // If it had to be destroyed first, a forgotten node would create a second cluster.
+    boolean returns = moves && begun != null && begun.stage() == Stage.MOVED;
+    if (config == null || begun == null || (begun.stage() != Stage.RESTORING && !returns)) {
       throw new HaException(
           "nothing was restored: cluster %s already exists in this store; choose another store, or delete it with pk cluster destroy"
               .formatted(client.cluster()));
@@ -117,7 +120,7 @@ public final class Restoration {
       }
     }
     version = config.version();
-    return begun.id();
+    return returns ? UUID.randomUUID().toString() : begun.id();
   }
 
   /** Returns whether waiting JVMs, granted roles or a destroyed cluster explain a document. */

@@ -42,12 +42,13 @@ final class RestoredDocuments {
     SortedMap<DocumentKey, Document> all = new TreeMap<>(backup.documents());
     all.replaceAll((key, document) -> portable(document, moved));
     all.put(DocumentKey.CONFIG, backup.config().withTransfer(null).with(note));
+    TermDocument term = term(backup, present, moved, note.at());
     for (String node : backup.activeNodes()) {
       all.put(DocumentKey.lease(node), leaseOf(node, all).dead(LeaseDocument.Host.UNKNOWN));
-      // Later orders are lost. Without any, its host may run whatever it has an agent for.
-      all.remove(DocumentKey.orders(node));
+      all.put(
+          DocumentKey.orders(node),
+          OrdersDocument.lost(leaseOf(node, all).incarnation(), term.term()));
     }
-    TermDocument term = term(backup, present, moved, note.at());
     all.put(DocumentKey.TERM, term);
     all.put(DocumentKey.elected(term.node()), new ElectedDocument(term.term(), NO_DC));
     // An election would wait for a former DC whose lease is missing.

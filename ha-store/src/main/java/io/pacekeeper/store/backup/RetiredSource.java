@@ -20,7 +20,7 @@ import java.util.Set;
 record RetiredSource(ClusterClient client, Backup backup) {
   /** What administrators can still change in a retired cluster. */
   private static final Set<Kind> CHANGEABLE =
-      Set.of(Kind.CONFIG, Kind.NODE, Kind.DIRECTIVES, Kind.CHECKPOINTS);
+      Set.of(Kind.CONFIG, Kind.TERM, Kind.NODE, Kind.DIRECTIVES, Kind.CHECKPOINTS);
 
   /** Throws unless this restore may take the cluster over. */
   void check(Transfer restore) {
