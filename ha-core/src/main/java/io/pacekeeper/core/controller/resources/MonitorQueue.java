@@ -32,6 +32,8 @@ final class MonitorQueue {
     }
   }
 
+  private static final long PUT_OFF_NANOS = 500_000_000;
+
   private final PriorityQueue<Due> queue =
       new PriorityQueue<>(
           Comparator.comparingLong(Due::atNanos)
@@ -79,6 +81,12 @@ final class MonitorQueue {
     if (service.monitors.has(monitor)) {
       add(service, monitor, now.nanos() + monitor.intervalNanos());
     }
+  }
+
+  /** Tries a monitor again soon. After an election, a node may not act for only a moment. */
+  void putOff(Due due, Moment now) {
+    long delay = Math.min(PUT_OFF_NANOS, due.monitor().intervalNanos());
+    add(due.service(), due.monitor(), now.nanos() + delay);
   }
 
   private void add(LocalResource service, Recurring monitor, long atNanos) {

@@ -337,8 +337,12 @@ final class OperationStarter {
       ResourceDefinition definition = given.definition(service);
       MonitorDefinition monitor = due.monitor().definition();
       boolean held = service.run() != null || service.isToEnd();
-      if (held || !given.mayMonitor() || given.leftAlone().apply(definition)) {
+      if (held || given.leftAlone().apply(definition)) {
         table.monitors.schedule(service, due.monitor(), now);
+        continue;
+      }
+      if (!given.mayMonitor()) {
+        table.monitors.putOff(due, now);
         continue;
       }
       table.busy.put(service.id, service);

@@ -8,11 +8,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Wide histories under the three rules. A replay prints its history. */
 class NeighboursTest {
   private final Seeds seeds = Seeds.startingAt(150, 3, 10);
+
+  @Test
+  @Tag("slow")
+  void aMonitorThatIsDueDuringAnElectionIsNotSkipped() {
+    WideHistory history = new WideHistory(1088);
+    history.live();
+    assertThat(history.verdicts.violations).isEmpty();
+  }
 
   @Test
   void whatHappensToOneResourceCostsTheOthersNothing() {
