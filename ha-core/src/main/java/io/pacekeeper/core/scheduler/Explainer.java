@@ -353,6 +353,10 @@ final class Explainer {
     if (decisionIndex.lackOfMembers != null) {
       return " once min-members nodes are online";
     }
+    String slowStop = afterSlowStop();
+    if (!slowStop.isEmpty()) {
+      return slowStop;
+    }
     for (String id : startsAfter()) {
       List<Place> places = history.of(decisionIndex.resource(id)).active();
       if (places.stream().anyMatch(Place::isStarting)) {
@@ -362,7 +366,7 @@ final class Explainer {
         return " once " + id + " has recovered";
       }
     }
-    return afterSlowStop();
+    return "";
   }
 
   private String afterSlowStop() {
