@@ -42,6 +42,20 @@ class NeighbourCostsTest {
     cluster = given;
   }
 
+  @Test
+  void aStopThatWaitsForARunDoesNotSlowTheStepsOfOthers() {
+    start(
+        node ->
+            node.clusterProperty("node-action-limit", "1")
+                .resource(report().build())
+                .resource(service("tenant").shards(60).build()));
+    cluster.admin().disable("report").apply();
+    cluster.admin().disable("tenant").apply();
+    cluster.advance(ofSeconds(4));
+
+    assertThat(stops).hasSize(60);
+  }
+
   @ParameterizedTest
   @CsvSource({"batch-limit, 0", "batch-limit, 8", "node-action-limit, 8"})
   void failingShardsLeavePlacesToAService(String limit, String value) {

@@ -150,6 +150,8 @@ public final class Reporter {
     }
     if (quiet) {
       wait = FIRST_WAIT;
+    } else if (changed && services.awaitsOnlySlowOnes()) {
+      wait = firstWait(); // A stop of many minutes would slow every step of the others.
     }
     urgent = quiet;
   }

@@ -21,6 +21,7 @@ import io.pacekeeper.core.document.OrderedAction.After;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.ReportDocument.Handover;
 import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.scheduler.SlowStops;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -213,6 +214,15 @@ public final class LocalResources {
   /** Returns how many resources have open orders that are not delayed. */
   public long outstanding() {
     return table.busy.values().stream().filter(LocalResources::isOpen).count();
+  }
+
+  /** Returns whether there are open orders, but only for resources that are slow to stop. */
+  public boolean awaitsOnlySlowOnes() {
+    return hasMoreOutstanding(0)
+        && table.busy.values().stream()
+            .filter(LocalResources::isOpen)
+            .map(service -> table.declared.get(service.resource))
+            .allMatch(definition -> definition != null && SlowStops.has(definition));
   }
 
   /** Returns whether more than so many resources have open orders. */
