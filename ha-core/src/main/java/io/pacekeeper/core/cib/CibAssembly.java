@@ -78,8 +78,7 @@ public final class CibAssembly {
     nodes.forEach(
         (name, facts) ->
             states.put(
-                name,
-                holdingBack(state(name, facts, effective.kinds(), now), effective.crashes(), now)));
+                name, holdingBack(state(name, facts, effective, now), effective.crashes(), now)));
     ImmutableSortedMap<String, NodeState> known = states.build();
     return new Cib(
         effective.options(),
@@ -130,7 +129,8 @@ public final class CibAssembly {
                         .anyMatch(state -> state.phase() == ResourceState.Phase.STARTED));
   }
 
-  private static NodeState state(String name, NodeFacts facts, KindsInForce kinds, Instant now) {
+  private static NodeState state(
+      String name, NodeFacts facts, EffectiveResources effective, Instant now) {
     NodeDocument node = facts.node() == null ? NodeDocument.EMPTY : facts.node();
     MemberDocument member = facts.member();
     SortedMap<String, String> attributes = new TreeMap<>(node.attributesWith(member));
@@ -139,6 +139,9 @@ public final class CibAssembly {
       capacity.putAll(member.capacity());
     }
     capacity.putAll(node.capacity());
+    Map<String, String> transients =
+        member == null ? Map.of() : node.transients().of(member.incarnation());
+    Map<String, Integer> lasting = lastingScores(node, transients, effective);
     return new NodeState(
         name,
         facts.membership(),
@@ -146,28 +149,51 @@ public final class CibAssembly {
         node.isMaintenance(now),
         facts.leaving(),
         attributes,
-        member == null ? ImmutableSortedSet.of() : kinds.runnableOn(member),
-        member == null
-            ? facts.resources()
-            : scored(facts.resources(), node.transients().of(member.incarnation())),
+        member == null ? ImmutableSortedSet.of() : effective.kinds().runnableOn(member),
+        scored(facts.resources(), transients, lasting),
         member == null ? null : member.obstacle(),
         capacity,
-        facts.released());
+        facts.released(),
+        lasting);
+  }
+
+  /** As in Pacemaker, a transient score hides a lasting one. Java code has only its own. */
+  private static Map<String, Integer> lastingScores(
+      NodeDocument node, Map<String, String> transients, EffectiveResources effective) {
+    Map<String, Integer> scores = new TreeMap<>();
+    node.lastingScores()
+        .forEach(
+            (name, score) -> {
+              ResourceDefinition definition =
+                  effective.definitions().get(InstanceName.resource(name));
+              if (definition != null
+                  && definition.agent() != null
+                  && !transients.containsKey(NodeDocument.Transients.SCORE + name)) {
+                scores.put(name, AttributeValue.promotionScore(score));
+              }
+            });
+    return scores;
   }
 
   /** A score among the attributes may be newer than the reported one: another node can set it. */
   private static SortedMap<String, ResourceState> scored(
-      SortedMap<String, ResourceState> reported, Map<String, String> transients) {
-    if (transients.isEmpty()) {
+      SortedMap<String, ResourceState> reported,
+      Map<String, String> transients,
+      Map<String, Integer> lasting) {
+    if (transients.isEmpty() && lasting.isEmpty()) {
       return reported;
     }
     TreeMap<String, ResourceState> states = new TreeMap<>(reported);
     states.replaceAll(
         (name, state) -> {
-          String score = transients.get(NodeDocument.Transients.SCORE + name);
+          String text = transients.get(NodeDocument.Transients.SCORE + name);
+          Integer score =
+              text == null
+                  ? lasting.get(name)
+                  : Integer.valueOf(AttributeValue.promotionScore(text));
           return score == null || !state.phase().isPossiblyActive()
               ? state
-              : state.withScore(AttributeValue.promotionScore(score));
+              : state.withScore(score);
         });
     return states;
   }

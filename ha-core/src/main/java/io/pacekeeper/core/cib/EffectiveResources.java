@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param shards what administrators want of single shards
  * @param switchovers those constraints of the definitions that switchovers have made
  * @param graph the groups and constraints
+ * @param featureSet that of the cluster
  */
 public record EffectiveResources(
     ClusterOptions options,
@@ -57,7 +58,8 @@ public record EffectiveResources(
     List<CrashedStart> crashes,
     ShardPlacement shards,
     List<ResourceLocation> switchovers,
-    ConstraintGraph graph) {
+    ConstraintGraph graph,
+    int featureSet) {
 
   public EffectiveResources {
     definitions = ImmutableSortedMap.copyOfSorted(definitions);
@@ -122,7 +124,8 @@ public record EffectiveResources(
         List.of(),
         ShardPlacement.NONE,
         List.of(),
-        ConstraintGraph.of(definitions));
+        ConstraintGraph.of(definitions),
+        config.featureSet());
   }
 
   private static EffectiveResources assemble(
@@ -198,7 +201,8 @@ public record EffectiveResources(
         groups.placing(directives.locations()).stream()
             .filter(one -> one.holds(now) && one.location().role() == Role.PROMOTED)
             .toList(),
-        graph);
+        graph,
+        config.featureSet());
   }
 
   /** A node without support for clones could not carry out orders for them. */

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *     "is"; null if it can
  * @param capacity how much it has of what resources take
  * @param released the resources that its application has given up, with the token of the activation
+ * @param lastingScores the promotion scores that also count for an instance that has not started
  */
 public record NodeState(
     String name,
@@ -40,7 +41,8 @@ public record NodeState(
     SortedMap<String, ResourceState> resources,
     @Nullable String obstacle,
     SortedMap<String, Integer> capacity,
-    SortedMap<String, Long> released) {
+    SortedMap<String, Long> released,
+    Map<String, Integer> lastingScores) {
 
   /** The membership of a node. */
   public enum Membership {
@@ -60,6 +62,35 @@ public record NodeState(
     resources = ImmutableSortedMap.copyOfSorted(resources);
     capacity = ImmutableSortedMap.copyOfSorted(capacity);
     released = ImmutableSortedMap.copyOfSorted(released);
+    lastingScores = ImmutableSortedMap.copyOf(lastingScores);
+  }
+
+  /** Creates the state of a node without lasting scores. */
+  public NodeState(
+      String name,
+      Membership membership,
+      boolean standby,
+      boolean maintenance,
+      boolean leaving,
+      SortedMap<String, String> attributes,
+      SortedSet<String> agents,
+      SortedMap<String, ResourceState> resources,
+      @Nullable String obstacle,
+      SortedMap<String, Integer> capacity,
+      SortedMap<String, Long> released) {
+    this(
+        name,
+        membership,
+        standby,
+        maintenance,
+        leaving,
+        attributes,
+        agents,
+        resources,
+        obstacle,
+        capacity,
+        released,
+        Map.of());
   }
 
   /** Creates the state of a node whose application has given up nothing. */
@@ -85,7 +116,8 @@ public record NodeState(
         resources,
         obstacle,
         capacity,
-        ImmutableSortedMap.of());
+        ImmutableSortedMap.of(),
+        Map.of());
   }
 
   /** Creates the state of a node without capacity or restrictions. */
@@ -108,7 +140,6 @@ public record NodeState(
         agents,
         resources,
         null,
-        ImmutableSortedMap.of(),
         ImmutableSortedMap.of());
   }
 
@@ -176,7 +207,8 @@ public record NodeState(
         copy.resources,
         copy.obstacle,
         copy.capacity,
-        copy.released);
+        copy.released,
+        lastingScores);
   }
 
   private final class Copy {

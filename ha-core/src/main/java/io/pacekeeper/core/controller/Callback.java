@@ -1,7 +1,9 @@
 package io.pacekeeper.core.controller;
 
 import io.pacekeeper.api.Notification;
+import io.pacekeeper.core.document.CloneTransition;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A method of an agent that is called in place of an operation's usual one. The rules of that
@@ -27,8 +29,12 @@ public sealed interface Callback {
     }
   }
 
-  /** Passes a notification, in place of a monitor. */
-  record Notify(Notification notification) implements Callback {
+  /**
+   * Passes a notification, in place of a monitor.
+   *
+   * @param lists what an external agent is told with it; null for Java code
+   */
+  record Notify(Notification notification, @Nullable CloneTransition lists) implements Callback {
     @Override
     public String name() {
       return "notification";

@@ -1,6 +1,7 @@
 package io.pacekeeper.core.document;
 
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -155,5 +156,31 @@ public record NodeDocument(
   public NodeDocument withCapacity(SortedMap<String, Integer> other, ChangeNote note) {
     return new NodeDocument(
         standby, maintenance, attributes, ChangeNote.with(changes, note), other, transients);
+  }
+
+  /** Returns the promotion scores that outlast an incarnation, by instance. */
+  public Map<String, String> lastingScores() {
+    Map<String, String> scores = new TreeMap<>();
+    attributes.forEach(
+        (name, value) -> {
+          if (name.startsWith(Transients.SCORE)) {
+            scores.put(name.substring(Transients.SCORE.length()), value);
+          }
+        });
+    return scores;
+  }
+
+  /**
+   * Returns the same with attributes that differ in scores. Those change too often for the history.
+   */
+  public NodeDocument withScores(Map<String, String> allAttributes) {
+    return new NodeDocument(
+        standby, maintenance, new TreeMap<>(allAttributes), changes, capacity, transients);
+  }
+
+  /** Returns the same without what agents change with each move. */
+  public NodeDocument withoutRatings() {
+    return withScores(Maps.filterKeys(attributes, name -> !name.startsWith(Transients.SCORE)))
+        .withTransients(Transients.NONE);
   }
 }

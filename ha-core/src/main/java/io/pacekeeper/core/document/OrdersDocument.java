@@ -11,6 +11,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The orders of the DC to one node. Newer orders replace them.
@@ -40,8 +42,13 @@ public record OrdersDocument(
    * The active instances of a clone, and what is about to be done with its instances.
    *
    * @param later the operations that follow the planned ones. Only external agents are told of them
+   * @param transition the whole change of which these are a part; null at rest, and for Java code
    */
-  public record CloneView(List<Peer> active, List<Planned> planned, List<Planned> later) {
+  public record CloneView(
+      List<Peer> active,
+      List<Planned> planned,
+      List<Planned> later,
+      @Nullable CloneTransition transition) {
     /** Nothing is active or planned. */
     public static final CloneView EMPTY = new CloneView(List.of(), List.of());
 
@@ -54,6 +61,27 @@ public record OrdersDocument(
     /** Creates a view in which nothing follows the planned operations. */
     public CloneView(List<Peer> active, List<Planned> planned) {
       this(active, planned, List.of());
+    }
+
+    /** Creates a view that says nothing of earlier steps. */
+    public CloneView(List<Peer> active, List<Planned> planned, List<Planned> later) {
+      this(active, planned, later, null);
+    }
+
+    /** Returns what is still to come, as if it were a transition of its own. */
+    public CloneTransition remaining() {
+      return new CloneTransition(active, Stream.concat(planned.stream(), later.stream()).toList());
+    }
+
+    /** Returns the lists that external agents get with the planned operations. */
+    public CloneTransition lists() {
+      return transition == null ? remaining() : transition;
+    }
+
+    /** Returns the lists for one operation, which a node may also have decided by itself. */
+    public CloneTransition listsFor(Planned step) {
+      CloneTransition lists = lists();
+      return lists.open(active).contains(step) ? lists : new CloneTransition(active, List.of(step));
     }
   }
 

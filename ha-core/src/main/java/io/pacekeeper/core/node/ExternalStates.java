@@ -144,6 +144,15 @@ public final class ExternalStates {
                 .allMatch(id -> FailedProbes.find(report.resources(), id) != null));
   }
 
+  /** Returns whether a node runs the agent of a resource, or may do so when it is back. */
+  public static boolean mayRun(@Nullable ReportDocument report, String id) {
+    if (report == null) {
+      return true;
+    }
+    Probe result = report.probes().results().get(id);
+    return result == null ? report.probes().everything() : result != Probe.MISSING;
+  }
+
   /** Returns the names under which a node could run a resource. */
   public static List<String> instances(ResourceDefinition definition) {
     ClonePolicy clone = definition.cloning();

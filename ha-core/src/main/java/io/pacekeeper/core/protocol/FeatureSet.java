@@ -35,7 +35,8 @@ package io.pacekeeper.core.protocol;
  * <p>11: reports have the warnings of jobs, a stop waits for a run beyond its timeout, and the
  * checkpoints of former jobs make room. Checkpoints keep the number of shards, and the DC refuses
  * what exceeds a limit. A lease with witnesses names its machine and its JVM, and the time waited
- * for it is stored. Reports and orders name the {@code max-lease} that their node needs.
+ * for it is stored. Reports and orders name the {@code max-lease} that their node needs. Orders
+ * have the transition of a clone, and promotion scores can outlast their node.
  */
 public final class FeatureSet {
   /** The oldest feature set that this version supports. */
@@ -123,6 +124,9 @@ public final class FeatureSet {
 
   /** The first feature set in which no DC takes the wait for a run for a wedged node. */
   public static final int PROLONGED_STOPS = 11;
+
+  /** The first feature set in which agents get lists that stay fixed, and lasting scores. */
+  public static final int CLONE_TRANSITIONS = 11;
 
   private FeatureSet() {}
 }

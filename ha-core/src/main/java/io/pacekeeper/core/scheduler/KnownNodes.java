@@ -81,6 +81,9 @@ final class KnownNodes {
           .failCounts
           .put(decisionIndex.engineName(r, failures.name()), failures.failcount());
     }
+    if (decisionIndex.resources.get(r).isPromotable()) {
+      addLastingScores(r);
+    }
     Lock lock = resource.lock();
     if (lock != null && resource.active().isEmpty() && resource.unclean().isEmpty()) {
       facts.get(lock.node()).locks.put(decisionIndex.engineId(r), lock.since().getEpochSecond());
@@ -108,10 +111,29 @@ final class KnownNodes {
       if ((score == null || score >= 0) && pins.keepsPromotion(place, decisionIndex)) {
         score = Score.INFINITY;
       }
-      if ((score == null || score > 0) && place.isStarting() && isNotifiedAgent(r)) {
+      if ((score == null || score > 0)
+          && place.isStarting()
+          && isNotifiedAgent(r)
+          && !decisionIndex.nodes.get(place.node()).lastingScores().containsKey(place.name())) {
         score = 0; // Its start may hang without a primary, so a started replica comes first.
       }
       node.promotionScores.put(name, score == null ? DEFAULT_PROMOTION_SCORE : score);
+    }
+  }
+
+  /** With these, a primary that restarts keeps its role between its stop and its start. */
+  private void addLastingScores(int r) {
+    for (int n = 0; n < facts.size(); n++) {
+      var node = decisionIndex.nodes.get(n);
+      Map<String, Integer> scores = facts.get(n).promotionScores;
+      node.lastingScores()
+          .forEach(
+              (name, score) -> {
+                if (InstanceName.isOf(name, decisionIndex.resources.get(r).id())
+                    && !node.resource(name).phase().isPossiblyActive()) {
+                  scores.putIfAbsent(decisionIndex.engineName(r, name), score);
+                }
+              });
     }
   }
 

@@ -156,14 +156,35 @@ final class PendingStepFilter {
       return true;
     }
     return switch (step.operation()) {
+      case DEMOTE -> isAgentPromoting(r);
       case PROMOTE ->
-          !isStartedBefore(step, own) || isOnePromotionTooMany(step) || waitsForMember(step);
+          !isStartedBefore(step, own)
+              || isAgentPromoting(r)
+              || isOnePromotionTooMany(step)
+              || waitsForMember(step);
       case START ->
           decisionIndex.lackOfMembers != null
               || startWaits(r, step.node())
               || (decisionIndex.resources.get(r).isGloballyUnique() && waitsForMember(step));
       default -> false;
     };
+  }
+
+  /**
+   * Agents hold elections within a promotion. The scores that they set are complete only
+   * afterwards.
+   */
+  private boolean isAgentPromoting(int r) {
+    ResourceDefinition definition = decisionIndex.resources.get(r);
+    return definition.agent() != null
+        && decisionIndex.nodes.stream()
+            .filter(node -> node.membership() == Membership.ONLINE)
+            .flatMap(node -> node.instances(definition.id()))
+            .anyMatch(
+                state ->
+                    state.phase() == Phase.STARTED
+                        && state.promotion().stage() == Stage.PROMOTING
+                        && !state.delayed());
   }
 
   private boolean waitsForOrder(Step step) {

@@ -12,10 +12,21 @@ public final class UnsupportedCalls {
   /** With the name of an instance appended, the node attribute that has its agent's call. */
   public static final String ATTRIBUTE = "#unsupported-";
 
+  /** The attribute of a node whose agents cannot run the tools. It has their folder. */
+  public static final String NO_TOOLS = "#no-tools";
+
   private UnsupportedCalls() {}
 
   static void addTo(Warnings warnings, Collection<NodeState> nodes) {
     for (NodeState node : nodes) {
+      String folder = node.attributes().get(NO_TOOLS);
+      if (folder != null) {
+        warnings.add(
+            Warning.Kind.RESOURCE,
+            node.name(),
+            "the agents on %s cannot run the cluster tools in %s, which databases need: mount that folder without noexec, or choose another agent folder; the node's log has the error"
+                .formatted(node.name(), folder));
+      }
       node.attributes()
           .forEach(
               (name, call) -> {

@@ -2,6 +2,7 @@ package io.pacekeeper.store.json;
 
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.document.CloneTransition;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.NoQuorumPolicy;
 import io.pacekeeper.core.document.OrderNumber;
@@ -62,14 +63,15 @@ public final class OperationFormats {
   }
 
   private static void view(JsonWriter out, CloneView view) {
-    out.array(
-        "active",
-        view.active(),
-        (one, peer) ->
-            one.text("name", peer.name())
-                .text("node", peer.node())
-                .number("token", peer.token())
-                .number("promotion", peer.promotion(), 0));
+    out.array("active", view.active(), OperationFormats::peer);
+    CloneTransition transition = view.transition();
+    if (transition != null) {
+      out.object(
+          "transition",
+          JsonWriter.empty()
+              .array("active", transition.active(), OperationFormats::peer)
+              .array("steps", transition.steps(), OperationFormats::planned));
+    }
     out.array(
         "planned",
         view.planned(),
@@ -92,19 +94,33 @@ public final class OperationFormats {
   }
 
   private static CloneView view(JsonReader fields) {
+    JsonReader transition = fields.objectOrNull("transition");
     return new CloneView(
-        fields.array(
-            "active",
-            one ->
-                new Peer(
-                    one.text("name"),
-                    one.text("node"),
-                    one.number("token"),
-                    one.number("promotion", 0))),
+        fields.array("active", OperationFormats::peer),
         fields.array("planned", OperationFormats::planned),
         fields.array("planned", one -> one.array("later", OperationFormats::planned)).stream()
             .flatMap(List::stream)
-            .toList());
+            .toList(),
+        transition == null
+            ? null
+            : new CloneTransition(
+                transition.array("active", OperationFormats::peer),
+                transition.array("steps", OperationFormats::planned)));
+  }
+
+  private static void peer(JsonWriter out, Peer peer) {
+    out.text("name", peer.name())
+        .text("node", peer.node())
+        .number("token", peer.token())
+        .number("promotion", peer.promotion(), 0);
+  }
+
+  private static Peer peer(JsonReader fields) {
+    return new Peer(
+        fields.text("name"),
+        fields.text("node"),
+        fields.number("token"),
+        fields.number("promotion", 0));
   }
 
   /** An action's predecessors are written as two words each: {@code "stop ledger"}. */

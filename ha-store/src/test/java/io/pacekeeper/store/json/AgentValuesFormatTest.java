@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.document.CloneTransition;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey.Kind;
@@ -62,7 +63,10 @@ class AgentValuesFormatTest {
             List.of(
                 new OrdersDocument.Planned(Operation.DEMOTE, "db", "a"),
                 new OrdersDocument.Planned(Operation.STOP, "db", "b")),
-            List.of(new OrdersDocument.Planned(Operation.PROMOTE, "db", "c")));
+            List.of(new OrdersDocument.Planned(Operation.PROMOTE, "db", "c")),
+            new CloneTransition(
+                List.of(new OrdersDocument.Peer("db", "a", 1, 2)),
+                List.of(new OrdersDocument.Planned(Operation.STOP, "db", "b"))));
 
     for (Document document :
         List.of(

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Sets;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrdersDocument;
@@ -14,11 +15,11 @@ import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Transition;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -38,6 +39,9 @@ final class NotificationPlanner {
    */
   private static final int MAX_ENTRIES = 2_500;
 
+  /** The same for the clones whose views also have their transition. */
+  private static final int MAX_TRANSITION_ENTRIES = 1_000;
+
   /** An instance that is or may be active. */
   private record Place(String name, String node, ResourceState state, NodeTracker.Entry entry) {}
 
@@ -55,24 +59,31 @@ final class NotificationPlanner {
   private final Set<String> outdated = new HashSet<>();
   private final List<String> tooLarge = new ArrayList<>();
   private int entries;
+  private int transitionEntries;
+  private final boolean keepsTransitions;
+  private final List<String> withoutTransition = new ArrayList<>();
 
   NotificationPlanner(
       Transition transition,
       SortedMap<String, NodeTracker.Entry> nodes,
-      Collection<ResourceDefinition> definitions) {
+      EffectiveResources effective) {
+    this.keepsTransitions = effective.featureSet() >= FeatureSet.CLONE_TRANSITIONS;
     this.nodes = nodes;
-    for (ResourceDefinition definition : definitions) {
+    for (ResourceDefinition definition : effective.definitions().values()) {
       if (definition.handling().notifyTimeout() != null) {
-        plan(definition.id(), definition.agent() != null, transition);
+        plan(definition, transition);
       }
     }
   }
 
-  private void plan(String clone, boolean external, Transition transition) {
+  private void plan(ResourceDefinition definition, Transition transition) {
+    String clone = definition.id();
+    boolean external = definition.agent() != null;
     List<Place> places = places(clone);
     SortedMap<String, NodeTracker.Entry> receivers = new TreeMap<>();
     for (Place place : places) {
-      if (place.state().phase() == Phase.STARTED
+      Phase phase = place.state().phase();
+      if ((phase == Phase.STARTED || (external && phase == Phase.FAILED))
           && place.entry().facts().membership() == Membership.ONLINE) {
         receivers.put(place.node(), place.entry());
       }
@@ -81,24 +92,29 @@ final class NotificationPlanner {
     if (ofStarts.values().stream().anyMatch(NotificationPlanner::precedesPromotion)) {
       starting.add(clone);
     }
-    CloneView view =
+    CloneView last = lastView(clone);
+    CloneView next =
         new CloneView(
-            active(places, lastView(clone)),
+            active(places, last),
             planned(clone, transition, true),
             external ? planned(clone, transition, false) : List.of());
     Set<String> readers = new HashSet<>(receivers.keySet());
     if (external) {
       // An agent also gets the lists for a start, and for the stop of what has failed.
-      view.planned().forEach(next -> readers.add(next.node()));
+      next.planned().forEach(step -> readers.add(step.node()));
     }
     int size =
         Sets.union(readers, ofStarts.keySet()).size()
-            * Math.max(view.active().size(), view.planned().size());
+            * Math.max(next.active().size(), next.planned().size());
     if (entries + size > MAX_ENTRIES) {
       tooLarge.add(clone);
       return;
     }
     entries += size;
+    CloneView view =
+        external && hasRoomForTransition(definition, size)
+            ? withTransition(next, last, places)
+            : next;
     informed.put(clone, true);
     ofStarts.forEach(
         (node, told) -> views.computeIfAbsent(node, any -> new TreeMap<>()).put(clone, told));
@@ -117,18 +133,53 @@ final class NotificationPlanner {
         });
   }
 
+  private boolean hasRoomForTransition(ResourceDefinition definition, int size) {
+    if (transitionEntries + size <= MAX_TRANSITION_ENTRIES) {
+      transitionEntries += size;
+      return keepsTransitions;
+    }
+    if (definition.isPromotable()) {
+      withoutTransition.add(definition.id());
+    }
+    return false;
+  }
+
+  private static CloneView withTransition(CloneView view, CloneView last, List<Place> places) {
+    Set<Planned> underWay = new HashSet<>();
+    List<Planned> lost = new ArrayList<>();
+    for (Place place : places) {
+      Stage stage = place.state().promotion().stage();
+      if (place.entry().facts().membership() == Membership.UNCLEAN) {
+        // In an election, agents wait for each active instance that is not to stop.
+        lost.add(new Planned(Operation.STOP, place.name(), place.node()));
+      } else if (isStarting(place.state())) {
+        underWay.add(new Planned(Operation.START, place.name(), place.node()));
+      } else if (stage == Stage.PROMOTING || stage == Stage.UNKNOWN) {
+        underWay.add(new Planned(Operation.PROMOTE, place.name(), place.node()));
+      }
+    }
+    return new CloneView(
+        view.active(),
+        view.planned(),
+        view.later(),
+        CloneTransitions.next(last.transition(), view, underWay, lost));
+  }
+
+  private static boolean isStarting(ResourceState state) {
+    return (state.phase() == Phase.STARTING
+            || (state.phase() == Phase.UNKNOWN && !state.isUnprobed()))
+        && !state.delayed();
+  }
+
   /** Returns what the starts that are under way were told, by node. New orders repeat it. */
   private static Map<String, CloneView> viewsOfStarts(String clone, List<Place> places) {
     Map<String, CloneView> told = new HashMap<>();
     for (Place place : places) {
-      ResourceState state = place.state();
       OrdersDocument orders = place.entry().orders();
       CloneView view = orders == null ? null : orders.clones().get(clone);
       if (view != null
           && place.entry().facts().membership() == Membership.ONLINE
-          && (state.phase() == Phase.STARTING
-              || (state.phase() == Phase.UNKNOWN && !state.isUnprobed()))
-          && !state.delayed()) {
+          && isStarting(place.state())) {
         told.put(place.node(), view);
       }
     }
@@ -204,7 +255,7 @@ final class NotificationPlanner {
       Peer started = new Peer(place.name(), place.node(), state.token(), 0);
       Peer promoted =
           new Peer(place.name(), place.node(), state.token(), state.promotion().token());
-      if (place.entry().unknown()) {
+      if (place.entry().unknown() || state.isUnprobed()) {
         last.active().stream()
             .filter(peer -> peer.node().equals(place.node()))
             .forEach(active::add);
@@ -248,6 +299,10 @@ final class NotificationPlanner {
 
   /** Returns a warning if clones are too large for notifications, and otherwise null. */
   @Nullable String warning() {
+    if (tooLarge.isEmpty() && !withoutTransition.isEmpty()) {
+      return "the agents of %s cannot tell a switchover from a failover, because instances times nodes exceed %s: lower clone-max"
+          .formatted(String.join(", ", withoutTransition), MAX_TRANSITION_ENTRIES);
+    }
     return tooLarge.isEmpty()
         ? null
         : "no notifications are sent for %s, because instances times nodes exceed %s: lower clone-max"

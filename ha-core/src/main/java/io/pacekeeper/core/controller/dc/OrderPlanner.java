@@ -75,8 +75,7 @@ final class OrderPlanner {
     this.batch = new Batch(nodes, effective);
     this.migrations =
         new MigrationPlanner(transition, nodes, effective.options().transition().migrationLimit());
-    this.notifications =
-        new NotificationPlanner(transition, nodes, effective.definitions().values());
+    this.notifications = new NotificationPlanner(transition, nodes, effective);
     nodes.forEach(this::countOpen);
     boolean countsCapacity = effective.options().placement().countsCapacity();
     int count = 0;

@@ -89,8 +89,7 @@ final class RestlessResources {
       return new NodeCircumstances(
           facts.membership(),
           facts.leaving(),
-          // Agents change these with each move.
-          settings == null ? null : settings.withTransients(NodeDocument.Transients.NONE),
+          settings == null ? null : settings.withoutRatings(),
           member == null ? null : member.incarnation(),
           health,
           facts.resources().values().stream()

@@ -37,7 +37,7 @@ public final class LocalResource {
       @Nullable Callback callback) {}
 
   /** The token of what was found running. Every ordered token is larger. */
-  private static final long FOUND = 1;
+  static final long FOUND = 1;
 
   /** How an operation came to return. */
   enum Return {

@@ -1,7 +1,6 @@
 package io.pacekeeper.core.controller.resources;
 
 import io.pacekeeper.api.ClusterEvent;
-import io.pacekeeper.api.Notification;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.status.Warning;
@@ -14,6 +13,8 @@ import io.pacekeeper.core.document.ResourceState.Phase;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -30,11 +31,12 @@ final class Notifier {
   private static final class Receiver {
     final LocalResource service;
     final long token;
-    final Deque<Notification> queue = new ArrayDeque<>();
-    CloneView told = CloneView.EMPTY;
+    final Deque<Callback.Notify> queue = new ArrayDeque<>();
+    CloneView told;
     CloneView newest = CloneView.EMPTY;
 
-    Receiver(LocalResource service) {
+    Receiver(LocalResource service, CloneView told) {
+      this.told = told;
       this.service = service;
       this.token = service.token();
     }
@@ -44,12 +46,28 @@ final class Notifier {
     }
 
     boolean listens() {
-      return service.phase() == Phase.STARTED && !service.isToStop() && !service.isStopping();
+      // Agents repair a crashed database when they hear that it is to restart.
+      boolean failedAgent = service.phase() == Phase.FAILED && service.probes.isExternal();
+      return (service.phase() == Phase.STARTED || failedAgent)
+          && !service.isToStop()
+          && !service.isStopping();
+    }
+
+    List<Callback.Notify> news() {
+      return service.probes.isExternal()
+          ? AgentNotifications.between(told, newest)
+          : CloneChanges.between(told, newest).stream()
+              .map(one -> new Callback.Notify(one, null))
+              .toList();
     }
   }
 
   private final LocalResourceTable table;
   private final SortedMap<String, Receiver> receivers = new TreeMap<>();
+
+  /** What external agents have learned from the lists of their starts, by instance. */
+  private final Map<String, CloneView> toldAtStart = new HashMap<>();
+
   private SortedSet<String> notifying = new TreeSet<>();
 
   Notifier(LocalResourceTable table) {
@@ -64,9 +82,25 @@ final class Notifier {
       for (Peer peer : view.active()) {
         LocalResource service = table.services.get(peer.name());
         if (peer.node().equals(table.node) && service != null && service.token() == peer.token()) {
-          receivers.computeIfAbsent(service.id, id -> new Receiver(service)).newest = view;
+          receivers.computeIfAbsent(
+                      service.id,
+                      id -> new Receiver(service, toldAtStart.getOrDefault(id, CloneView.EMPTY)))
+                  .newest =
+              view;
+          toldAtStart.remove(service.id);
         }
       }
+    }
+  }
+
+  /** A start begins. */
+  void starts(LocalResource service) {
+    toldAtStart.keySet().retainAll(table.services.keySet());
+    CloneView view = table.clones.get(service.resource);
+    if (view != null && service.probes.isExternal()) {
+      toldAtStart.put(service.id, view);
+    } else {
+      toldAtStart.remove(service.id);
     }
   }
 
@@ -92,18 +126,24 @@ final class Notifier {
 
   private void tell(Receiver receiver, Duration timeout, Moment now, Conditions given) {
     LocalResource service = receiver.service;
+    if (receiver.told.equals(CloneView.EMPTY)
+        && receiver.token == LocalResource.FOUND
+        && given.leftAlone().apply(given.definition(service))) {
+      // It has missed nothing, and old news would make its agent set up the replication anew.
+      receiver.told = new CloneView(receiver.newest.active(), List.of());
+    }
     if (receiver.queue.isEmpty() && !receiver.told.equals(receiver.newest)) {
-      receiver.queue.addAll(CloneChanges.between(receiver.told, receiver.newest));
+      receiver.queue.addAll(receiver.news());
       receiver.told = receiver.newest;
     }
-    Notification next = receiver.queue.peek();
+    Callback.Notify next = receiver.queue.peek();
     if (next != null
         && service.run() == null
         && given.mayBegin()
         && table.hasRoomFor(Operation.MONITOR)) {
       table.run(
           service,
-          new Callback.Notify(next),
+          next,
           timeout,
           OperationStarter.right(service, given, service.isPromoted()),
           "notification",
@@ -133,6 +173,7 @@ final class Notifier {
 
   void clear() {
     receivers.clear();
+    toldAtStart.clear();
     table.clones = Map.of();
     notifying = new TreeSet<>();
   }

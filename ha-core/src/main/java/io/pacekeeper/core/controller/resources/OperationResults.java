@@ -17,6 +17,7 @@ import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Handles the results of operations, and failures. */
@@ -200,6 +201,10 @@ final class OperationResults {
       failures.failed(service, Operation.PROMOTE, onFail, failure, now, given);
     } else {
       table.monitors.restart(service, now, given);
+      if (service.probes.isExternal()) {
+        // Until its first monitor, the score of the former primary may be the highest.
+        table.monitors.runNow(Set.of(service.id), now);
+      }
       table.out.publish(
           new ClusterEvent.ResourcePromoted(
               table.node, service.id, service.promotion.token(), took(run, now)));

@@ -261,6 +261,7 @@ final class OperationStarter {
     table.checkpoints.handOver(service, false, table.out);
     boolean wasActive = service.isPossiblyActive();
     service.prepareStart();
+    notifier.starts(service);
     runStart(service, ordered, now, given);
     table.count(service, wasActive);
   }

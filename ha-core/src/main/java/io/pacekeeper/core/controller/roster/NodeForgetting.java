@@ -11,10 +11,12 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.document.TransitionOptions;
+import io.pacekeeper.core.node.ExternalStates;
 import io.pacekeeper.core.node.SparedResources;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
@@ -121,6 +123,7 @@ public final class NodeForgetting {
     absent.removeIf(
         node ->
             named.contains(node.name())
+                || mayHaveNewestData(node.name())
                 || SparedResources.of(documents, node.name(), config) != null);
     List<KnownNode> known =
         nodes.keySet().stream()
@@ -176,6 +179,20 @@ public final class NodeForgetting {
       }
     }
     return forgotten;
+  }
+
+  /** Agents elect a primary once all hosts have answered, and learn from us how many there are. */
+  private boolean mayHaveNewestData(String node) {
+    ReportDocument report = documents.get(DocumentKey.report(node), ReportDocument.class);
+    return report != null
+        && report.probes().results().keySet().stream()
+            .filter(id -> ExternalStates.mayRun(report, id))
+            .map(documents.effective().definitions()::get)
+            .anyMatch(
+                one ->
+                    one != null
+                        && one.isPromotable()
+                        && Objects.requireNonNull(one.cloning()).max() == 0);
   }
 
   private List<Object> basis(List<KnownNode> absent, List<KnownNode> known) {

@@ -1,5 +1,7 @@
 package io.pacekeeper.core.controller.engine;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
@@ -73,6 +75,15 @@ final class TinyHosts {
 
   /** What the last operation of each kind was told, by "START instance@node". */
   final Map<String, AgentCall> told = new HashMap<>();
+
+  /** The operations that have returned, by node. */
+  final ListMultimap<String, Effect.RunOperation> answered = ArrayListMultimap.create();
+
+  /** The operations that do not return yet, as "DEMOTE instance@node". */
+  final Set<String> slow = new TreeSet<>();
+
+  /** Those that fail the next time. */
+  final Set<String> failOnce = new TreeSet<>();
 
   private List<Resource.Builder> resources = List.of();
   private long version;
@@ -188,8 +199,13 @@ final class TinyHosts {
     if (trouble == Trouble.SLOW_START) {
       trouble = run.operation() == Operation.START ? Trouble.SLOW : null;
     }
-    if (trouble == Trouble.SLOW) {
+    String plain = run.callback() == null ? run.operation() + " " + place : "";
+    if (trouble == Trouble.SLOW || slow.contains(plain)) {
       return false;
+    }
+    answered.put(node.name, run);
+    if (failOnce.remove(plain)) {
+      trouble = Trouble.BROKEN;
     }
     boolean stops =
         run.operation() == Operation.STOP || new Callback.Probe(true).equals(run.callback());

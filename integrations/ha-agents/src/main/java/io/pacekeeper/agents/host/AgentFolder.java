@@ -162,7 +162,7 @@ final class AgentFolder implements Closeable {
     return Optional.empty();
   }
 
-  private Path tools() {
+  Path tools() {
     return root.resolve("bin");
   }
 

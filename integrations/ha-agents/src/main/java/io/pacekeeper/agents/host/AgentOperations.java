@@ -2,13 +2,16 @@ package io.pacekeeper.agents.host;
 
 import io.pacekeeper.agents.tools.ClusterTools;
 import io.pacekeeper.agents.tools.RunningAction;
+import io.pacekeeper.api.ClonePolicy;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
-import io.pacekeeper.api.Score;
 import io.pacekeeper.core.controller.AgentCall;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.AgentResult.Recovery;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.document.OrdersDocument.CloneView;
 import io.pacekeeper.runtime.external.AgentFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +42,10 @@ final class AgentOperations {
   private final ActiveList active;
   private final AgentFolder folder;
   private final ClusterTools tools;
+  private final Announcements announcements;
+
+  /** The instances whose demotion has failed. Another one would use up the time of their stop. */
+  private final Set<String> undemoted = ConcurrentHashMap.newKeySet();
 
   /** The instances that are being stopped. */
   private final Set<String> stopping = ConcurrentHashMap.newKeySet();
@@ -58,6 +66,7 @@ final class AgentOperations {
       ClusterTools tools) {
     this.folder = folder;
     this.tools = tools;
+    this.announcements = new Announcements(node);
     this.catalog = catalog;
     this.ocf = new OcfActions(node, catalog, folder);
     this.systemd = new SystemdActions(catalog, folder);
@@ -66,14 +75,14 @@ final class AgentOperations {
 
   Found run(Effect.RunOperation operation, AgentCall call)
       throws AgentFailure, IOException, InterruptedException {
-    Instance wanted = Instance.of(operation.resource(), call);
+    Instance wanted = Instance.of(operation.resource(), call, hosts(operation, call));
     Duration timeout = call.timeout();
     Instance known = active.get(wanted.name());
     // Until it is reloaded, an instance keeps the parameters that it was started with.
     Instance running = known == null ? wanted : wanted.with(known.agent());
     if (operation.callback() instanceof Callback.Probe probe) {
       if (probe.stops()) {
-        stop(running);
+        stop(running, running.isNotified() ? announcements.restartOf(running) : null);
         return Found.STOPPED;
       }
       return known == null ? probeUnlisted(wanted, timeout) : probeListed(known, wanted, timeout);
@@ -81,28 +90,46 @@ final class AgentOperations {
     if (operation.callback() instanceof Callback.Reload) {
       return reload(running, wanted, timeout);
     }
-    Map<String, String> lists = NotifyVariables.of(call);
+    CloneView peers = call.peers();
     switch (operation.operation()) {
-      case START -> start(wanted, lists, timeout);
-      case STOP -> stop(running, lists);
-      case PROMOTE -> promote(running.with(lists), timeout);
+      case START -> start(wanted, peers, timeout);
+      case STOP -> stop(running, peers);
+      case PROMOTE -> promote(announcements.during(running, Operation.PROMOTE, peers), timeout);
       case DEMOTE -> {
-        requireEnded(act(running.with(lists), "demote", timeout));
+        undemoted.add(running.name());
+        requireEnded(end(running, Operation.DEMOTE, peers, timeout));
+        undemoted.remove(running.name());
         notePromoted(running, false);
       }
       case MONITOR -> {
         if (operation.callback() instanceof Callback.Notify notify) {
-          require(
-              act(
-                  running.with(NotifyVariables.of(call, notify.notification())),
-                  "notify",
-                  timeout));
+          OcfStatus status = act(running.with(Announcements.variables(notify)), "notify", timeout);
+          announcements.told(running, notify);
+          require(status);
         } else {
           monitor(running, operation.right().role() == Role.PROMOTED, call);
         }
       }
     }
     return Found.UNKNOWN;
+  }
+
+  /**
+   * Returns the default of clone-max. An agent that is told too few hosts elects a primary without
+   * the one that has the newest data, so a start reads the cluster first.
+   */
+  private int hosts(Effect.RunOperation operation, AgentCall call)
+      throws AgentFailure, IOException, InterruptedException {
+    ResourceDefinition definition = call.definition();
+    ClonePolicy clone = definition.cloning();
+    if (clone != null && clone.max() == 0 && operation.operation() == Operation.START) {
+      boolean elects = definition.isPromotable();
+      if (!tools.refresh(System.nanoTime() + (elects ? call.timeout().toNanos() : 0)) && elects) {
+        throw new AgentFailure(NEEDS_STORE, Recovery.HERE);
+      }
+    }
+    int known = tools.hosts(definition.id());
+    return known == 0 ? call.members() : known;
   }
 
   /** The node ends, and leaves what is listed running. */
@@ -120,7 +147,7 @@ final class AgentOperations {
   void stopAll(Consumer<String> log) throws AgentFailure, IOException, InterruptedException {
     for (Instance instance : active.inStopOrder()) {
       log.accept("stopping " + instance.name());
-      stop(instance);
+      stop(instance, null);
     }
   }
 
@@ -198,12 +225,13 @@ final class AgentOperations {
     return Found.STOPPED;
   }
 
-  private void start(Instance instance, Map<String, String> lists, Duration timeout)
+  private void start(Instance instance, @Nullable CloneView peers, Duration timeout)
       throws AgentFailure, IOException, InterruptedException {
     active.put(instance);
     rejected.remove(instance.name());
     notePromoted(instance, false);
-    OcfStatus status = act(instance.with(lists), "start", timeout);
+    OcfStatus status =
+        act(announcements.during(instance, Operation.START, peers), "start", timeout);
     // Only now: validate-all of some agents, such as nginx, rejects parameters that work.
     if (!status.isSuccess()
         && status.recovery() != Recovery.HERE
@@ -230,9 +258,10 @@ final class AgentOperations {
     if (!tools.refresh(until)) {
       throw new AgentFailure("its promotion score cannot be read from the store", Recovery.HERE);
     }
-    if (tools.promotionScore(instance.name()) == -Score.INFINITY) {
+    if (tools.isRuledOut(instance.name())) {
       throw new AgentFailure("its promotion score has become -INFINITY", Recovery.HERE);
     }
+    announcements.forget(instance);
     notePromoted(instance, true);
     require(act(instance, "promote", timeout));
   }
@@ -283,7 +312,8 @@ final class AgentOperations {
       throws AgentFailure, IOException, InterruptedException {
     active.put(instance); // Its timeouts or its place in the order may have changed.
     Duration interval = call.interval().isZero() ? NO_PROBE : call.interval();
-    OcfStatus status = act(instance, "monitor", call.timeout(), interval);
+    OcfStatus status =
+        act(instance, "monitor", call.timeout(), interval, running(instance, "monitor"));
     if (status.equals(OcfStatus.NO_RESULT)) {
       if (call.interval().isZero()) {
         throw new AgentFailure(NEEDS_STORE, Recovery.HERE); // Only an administrator hears of it.
@@ -311,20 +341,18 @@ final class AgentOperations {
         || (promoted ? status.isPromoted() : status.isSuccess());
   }
 
-  private void stop(Instance instance) throws AgentFailure, IOException, InterruptedException {
-    stop(instance, Map.of());
-  }
-
-  private void stop(Instance instance, Map<String, String> lists)
+  private void stop(Instance instance, @Nullable CloneView peers)
       throws AgentFailure, IOException, InterruptedException {
     OcfStatus status;
     stopping.add(instance.name());
     try {
       // Agents refuse to stop a promoted instance.
-      if (instance.isPromotable() && mayBePromoted(instance)) {
-        act(instance.with(lists), "demote", instance.demoteTimeout());
+      if (instance.isPromotable()
+          && !undemoted.remove(instance.name())
+          && mayBePromoted(instance)) {
+        end(instance, Operation.DEMOTE, peers, instance.demoteTimeout());
       }
-      status = act(instance.with(lists), "stop", instance.stopTimeout());
+      status = end(instance, Operation.STOP, peers, instance.stopTimeout());
     } finally {
       stopping.remove(instance.name());
     }
@@ -333,8 +361,28 @@ final class AgentOperations {
       requireEnded(status);
     }
     notePromoted(instance, false);
+    announcements.forget(instance);
     unwatched.remove(instance.name());
     active.remove(instance.name());
+  }
+
+  /** Runs a demotion or stop. A notification that is still missing gets half of its time. */
+  private OcfStatus end(
+      Instance instance, Operation operation, @Nullable CloneView peers, Duration timeout)
+      throws IOException, InterruptedException {
+    Map<String, String> notification = announcements.missing(instance, operation, peers);
+    if (notification != null) {
+      act(
+          instance.with(notification),
+          "notify",
+          timeout.dividedBy(2),
+          Duration.ZERO,
+          RunningAction.ending(instance.meta()));
+    }
+    return act(
+        announcements.during(instance, operation, peers),
+        operation == Operation.STOP ? "stop" : "demote",
+        timeout);
   }
 
   /** A known primary is not asked: its monitor may rate its replicas, and wait for the store. */
@@ -348,16 +396,16 @@ final class AgentOperations {
 
   private OcfStatus act(Instance instance, String action, Duration timeout)
       throws IOException, InterruptedException {
-    return act(instance, action, timeout, Duration.ZERO);
+    return act(instance, action, timeout, Duration.ZERO, running(instance, action));
   }
 
-  private OcfStatus act(Instance instance, String action, Duration timeout, Duration interval)
+  private OcfStatus act(
+      Instance instance, String action, Duration timeout, Duration interval, RunningAction running)
       throws IOException, InterruptedException {
     String agent = instance.agent().name();
     if (!catalog.has(agent) || agent.startsWith("fence_")) {
       return new OcfStatus(OcfStatus.NOT_INSTALLED, "this host has no resource agent " + agent);
     }
-    RunningAction running = running(instance.name(), action);
     tools.begin(instance.name(), running);
     try {
       OcfStatus status =
@@ -372,13 +420,14 @@ final class AgentOperations {
     }
   }
 
-  private RunningAction running(String instance, String action) {
-    if (action.equals("demote") || stopping.contains(instance)) {
-      return RunningAction.ending();
+  private RunningAction running(Instance instance, String action) {
+    if (action.equals("demote") || stopping.contains(instance.name())) {
+      return RunningAction.ending(instance.meta());
     }
     return action.equals("monitor")
-        ? RunningAction.cancelledBy(() -> AgentProgram.kill(folder.pidFile(instance)))
-        : RunningAction.waiting();
+        ? RunningAction.cancelledBy(
+            instance.meta(), () -> AgentProgram.kill(folder.pidFile(instance.name())))
+        : RunningAction.waiting(instance.meta());
   }
 
   /**

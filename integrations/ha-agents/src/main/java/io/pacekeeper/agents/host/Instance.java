@@ -26,7 +26,8 @@ record Instance(
     int stopRank,
     Duration stopTimeout,
     Duration demoteTimeout) {
-  static Instance of(String name, AgentCall call) {
+  /** Returns the instance of a call, given how many nodes can run its agent. */
+  static Instance of(String name, AgentCall call, int hosts) {
     ResourceDefinition definition = call.definition();
     ClonePolicy clone = definition.cloning();
     PromotionPolicy promotion = clone == null ? null : clone.promotion();
@@ -36,7 +37,7 @@ record Instance(
     }
     if (clone != null) {
       meta.put("clone", Integer.toString(InstanceName.instance(name)));
-      meta.put("clone_max", Integer.toString(clone.max() == 0 ? call.members() : clone.max()));
+      meta.put("clone_max", Integer.toString(clone.max() == 0 ? hosts : clone.max()));
       meta.put("clone_node_max", Integer.toString(clone.nodeMax()));
       meta.put("globally_unique", Boolean.toString(clone.globallyUnique()));
       meta.put("notify", Boolean.toString(definition.handling().notifyTimeout() != null));
@@ -59,6 +60,10 @@ record Instance(
 
   boolean isManaged() {
     return !meta.containsKey("is_managed");
+  }
+
+  boolean isNotified() {
+    return Boolean.parseBoolean(meta.get("notify"));
   }
 
   boolean isPromotable() {

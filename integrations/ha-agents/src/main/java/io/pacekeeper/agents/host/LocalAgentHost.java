@@ -37,7 +37,8 @@ public final class LocalAgentHost implements AgentHost {
   private volatile @Nullable AgentStore store;
   private @Nullable Opened opened;
 
-  private record Opened(AgentFolder folder, AgentOperations operations, ClusterTools tools) {}
+  private record Opened(
+      AgentFolder folder, AgentOperations operations, ClusterTools tools, ToolCheck check) {}
 
   /** What the runtime finds on the class path. */
   public static final class Factory implements AgentHost.Provider {
@@ -71,6 +72,9 @@ public final class LocalAgentHost implements AgentHost {
       throws AgentFailure, IOException, InterruptedException {
     AgentCall call = Objects.requireNonNull(operation.external(), "external");
     Opened host = open(call.timeout());
+    if (operation.operation() == Operation.MONITOR && call.agent().name().startsWith("ocf:")) {
+      host.check().run();
+    }
     // A probe that cannot tell has not brought back the score that is kept for a takeover.
     boolean keepsScore = operation.callback() instanceof Callback.Probe;
     try {
@@ -123,7 +127,11 @@ public final class LocalAgentHost implements AgentHost {
       }
     }
     ClusterTools tools = new ClusterTools(node, folder.toolFiles(), store, attributes, clock);
-    return new Opened(folder, new AgentOperations(node, catalog, folder, active, tools), tools);
+    return new Opened(
+        folder,
+        new AgentOperations(node, catalog, folder, active, tools),
+        tools,
+        new ToolCheck(folder, attributes));
   }
 
   @Override
@@ -154,10 +162,10 @@ public final class LocalAgentHost implements AgentHost {
 
   @Override
   public Duration maxStopAll() throws IOException {
-    // A stop also looks at the state. The rest is for the folder's lock and for killing leftovers.
+    // A stop also looks at the state and notifies. The rest is for the folder's lock and leftovers.
     return new ActiveList(AgentFolder.list(root))
         .inStopOrder().stream()
-            .map(one -> one.stopTimeout().multipliedBy(2).plus(one.demoteTimeout()))
+            .map(one -> one.stopTimeout().plus(one.demoteTimeout()).multipliedBy(2))
             .reduce(Duration.ofSeconds(10), Duration::plus);
   }
 

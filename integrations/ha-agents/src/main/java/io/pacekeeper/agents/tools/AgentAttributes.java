@@ -70,6 +70,16 @@ final class AgentAttributes {
     return known;
   }
 
+  /** Returns the last reading. It is thread-safe. */
+  KnownCluster known() {
+    return known;
+  }
+
+  /** Needs the store only until the answer is yes, because a feature set never goes back. */
+  boolean keepsTransitions(boolean ending) throws ToolFailure, IOException {
+    return known.keepsTransitions() || cluster(ending || known.isOlder()).keepsTransitions();
+  }
+
   @Nullable String read(Attribute attribute, boolean ending) throws ToolFailure, IOException {
     KnownCluster cluster = cluster(ending || staysLocal(attribute));
     if (!ending) {
@@ -93,7 +103,7 @@ final class AgentAttributes {
     return local.over(attribute, known.value(attribute));
   }
 
-  /** Never waits for the store. Unlike the other methods, it is thread-safe. */
+  /** Never waits for the store. It is thread-safe. */
   int score(Attribute attribute) {
     synchronized (local) {
       KnownCluster last = known;

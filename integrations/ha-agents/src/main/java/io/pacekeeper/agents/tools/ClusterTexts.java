@@ -8,14 +8,18 @@ import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.node.ExternalStates;
 import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Puts a cluster into the words of Pacemaker's tools. */
 final class ClusterTexts {
@@ -40,6 +44,9 @@ final class ClusterTexts {
   private KnownCluster all() {
     if (config.featureSet() < FeatureSet.SHARED_ATTRIBUTES) {
       texts.put("older", "");
+    }
+    if (config.featureSet() >= FeatureSet.CLONE_TRANSITIONS) {
+      texts.put("transitions", "");
     }
     add(Scope.CLUSTER, "", config.agentValues());
     add(Scope.CLUSTER, "", ClusterProperty.changed(view.cib().options()));
@@ -73,6 +80,7 @@ final class ClusterTexts {
       addLine("members", name);
     }
     texts.put("id/" + name, id(name));
+    addHost(name);
     element(
         "    <node name='?' id='?' online='?' standby='?' maintenance='?' pending='?' unclean='?' shutdown='?' type='member'/>",
         name,
@@ -104,6 +112,23 @@ final class ClusterTexts {
     }
   }
 
+  private void addHost(String node) {
+    ReportDocument report = report(node);
+    for (ResourceDefinition one : view.cib().resources().values()) {
+      if (one.agent() != null && one.cloning() != null && ExternalStates.mayRun(report, one.id())) {
+        addLine("hosts/" + one.id(), node);
+      }
+    }
+  }
+
+  private @Nullable ReportDocument report(String node) {
+    try {
+      return view.document(DocumentKey.report(node), ReportDocument.class);
+    } catch (IllegalArgumentException e) {
+      return null; // What is unreadable is unknown.
+    }
+  }
+
   /** Such a node keeps its promotion scores, and agents correct only those of online nodes. */
   private boolean mayReturn(String node) {
     try {
@@ -131,10 +156,7 @@ final class ClusterTexts {
     AgentDefinition agent = definition == null ? null : definition.agent();
     String type = agent == null ? "java" : agent.name();
     boolean promoted = state.promotion().stage().isPossiblyPromoted();
-    String role =
-        promoted
-            ? "Promoted"
-            : definition != null && definition.isPromotable() ? "Unpromoted" : "Started";
+    String role = role(state, definition != null && definition.isPromotable());
     boolean blocked = state.phase() == Phase.BLOCKED;
     boolean failed = blocked || (state.phase() == Phase.FAILED && !state.outdated());
     element(
@@ -149,6 +171,21 @@ final class ClusterTexts {
     element("    </resource>");
     text.append("  * %s\t(%s):\t %s %s\n".formatted(name, type, failed ? "FAILED" : role, node));
     addLine("places/" + id, promoted ? node + " Promoted" : node);
+  }
+
+  /** Agents look for "Promoted" to find out whether a primary serves. */
+  private static String role(ResourceState state, boolean promotable) {
+    return switch (state.promotion().stage()) {
+      case PROMOTING, UNKNOWN -> "Promoting";
+      case DEMOTING -> "Demoting";
+      case PROMOTED, UNPROMOTED ->
+          switch (state.phase()) {
+            case STARTING, UNKNOWN -> "Starting";
+            case STOPPING -> "Stopping";
+            default ->
+                state.isPossiblyPromoted() ? "Promoted" : promotable ? "Unpromoted" : "Started";
+          };
+    };
   }
 
   private void element(String pattern, Object... values) {

@@ -2,6 +2,7 @@ package io.pacekeeper.agents.tools;
 
 import io.pacekeeper.agents.tools.Attribute.Scope;
 import io.pacekeeper.agents.tools.ToolChannel.Answer;
+import io.pacekeeper.api.Score;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.status.UnsupportedCalls;
 import io.pacekeeper.runtime.external.AgentStore;
@@ -97,9 +98,25 @@ public final class ClusterTools implements AutoCloseable {
     }
   }
 
-  /** Returns the promotion score of an instance, as it was last read or written. */
+  /** Returns the transient promotion score of an instance, as it was last read or written. */
   public int promotionScore(String instance) {
     return attributes.score(score(instance));
+  }
+
+  /** Returns whether the score that counts for an instance was -INFINITY when it was last read. */
+  public boolean isRuledOut(String instance) {
+    KnownCluster known = attributes.known();
+    Attribute score = score(instance);
+    String lasting = known.value(new Attribute(Scope.PERMANENT, node, score.name()));
+    return promotionScore(instance) == -Score.INFINITY
+        || (known.value(score) == null && Unsent.score(lasting) == -Score.INFINITY);
+  }
+
+  /**
+   * Returns how many nodes could run a clone at the last reading, absent ones too; 0 if unknown.
+   */
+  public int hosts(String clone) {
+    return attributes.known().hosts(clone);
   }
 
   /** Sets the promotion score of an instance, unless it has one. */
@@ -190,7 +207,12 @@ public final class ClusterTools implements AutoCloseable {
     try {
       ToolCall call =
           new ToolCall(
-              node, attributes, words.get(1), action != null && action.isEnding(), notes(instance));
+              node,
+              attributes,
+              words.get(1),
+              action != null && action.isEnding(),
+              action == null ? Map.of() : action.meta(),
+              notes(instance));
       return new Answer(0, call.run(tool, arguments));
     } catch (ToolFailure e) {
       if (e.outage && action != null && !action.isEnding()) {

@@ -24,6 +24,16 @@ record KnownCluster(Map<String, String> texts) {
     return texts.containsKey("older");
   }
 
+  /** Returns whether every DC keeps the lists of a transition, and honours lasting scores. */
+  boolean keepsTransitions() {
+    return texts.containsKey("transitions");
+  }
+
+  /** Returns how many nodes can run a clone, absent ones too; 0 if that is unknown. */
+  int hosts(String clone) {
+    return (int) text("hosts/" + clone).lines().count();
+  }
+
   @Nullable String value(Attribute attribute) {
     return texts.get(attribute.key());
   }

@@ -1,6 +1,7 @@
 package io.pacekeeper.agents.tools;
 
 import java.io.IOException;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** An action of an agent, and what becomes of it if it needs the store in vain. Thread-safe. */
@@ -11,28 +12,30 @@ public final class RunningAction {
     void run() throws IOException, InterruptedException;
   }
 
+  private final Map<String, String> meta;
   private final boolean ending;
   private @Nullable Kill kill;
   private boolean cancelled;
 
-  private RunningAction(boolean ending, @Nullable Kill kill) {
+  private RunningAction(Map<String, String> meta, boolean ending, @Nullable Kill kill) {
+    this.meta = meta;
     this.ending = ending;
     this.kill = kill;
   }
 
   /** Returns a part of a stop or demotion, which goes on with what is known. */
-  public static RunningAction ending() {
-    return new RunningAction(true, null);
+  public static RunningAction ending(Map<String, String> meta) {
+    return new RunningAction(meta, true, null);
   }
 
   /** Returns an action that waits for the store until its timeout. */
-  public static RunningAction waiting() {
-    return new RunningAction(false, null);
+  public static RunningAction waiting(Map<String, String> meta) {
+    return new RunningAction(meta, false, null);
   }
 
   /** Returns an action that is killed, because its timeout would count as a failure. */
-  public static RunningAction cancelledBy(Kill kill) {
-    return new RunningAction(false, kill);
+  public static RunningAction cancelledBy(Map<String, String> meta, Kill kill) {
+    return new RunningAction(meta, false, kill);
   }
 
   /** Returns whether it is part of a stop or demotion. */
@@ -43,6 +46,11 @@ public final class RunningAction {
   /** Returns whether it was killed, so that its exit status says nothing. */
   public synchronized boolean isCancelled() {
     return cancelled;
+  }
+
+  /** Returns the meta attributes of its instance. */
+  Map<String, String> meta() {
+    return meta;
   }
 
   synchronized void missesStore() throws IOException, InterruptedException {

@@ -87,8 +87,18 @@ record StoredAttributes(String node, AgentStore store) {
     return switch (attribute.scope()) {
       case CLUSTER ->
           config(view).withAgentValues(attribute.set(config(view).agentValues(), value)).with(note);
-      case PERMANENT ->
-          settings.withAttributes(new TreeMap<>(attribute.set(settings.attributes(), value)), note);
+      case PERMANENT -> {
+        Map<String, String> after = attribute.set(settings.attributes(), value);
+        NodeDocument.Transients transients = settings.transients();
+        // Below feature set 11 the same call has set a transient score, which would hide this one.
+        yield attribute.isScore()
+            ? settings
+                .withScores(after)
+                .withTransients(
+                    new NodeDocument.Transients(
+                        transients.incarnation(), attribute.set(transients.values(), null)))
+            : settings.withAttributes(new TreeMap<>(after), note);
+      }
       case CAPACITY -> {
         Map<String, String> before = new TreeMap<>();
         settings.capacity().forEach((name, amount) -> before.put(name, amount.toString()));

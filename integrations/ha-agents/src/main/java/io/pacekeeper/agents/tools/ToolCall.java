@@ -4,12 +4,14 @@ import io.pacekeeper.agents.tools.Attribute.Scope;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -18,11 +20,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param resource the instance whose score is meant unless another one is named
  * @param ending whether the caller is being stopped or demoted
+ * @param meta the meta attributes of the caller, as it has them in its environment
  */
 record ToolCall(
-    String node, AgentAttributes attributes, String resource, boolean ending, Notes notes) {
+    String node,
+    AgentAttributes attributes,
+    String resource,
+    boolean ending,
+    Map<String, String> meta,
+    Notes notes) {
   private static final int MAX_VALUE = 4096;
   private static final String SCORE = NodeDocument.Transients.SCORE;
+  private static final String TOO_OLD = " below feature set " + FeatureSet.CLONE_TRANSITIONS;
 
   /** Sets and ids only say where in its XML Pacemaker puts a value. */
   private static final String CRM_ATTRIBUTE =
@@ -60,7 +69,8 @@ record ToolCall(
       case "crm_resource" ->
           resources(
               new ToolOptions(
-                  arguments, "-r|--resource= -N|--node= -B|--ban -W|--locate -Q|--quiet"));
+                  arguments,
+                  "-r|--resource= -N|--node= -B|--ban -W|--locate -Q|--quiet -m|--meta -g|--get-parameter="));
       case "pacemakerd" -> version(new ToolOptions(arguments, "-$|--version"));
       // A value could be a password.
       default -> throw unsupported(arguments.isEmpty() ? "" : arguments.get(0).split("=", -1)[0]);
@@ -84,10 +94,8 @@ record ToolCall(
     Attribute attribute = new Attribute(scope, scope == Scope.CLUSTER ? "" : target(options), name);
     if (options.has("-v") || options.has("-D")) {
       write(attribute, value(attribute, options));
-      if (attribute.isScore()
-          && options.has("-v")
-          && options.valueOr("-l", "").matches("forever|nodes")) {
-        notes.unsupported("a tool to keep a promotion score forever");
+      if (scope == Scope.TRANSIENT && options.has("-v") && isForever(options)) {
+        notes.unsupported("a tool to keep a promotion score forever" + TOO_OLD);
       }
       return "";
     }
@@ -106,9 +114,15 @@ record ToolCall(
     notes.written(attribute, value);
   }
 
-  private static Scope scope(ToolOptions options, String name) throws ToolFailure {
+  private static boolean isForever(ToolOptions options) {
+    return options.valueOr("-l", "").matches("forever|nodes");
+  }
+
+  private Scope scope(ToolOptions options, String name) throws ToolFailure, IOException {
     if (name.startsWith(SCORE)) {
-      return Scope.TRANSIENT;
+      return isForever(options) && attributes.keepsTransitions(ending)
+          ? Scope.PERMANENT
+          : Scope.TRANSIENT;
     }
     if (options.has("-z")) {
       return Scope.CAPACITY;
@@ -205,6 +219,9 @@ record ToolCall(
 
   private String resources(ToolOptions options) throws ToolFailure, IOException {
     String id = InstanceName.resource(options.valueOr("-r", ""));
+    if (options.has("-g")) {
+      return metaAttribute(id, options) + "\n";
+    }
     if (options.has("-B") && options.has("-N")) {
       attributes.store().ban(id, target(options));
       return "";
@@ -224,6 +241,20 @@ record ToolCall(
                     ? place.split(" ", -1)[0] + "\n"
                     : "resource %s is running on: %s\n".formatted(id, place))
         .collect(Collectors.joining());
+  }
+
+  /** pgsqlms asks before each action, so the answer needs neither the store nor a definition. */
+  private String metaAttribute(String id, ToolOptions options) throws ToolFailure, IOException {
+    String name = options.valueOr("-g", "");
+    String value = meta.get(name.replace('-', '_'));
+    if (value == null || !options.has("-m") || !id.equals(InstanceName.resource(resource))) {
+      throw unsupported("--get-parameter %s of %s".formatted(name, id));
+    }
+    // With the lists of an older DC, that agent would skip its check of a switchover.
+    if (!ending && !attributes.keepsTransitions(false)) {
+      throw unsupported("--get-parameter" + TOO_OLD);
+    }
+    return value;
   }
 
   /**

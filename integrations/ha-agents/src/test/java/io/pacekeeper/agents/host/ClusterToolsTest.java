@@ -144,7 +144,8 @@ class ClusterToolsTest {
   }
 
   @Test
-  void aScoreThatShouldLastForeverCountsAndIsWarnedOf() throws Exception {
+  void besideOlderNodesAScoreThatShouldLastCountsAndIsWarnedOf() throws Exception {
+    store.put(DocumentKey.CONFIG, ConfigDocument.EMPTY.withFeatureSet(10));
     run("crm_master -l forever -v 5");
 
     assertThat(host.score).hasValue(5);

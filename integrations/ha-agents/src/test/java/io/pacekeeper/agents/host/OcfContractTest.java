@@ -11,6 +11,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.AgentResult.Recovery;
 import io.pacekeeper.core.controller.Callback;
+import io.pacekeeper.core.document.CloneTransition;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.OrdersDocument.CloneView;
 import io.pacekeeper.runtime.companion.ProcessStat;
@@ -340,7 +341,12 @@ class OcfContractTest {
                 Operation.DEMOTE,
                 List.of(second),
                 List.of(first, second),
-                List.of(second))));
+                List.of(second)),
+            new CloneTransition(
+                List.of(
+                    new OrdersDocument.Peer("web", "node1", 1, 0),
+                    new OrdersDocument.Peer("web", "node2", 1, 2)),
+                List.of(new OrdersDocument.Planned(Operation.DEMOTE, "web", "node2")))));
 
     assertThat(host.lines("env"))
         .contains(
@@ -361,15 +367,17 @@ class OcfContractTest {
         new CloneView(
             List.of(new OrdersDocument.Peer("web", "node2", 1, 2)),
             List.of(new OrdersDocument.Planned(Operation.DEMOTE, "web", "node2")),
-            List.of(new OrdersDocument.Planned(Operation.PROMOTE, "web", "node1")));
+            List.of(
+                new OrdersDocument.Planned(Operation.START, "web", "node1"),
+                new OrdersDocument.Planned(Operation.PROMOTE, "web", "node1")));
     List<Notification.Instance> primary = List.of(new Notification.Instance("node2", 0));
 
     host.run(web, Operation.START);
     host.run(
         web,
         new Callback.Notify(
-            new Notification(
-                Notification.When.BEFORE, Operation.DEMOTE, primary, primary, primary)));
+            new Notification(Notification.When.BEFORE, Operation.DEMOTE, primary, primary, primary),
+            host.peers.lists()));
     for (Operation operation :
         List.of(Operation.MONITOR, Operation.PROMOTE, Operation.DEMOTE, Operation.STOP)) {
       host.run(web, operation);
@@ -382,8 +390,9 @@ class OcfContractTest {
             "notify" + lists,
             "monitor",
             "promote" + lists,
-            "demote" + lists,
-            "stop" + lists);
+            // The node has decided these by itself.
+            "demote demote=node1 master=node2 promote=",
+            "stop demote= master=node2 promote=");
   }
 
   private Resource.Builder web(String script) throws IOException {
