@@ -19,6 +19,8 @@ import java.util.function.Function;
 /** The folder in which tools leave their calls, and find their answers. */
 final class ToolChannel {
   private static final String CALL = ".call";
+  private static final String ANSWER = ".answer";
+  private static final String DONE = ".done";
   private static final int MAX_CALL_BYTES = 64 * 1024;
 
   /** A tool has given up long before. */
@@ -50,9 +52,13 @@ final class ToolChannel {
     for (Path file : files) {
       String name = file.getFileName().toString();
       if (name.endsWith(CALL)) {
-        Answer answer = answer(file, tools);
+        Files.deleteIfExists(file);
+        Answer answer = answer(folder.resolve(name.replace(CALL, "")), tools);
         ToolFiles.replace(
-            folder.resolve(name.replace(CALL, ".answer")), answer.status() + "\n" + answer.text());
+            folder.resolve(name.replace(CALL, ANSWER)), answer.status() + "\n" + answer.text());
+      } else if (name.endsWith(DONE)) {
+        Files.deleteIfExists(folder.resolve(name.replace(DONE, ANSWER)));
+        Files.deleteIfExists(file);
       } else if (now - firstSeen.computeIfAbsent(file, any -> now) > KEEP_NANOS) {
         Files.deleteIfExists(file);
       }

@@ -1,6 +1,7 @@
 #!/bin/sh
 # Stands in for the tools of Pacemaker that agents call. It leaves its arguments in a folder that only the
 # node's user can enter, and waits for the answer: a line with the exit status, and then the output.
+# A promotion makes dozens of calls, so it starts no program but sleep: empty files tell the node what to do.
 tool=${0##*/}
 
 # Agents take a failed read for a missing value. So the call is repeated until the timeout ends its action.
@@ -13,8 +14,9 @@ unanswered() {
 }
 
 [ -n "${PK_CALLS:-}" ] || unanswered "only the agents of a node can call this"
-call=$(mktemp "$PK_CALLS/XXXXXXXXXX" 2>/dev/null) &&
-  printf '%s\0' "$PK_INSTANCE" "${OCF_RESOURCE_INSTANCE:-}" "$tool" "$@" >"$call" && mv "$call" "$call.call" ||
+read -r call </proc/sys/kernel/random/uuid
+call=$PK_CALLS/$$-$call
+{ printf '%s\0' "$PK_INSTANCE" "${OCF_RESOURCE_INSTANCE:-}" "$tool" "$@" >"$call" && true >"$call.call"; } 2>/dev/null ||
   unanswered "$PK_CALLS cannot be written to" "$@"
 
 tries=2000
@@ -24,7 +26,7 @@ until [ -e "$call.answer" ]; do
   sleep 0.01
 done
 exec <"$call.answer"
-rm "$call.answer"
+true 2>/dev/null >"$call.done"
 read -r status
 case $status in
   0) ;;
@@ -33,5 +35,5 @@ case $status in
   75) sleep 0.2; exec "$0" "$@" ;;
   *) exec >&2 ;;
 esac
-cat
+while IFS= read -r line; do printf '%s\n' "$line"; done
 exit "$status"
