@@ -367,7 +367,9 @@ final class History {
         }
         phase = Phase.BLOCKED;
       }
-      if (phase == Phase.FAILED && onFail == OnFail.IGNORE) {
+      // A role that has to end cannot be ignored.
+      boolean demotionFailed = failure != null && failure.operation() == Operation.DEMOTE;
+      if (phase == Phase.FAILED && onFail == OnFail.IGNORE && !demotionFailed) {
         phase = Phase.STARTED;
       }
       if (node.maintenance() && note.underMaintenance == null && !isCloned(r)) {

@@ -100,7 +100,9 @@ final class KnownNodes {
   private void add(int r, Place place, Response response) {
     String name = decisionIndex.engineName(r, place.name());
     Facts node = facts.get(place.node());
-    node.resources.add(new KnownResource(name, place.isPromoted(), response));
+    // As in Pacemaker, or each decision would begin with the demotion that has just failed.
+    boolean onlyStops = response == Response.RESTART && place.hasFailedToDemote();
+    node.resources.add(new KnownResource(name, place.isPromoted() && !onlyStops, response));
     // If nothing is known of an instance, it is not known that it could be promoted either.
     if (decisionIndex.resources.get(r).isPromotable() && place.certainty() != Certainty.NONE) {
       Integer score = place.promotion().score();

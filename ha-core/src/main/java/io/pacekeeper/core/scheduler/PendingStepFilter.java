@@ -12,6 +12,7 @@ import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.constraint.ActionOrder;
 import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.constraint.Edge.Act;
+import io.pacekeeper.core.constraint.Edge.Colocation;
 import io.pacekeeper.core.constraint.Edge.Origin;
 import io.pacekeeper.core.constraint.Edge.Wait;
 import io.pacekeeper.core.document.Failure;
@@ -148,7 +149,8 @@ final class PendingStepFilter {
 
   private boolean waits(Step step) {
     int r = step.resource();
-    if (decisionIndex.graph.isTied(decisionIndex.graphId(r)) && waitsForOrder(step)) {
+    if (decisionIndex.graph.isTied(decisionIndex.graphId(r))
+        && (waitsForOrder(step) || meetsFormerPrimary(step))) {
       return true;
     }
     Place own = history.place(r, step.name(), step.node());
@@ -185,6 +187,36 @@ final class PendingStepFilter {
                     state.phase() == Phase.STARTED
                         && state.promotion().stage() == Stage.PROMOTING
                         && !state.delayed());
+  }
+
+  /** Returns whether a step would join a role that it avoids, and that has not ended yet. */
+  private boolean meetsFormerPrimary(Step step) {
+    String id = decisionIndex.graphId(step.resource());
+    Act act = new Act(id, step.operation());
+    return decisionIndex
+        .graph
+        .ties(id, Colocation.class)
+        .filter(edge -> edge.source().basic().score() <= -Score.INFINITY)
+        .filter(edge -> edge.first().equals(act) || edge.then().equals(act))
+        .map(edge -> edge.first().equals(act) ? edge.then() : edge.first())
+        .filter(Act::promotes)
+        .anyMatch(role -> staysPromoted(decisionIndex.resource(role.resource()), step));
+  }
+
+  /** The engine orders nothing after a failed demotion, or after that of a half-demoted group. */
+  private boolean staysPromoted(int r, Step step) {
+    boolean startsBesideGroup =
+        decisionIndex.groupOf(r) != null && step.operation() == Operation.START;
+    return history.of(r).active().stream()
+        .filter(place -> place.node() == step.node() && place.isPromoted())
+        .anyMatch(
+            place ->
+                place.hasFailedToDemote()
+                    || (startsBesideGroup
+                        && !ends(place, step, Operation.DEMOTE)
+                        && !decision
+                            .assigned(r)
+                            .contains(new Decision.Assigned(place.name(), place.node(), true))));
   }
 
   private boolean waitsForOrder(Step step) {
@@ -229,10 +261,12 @@ final class PendingStepFilter {
   private boolean isOpen(Wait wait, Step step) {
     int first = decisionIndex.resource(wait.first().resource());
     if (!wait.first().activates()) {
-      // On a living node it is a step of each decision until it is done. On a lost one it is none.
+      // On a living node it is a step of each decision until it is done. On a lost one it is none,
+      // and nor is a demotion that has failed.
       ResourceStatus status = history.of(first);
       return ActionOrder.activates(step.operation())
           && (status.isUnsure()
+              || status.active().stream().anyMatch(Place::hasFailedToDemote)
               || status.unclean().stream()
                   .anyMatch(place -> wait.first().action() == Operation.STOP || place.promoted()));
     }

@@ -59,6 +59,11 @@ record ResourceStatus(
       return isFailed() && failure != null && failure.operation() == operation;
     }
 
+    /** Returns whether its demotion has failed, so that only a stop can end its role. */
+    boolean hasFailedToDemote() {
+      return promotion.stage() == PromotionState.Stage.PROMOTED && isFailedBy(Operation.DEMOTE);
+    }
+
     /** Returns whether it has to be stopped because of a failure. */
     boolean isFailed() {
       return phase == Phase.FAILED || phase == Phase.STOPPING;

@@ -234,6 +234,10 @@ final class OperationResults {
     OperationDefinition demote = PromotionPolicies.of(given.definition(service)).demote();
     service.becomeFailed();
     failures.failed(service, Operation.DEMOTE, demote.onFail(), failure, now, given);
+    if (demote.onFail() == OnFail.BLOCK) {
+      service.orders.dropStop();
+      service.orders.dropAll();
+    }
     service.orders.demotionFailed();
   }
 
