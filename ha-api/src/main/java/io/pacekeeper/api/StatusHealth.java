@@ -18,6 +18,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Derives the health of a cluster from its status.
@@ -40,6 +42,7 @@ record StatusHealth(Health health, List<String> problems) {
     List<InstanceCount> unknown = new ArrayList<>();
     List<InstanceCount> kept = new ArrayList<>();
     Map<String, Boolean> unwatched = unwatched(status);
+    beingTakenOver(status).forEach(id -> unwatched.putIfAbsent(id, true));
     Set<String> onTheWay = new LinkedHashSet<>();
     Set<String> withoutInstance = new HashSet<>();
     for (InstanceCount count : status.instances()) {
@@ -128,6 +131,23 @@ record StatusHealth(Health health, List<String> problems) {
       }
     }
     return found;
+  }
+
+  /** Returns the resources that may have outlasted a node in maintenance, which is probing them. */
+  private static Stream<String> beingTakenOver(ClusterStatus status) {
+    Set<String> maintained =
+        status.nodes().stream()
+            .filter(NodeStatus::maintenance)
+            .map(NodeStatus::name)
+            .collect(Collectors.toSet());
+    return status.resources().stream()
+        .filter(
+            resource ->
+                resource.active().stream()
+                    .filter(one -> one.confirmed() && one.phase() == Phase.UNKNOWN)
+                    .filter(one -> !resource.failcounts().containsKey(one.node()))
+                    .anyMatch(one -> !resource.managed() || maintained.contains(one.node())))
+        .map(ResourceStatus::id);
   }
 
   /** Resources without any instance share a problem if they share the remedy. */

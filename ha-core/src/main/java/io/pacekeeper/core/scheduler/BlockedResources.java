@@ -104,7 +104,8 @@ final class BlockedResources {
     return status.hold() != null && !status.active().isEmpty();
   }
 
-  private boolean ends(int r, boolean promoted) {
+  /** Returns whether a resource must have this role nowhere, whatever a failed probe hides. */
+  boolean ends(int r, boolean promoted) {
     return decisionIndex.options.stopAllResources()
         || ending.contains(Act.reaching(decisionIndex.graphId(r), promoted));
   }

@@ -135,9 +135,7 @@ final class History {
         of(r).unclean().forEach(place -> unclean.set(place.node()));
       }
       of(r).active().forEach(place -> active.set(place.node()));
-      if (supposed.node(r) != Decision.NOWHERE) {
-        active.set(supposed.node(r));
-      }
+      supposed.places(r).forEach(place -> active.set(place.node()));
     }
     // No node runs two that are alike, so more would only take time.
     int most = Math.min(max, Math.max(1, decisionIndex.nodes.size()));
@@ -223,7 +221,7 @@ final class History {
           nextExpiry,
           stuck,
           blocked,
-          new SupposedPlaces(decisionIndex, statuses, unprobedOn, orderedOn),
+          new SupposedPlaces(decisionIndex, statuses, blocked, unprobedOn, orderedOn),
           pins);
     }
 

@@ -6,7 +6,6 @@ import io.pacekeeper.core.cib.NodeHealth;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.HealthStrategy;
 import io.pacekeeper.core.document.PlacementOptions;
-import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.policy.model.KnownNode;
 import io.pacekeeper.core.policy.model.KnownResource;
@@ -55,7 +54,7 @@ final class KnownNodes {
     KnownNodes nodes = new KnownNodes(decisionIndex, status, history.pins());
     for (int r = 0; r < decisionIndex.resources.size(); r++) {
       if (!independent.contains(r)) {
-        nodes.add(r, history.of(r), history.supposed().node(r));
+        nodes.add(r, history.of(r), history.supposed().places(r));
       }
     }
     List<KnownNode> known = new ArrayList<>();
@@ -65,16 +64,14 @@ final class KnownNodes {
     return known;
   }
 
-  private void add(int r, ResourceStatus resource, int supposedOn) {
+  private void add(int r, ResourceStatus resource, List<Place> supposed) {
     Hold hold = resource.hold();
     for (Place place : resource.active()) {
       boolean alone = (hold != null || isInMaintenance(place.node())) && place.isFailed();
       // As nothing is done with it, what depends on it would restart again and again.
       add(r, place, alone ? Response.NONE : response(place));
     }
-    if (supposedOn != Decision.NOWHERE) {
-      add(r, supposed(r, supposedOn), Response.NONE);
-    }
+    supposed.forEach(place -> add(r, place, Response.NONE));
     for (NodeFailures failures : resource.failures()) {
       facts
           .get(failures.node())
@@ -88,13 +85,6 @@ final class KnownNodes {
     if (lock != null && resource.active().isEmpty() && resource.unclean().isEmpty()) {
       facts.get(lock.node()).locks.put(decisionIndex.engineId(r), lock.since().getEpochSecond());
     }
-  }
-
-  /** A resource that could be active counts as active, so that nothing that depends on it moves. */
-  private Place supposed(int r, int node) {
-    String id = decisionIndex.resources.get(r).id();
-    String name = decisionIndex.resources.get(r).isGloballyUnique() ? InstanceName.of(id, 0) : id;
-    return new Place(name, node, Phase.UNKNOWN, null, PromotionState.NONE, Certainty.UNANSWERED);
   }
 
   private void add(int r, Place place, Response response) {

@@ -150,7 +150,7 @@ final class PendingStepFilter {
   private boolean waits(Step step) {
     int r = step.resource();
     if (decisionIndex.graph.isTied(decisionIndex.graphId(r))
-        && (waitsForOrder(step) || meetsFormerPrimary(step))) {
+        && (waitsForOrder(step) || meetsFormerPrimary(step) || reliesOnGuess(step))) {
       return true;
     }
     Place own = history.place(r, step.name(), step.node());
@@ -217,6 +217,18 @@ final class PendingStepFilter {
                         && !decision
                             .assigned(r)
                             .contains(new Decision.Assigned(place.name(), place.node(), true))));
+  }
+
+  /** An instance that is only supposed keeps what runs beside it, but lets nothing begin there. */
+  private boolean reliesOnGuess(Step step) {
+    Act act = new Act(decisionIndex.graphId(step.resource()), step.operation());
+    return decisionIndex
+        .graph
+        .ties(act.resource(), Colocation.class)
+        .filter(edge -> edge.needed() && edge.then().equals(act))
+        .map(edge -> decisionIndex.resource(edge.first().resource()))
+        .flatMap(with -> history.supposed().instances(with).stream())
+        .anyMatch(place -> place.node() == step.node());
   }
 
   private boolean waitsForOrder(Step step) {

@@ -44,6 +44,13 @@ record ResourceStatus(
       @Nullable Failure failure,
       PromotionState promotion,
       Certainty certainty) {
+    /** Returns a place that no node has reported. */
+    static Place supposed(String name, int node, boolean promoted) {
+      PromotionState role =
+          promoted ? PromotionState.NONE.with(PromotionState.Stage.UNKNOWN) : PromotionState.NONE;
+      return new Place(name, node, Phase.UNKNOWN, null, role, Certainty.UNANSWERED);
+    }
+
     /** Returns whether it is promoted or being promoted. */
     boolean isPromoted() {
       return promotion.stage().isPossiblyPromoted();

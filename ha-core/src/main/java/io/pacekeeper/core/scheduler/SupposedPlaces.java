@@ -4,7 +4,9 @@ import io.pacekeeper.api.ColocationConstraint;
 import io.pacekeeper.core.constraint.Edge.Act;
 import io.pacekeeper.core.constraint.Edge.Colocation;
 import io.pacekeeper.core.constraint.Edge.Origin;
+import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.ResourceStatus.Hold;
+import io.pacekeeper.core.scheduler.ResourceStatus.Place;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +14,8 @@ import java.util.Map;
 
 /**
  * Where the engine is told that a resource runs which is not known to run anywhere, but could. If
- * that is only because it is not probed, the place is a guess, and must not move anything else.
+ * that is only because it is not probed, the place is a guess, and must not move anything else. A
+ * clone may have {@link SupposedInstances} in its place, or beside those that are known.
  */
 final class SupposedPlaces {
   private final DecisionIndex decisionIndex;
@@ -20,6 +23,7 @@ final class SupposedPlaces {
   private final Map<Integer, BitSet> unprobedOn;
   private final Map<Integer, Integer> orderedOn;
   private final Map<Integer, Integer> guesses = new HashMap<>();
+  private final Map<Integer, List<Place>> instances = new HashMap<>();
 
   /**
    * Chooses the places.
@@ -30,26 +34,38 @@ final class SupposedPlaces {
   SupposedPlaces(
       DecisionIndex decisionIndex,
       ResourceStatus[] statuses,
+      BlockedResources blocked,
       Map<Integer, BitSet> unprobedOn,
       Map<Integer, Integer> orderedOn) {
     this.decisionIndex = decisionIndex;
     this.statuses = statuses;
     this.unprobedOn = unprobedOn;
     this.orderedOn = orderedOn;
+    SupposedInstances clones = new SupposedInstances(decisionIndex, statuses, blocked);
     unprobedOn.forEach(
         (r, nodes) -> {
+          instances.put(r, clones.of(r, nodes));
           if (heldOn(r) != Decision.NOWHERE && !orderedOn.containsKey(r)) {
             guesses.put(r, guess(r, nodes, partners(r)));
           }
         });
   }
 
-  /** Returns the node on which a resource is supposed to be, or {@link Decision#NOWHERE}. */
-  int node(int r) {
+  /** Returns where a resource counts as active, so that nothing that depends on it moves. */
+  List<Place> places(int r) {
     int held = heldOn(r);
-    return held == Decision.NOWHERE
-        ? held
-        : guesses.getOrDefault(r, orderedOn.getOrDefault(r, held));
+    if (held == Decision.NOWHERE || !instances(r).isEmpty()) {
+      return instances(r);
+    }
+    String id = decisionIndex.resources.get(r).id();
+    String name = decisionIndex.resources.get(r).isGloballyUnique() ? InstanceName.of(id, 0) : id;
+    return List.of(
+        Place.supposed(name, guesses.getOrDefault(r, orderedOn.getOrDefault(r, held)), false));
+  }
+
+  /** Returns those of the places that are {@link SupposedInstances}. */
+  List<Place> instances(int r) {
+    return instances.getOrDefault(r, List.of());
   }
 
   /**

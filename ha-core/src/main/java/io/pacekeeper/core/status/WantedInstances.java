@@ -11,6 +11,7 @@ import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.cib.FailedProbes;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.Tickets;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -42,6 +43,7 @@ public final class WantedInstances {
   private final UnusedCode unused;
   private final RequestedStops stops;
   private final PossibleInstances possible;
+  private final List<String> probing;
   private final Map<String, Tally> started = new HashMap<>();
   private final Map<String, Tally> promoted = new HashMap<>();
   private final List<InstanceCount> counts = new ArrayList<>();
@@ -76,6 +78,11 @@ public final class WantedInstances {
     this.unused = unused;
     this.stops = new RequestedStops(cib);
     this.possible = new PossibleInstances(cib, now);
+    this.probing =
+        cib.nodes().values().stream()
+            .filter(WantedInstances::isProbing)
+            .map(NodeState::name)
+            .toList();
     places.forEach(this::tally);
     for (ResourceDefinition definition : cib.resources().values()) {
       InstanceCount all = countStarted(definition);
@@ -297,6 +304,15 @@ public final class WantedInstances {
     if (!unwatched.isEmpty()) {
       return "start the node on " + String.join(", ", unwatched);
     }
+    boolean leftAlone = !cib.manages(definition) || isOnNodeInMaintenance(definition.id());
+    if (leftAlone && !probing.isEmpty()) {
+      return "wait for the probes on " + String.join(", ", probing);
+    }
+    if (leftAlone
+        && cib.nodes().values().stream()
+            .anyMatch(node -> node.resource(definition.id()).isUnprobed())) {
+      return EXPLAIN; // A probe has failed, and the end of the maintenance would not help.
+    }
     if (cib.options().maintenanceMode()) {
       return "end the maintenance of the cluster with "
           + (config.options().maintenanceMode()
@@ -318,9 +334,22 @@ public final class WantedInstances {
               .formatted(cloning.nodeMax(), id, cloning.max())
           : "add nodes, or lower its clone-max";
     }
-    return cib.nodes().values().stream().anyMatch(node -> node.maintenance() && hasCode(node, id))
+    return isOnNodeInMaintenance(id)
         ? "end the maintenance of nodes with pk node unmaintenance, or " + EXPLAIN
         : EXPLAIN;
+  }
+
+  private boolean isOnNodeInMaintenance(String id) {
+    return cib.nodes().values().stream().anyMatch(node -> node.maintenance() && hasCode(node, id));
+  }
+
+  private static boolean isProbing(NodeState node) {
+    return node.membership() == NodeState.Membership.ONLINE
+        && node.resources().entrySet().stream()
+            .anyMatch(
+                one ->
+                    one.getValue().isUnprobed()
+                        && FailedProbes.find(node.resources(), one.getKey()) == null);
   }
 
   /** While no instance is listed, the resource itself is listed as stopped. */

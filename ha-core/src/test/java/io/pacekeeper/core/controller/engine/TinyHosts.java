@@ -62,6 +62,9 @@ final class TinyHosts {
   /** What runs, as "instance@node". It stays when a node is killed. */
   final Set<String> running = new TreeSet<>();
 
+  /** Those of them that are promoted. */
+  final Set<String> promoted = new TreeSet<>();
+
   /** The troubles, by "instance@node". */
   final Map<String, Trouble> troubles = new HashMap<>();
 
@@ -226,7 +229,13 @@ final class TinyHosts {
       } else if (run.operation() == Operation.START) {
         running.add(place);
       }
-      Found active = outdated.contains(place) ? Found.OUTDATED : Found.STARTED;
+      if (run.operation() == Operation.PROMOTE) {
+        promoted.add(place);
+      } else if (stops || run.operation() == Operation.DEMOTE) {
+        promoted.remove(place);
+      }
+      Found role = promoted.contains(place) ? Found.PROMOTED : Found.STARTED;
+      Found active = outdated.contains(place) ? Found.OUTDATED : role;
       found = running.contains(place) ? active : Found.STOPPED;
     }
     Recovery recovery = trouble == Trouble.DENIED ? Recovery.ELSEWHERE : Recovery.HERE;
