@@ -71,9 +71,17 @@ record StatusHealth(Health health, List<String> problems) {
     }
     addNodes(status.nodes(), degraded);
     add(status.failures().size(), "failed action", degraded);
+    // A health check shows only the problems, and nothing else in it hints at this one.
+    List<String> unprotected =
+        status.warningDetails().stream()
+            .filter(one -> one.kind() == Warning.Kind.NO_STANDBY)
+            .map(Warning::text)
+            .limit(NAMED)
+            .toList();
+    degraded.addAll(unprotected);
     long warnings =
         status.warningDetails().stream().filter(one -> one.kind() != Warning.Kind.ROLLOUT).count();
-    add((int) warnings, "warning", degraded);
+    add((int) warnings - unprotected.size(), "warning", degraded);
     Health health =
         !failed.isEmpty() ? Health.FAILED : degraded.isEmpty() ? Health.HEALTHY : Health.DEGRADED;
     List<String> problems = new ArrayList<>(failed);

@@ -15,6 +15,7 @@ import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.runtime.Clock;
 import io.pacekeeper.runtime.ClusterLayer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -51,6 +52,7 @@ public final class ClusterFollower implements AutoCloseable {
   private final Clock clock = Clock.system();
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition news = lock.newCondition();
+  private volatile @Nullable Instant nextWarning;
 
   // All below are guarded by the lock.
   private final SortedMap<DocumentKey, Stored> documents = new TreeMap<>();
@@ -127,7 +129,9 @@ public final class ClusterFollower implements AutoCloseable {
     } finally {
       lock.unlock();
     }
-    return new Snapshot(ClusterView.of(layer.stack(), seen, clock.now().wall()), warnings);
+    ClusterView view = ClusterView.of(layer.stack(), seen, clock.now().wall());
+    nextWarning = view.nextWarning();
+    return new Snapshot(view, warnings);
   }
 
   private void awaitNews() throws InterruptedException {
@@ -166,6 +170,8 @@ public final class ClusterFollower implements AutoCloseable {
       warned = warnings;
       changed = true;
     }
+    Instant due = nextWarning;
+    changed |= due != null && !clock.now().wall().isBefore(due);
     if (connected && now - readAtNanos >= 0) {
       readAll();
     }

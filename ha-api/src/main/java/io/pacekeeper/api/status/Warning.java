@@ -45,7 +45,9 @@ public record Warning(Kind kind, @Nullable String node, String text) {
      * The nodes of an application have different releases. This is the only kind of warning that a
      * healthy cluster can have.
      */
-    ROLLOUT
+    ROLLOUT,
+    /** The promotion scores let no unpromoted instance of a resource take over. */
+    NO_STANDBY
   }
 
   public Warning {

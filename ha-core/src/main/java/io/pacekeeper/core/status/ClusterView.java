@@ -13,6 +13,7 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.MemberDocument.LeftAlone;
 import io.pacekeeper.core.document.ReportDocument.Spared;
@@ -47,8 +48,15 @@ public final class ClusterView {
   private final ClusterStatus status;
   private final Instant now;
   private final DocumentSet documents;
+  private final @Nullable Instant nextWarning;
 
-  private ClusterView(Cib cib, ClusterStatus status, Instant now, DocumentSet documents) {
+  private ClusterView(
+      Cib cib,
+      ClusterStatus status,
+      Instant now,
+      DocumentSet documents,
+      @Nullable Instant nextWarning) {
+    this.nextWarning = nextWarning;
     this.cib = cib;
     this.status = status;
     this.now = now;
@@ -83,9 +91,11 @@ public final class ClusterView {
       facts.put(node, reading.facts());
     }
     Cib cib = CibAssembly.assemble(effective, facts, now);
+    StandbyWarnings standbys =
+        new StandbyWarnings(cib, set.get(DocumentKey.HISTORY, HistoryDocument.class), now);
     ClusterStatus status =
-        new StatusAssembly(set, config, effective, nodes, cib, now).assemble(stack);
-    return new ClusterView(cib, status, now, set);
+        new StatusAssembly(set, config, effective, nodes, cib, now).assemble(stack, standbys);
+    return new ClusterView(cib, status, now, set, standbys.nextDue());
   }
 
   /** Returns the information base that the scheduler would decide from. */
@@ -111,6 +121,11 @@ public final class ClusterView {
   /** Returns the status. */
   public ClusterStatus status() {
     return status;
+  }
+
+  /** Returns when the status gets a warning although no document changes, or null. */
+  public @Nullable Instant nextWarning() {
+    return nextWarning;
   }
 
   /** Returns what has happened, as far as the documents tell. */

@@ -95,7 +95,7 @@ record StatusAssembly(
     return read == null ? DirectivesDocument.EMPTY : read;
   }
 
-  ClusterStatus assemble(String stack) {
+  ClusterStatus assemble(String stack, StandbyWarnings standbys) {
     Map<String, List<Activity>> active = activities();
     WantedInstances wanted =
         new WantedInstances(
@@ -106,6 +106,7 @@ record StatusAssembly(
             active,
             now);
     Warnings warnings = warnings();
+    warnings.addAll(Kind.NO_STANDBY, standbys.texts());
     return new ClusterStatus(
         stack,
         dc(),
