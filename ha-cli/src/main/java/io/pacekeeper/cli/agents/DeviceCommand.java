@@ -111,6 +111,10 @@ public final class DeviceCommand extends CommandGroup {
         throw new HaException(
             "a device is no resource here: after its settings it takes only op monitor interval=DURATION");
       }
+      if (words.stream().anyMatch(word -> word.startsWith("pcmk_reboot_action="))) {
+        throw new HaException(
+            "a device has no action of its own: leave it out, and choose off or reboot with pk property set stonith-action=ACTION");
+      }
       return CommandInput.pairs(words);
     }
   }

@@ -213,6 +213,7 @@ public final class ResourceGroups extends CommandGroup {
             List<String> leaving = resources.isEmpty() ? target.ids() : resources;
             for (String id : leaving) {
               if (!target.isGroup() || !target.ids().contains(id)) {
+                ClusterLookup.requireNoDevice(view, id);
                 throw new HaException(
                     id + " is not in a group " + group + ": see pk resource config");
               }

@@ -96,6 +96,11 @@ public record ResourceWords(
   static SortedMap<String, String> operation(String name, Map<String, String> limits) {
     Map<String, String> rest = new TreeMap<>(limits);
     rest.remove("depth", "0"); // The default, which recipes copy from the advice of agents.
+    String enabled = rest.remove("enabled");
+    if (enabled != null && !CommandInput.value("enabled", enabled, AttributeValue::flag)) {
+      throw new HaException(
+          "an operation cannot be disabled: to pause the monitors, use pk resource maintenance");
+    }
     String role = name.equals("monitor") ? rest.remove("role") : null;
     boolean promoted =
         role != null && CommandInput.value("role", role, ResourceWords::role) == Role.PROMOTED;

@@ -2,7 +2,6 @@ package io.pacekeeper.cli.cluster;
 
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.Names;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.CommandInput;
@@ -67,7 +66,7 @@ final class ClusterNode extends CommandGroup {
     @Override
     public Integer call() throws InterruptedException {
       Duration limit = wait.duration();
-      CommandInput.checked(() -> Names.requireValid("node", node));
+      CommandInput.requireNodeName(node);
       try (ClusterClient client = parent.cluster.connect()) {
         PrintWriter out = spec.commandLine().getOut();
         client.requireFeatureSet(ClusterStart.NEEDED);

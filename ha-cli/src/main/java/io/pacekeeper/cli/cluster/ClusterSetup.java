@@ -95,7 +95,7 @@ final class ClusterSetup implements Callable<Integer> {
     CommandInput.checked(() -> Names.requireValid("cluster", name));
     TreeSet<String> seen = new TreeSet<>();
     for (String node : nodes) {
-      CommandInput.checked(() -> Names.requireValid("node", node));
+      CommandInput.requireNodeName(node);
       if (!seen.add(node)) {
         throw new HaException("node " + node + " is named twice");
       }

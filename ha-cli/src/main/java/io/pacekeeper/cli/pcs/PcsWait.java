@@ -34,6 +34,9 @@ public final class PcsWait {
       Pattern.compile(
           "pk (resource (ban|clear|group remove)|node (unstandby|(un)?maintenance)|fence device create)");
 
+  /** A word that is no duration, such as 30s or PT1M. */
+  private static final Pattern NAME = Pattern.compile("(?!PT?\\d)\\p{Alpha}.*");
+
   private PcsWait() {}
 
   /** Adds the option to those below this command. */
@@ -56,7 +59,10 @@ public final class PcsWait {
         .anyMatch(some -> some.matcher(command.qualifiedName()).matches());
   }
 
-  /** Returns the line, without a {@code --wait} that has no value if its command always waits. */
+  /**
+   * Returns the line, without a {@code --wait} that has no value if its command always waits. One
+   * between the command and a name goes to the end, so that the name is not taken for its value.
+   */
   public static List<String> withoutNeedless(CommandSpec root, List<String> line) {
     CommandSpec command = root;
     for (String word : line.subList(PcsWords.commandStart(root, line), line.size())) {
@@ -69,7 +75,15 @@ public final class PcsWait {
     OptionSpec option = command.optionsMap().get(WAIT);
     List<String> result = new ArrayList<>(line);
     int at = line.indexOf(WAIT);
-    boolean bare = at >= 0 && (at + 1 == line.size() || line.get(at + 1).startsWith("--"));
+    if (at > 0
+        && at + 1 < line.size()
+        && command.names().contains(line.get(at - 1))
+        && !command.positionalParameters().isEmpty()
+        && NAME.matcher(line.get(at + 1)).matches()) {
+      result.add(result.remove(at));
+      at = result.size() - 1;
+    }
+    boolean bare = at >= 0 && (at + 1 == result.size() || result.get(at + 1).startsWith("--"));
     if (bare && option != null && option.defaultValue() != null) {
       result.remove(at);
     }

@@ -40,7 +40,11 @@ public final class PcsWords {
       cluster edit ! edit the output of pk config show, and give it to pk config apply
       cluster standby = node standby
       cluster unstandby = node unstandby
-      cluster auth ! pk has no pcsd to log in to: pk host auth checks the credentials of nodes
+      cluster auth ! %5$s
+      host auth -u ! %5$s
+      cluster setup --name = cluster setup
+      cluster sync ! %6$s
+      cluster reload ! %6$s
       cluster verify ! pk checks each change when it is made: pk verify checks the running cluster
       property show = property list
       constraint show = constraint list
@@ -105,7 +109,9 @@ public final class PcsWords {
               AT_ONCE,
               "a ban is for all roles: use pk resource move RESOURCE --promoted, or pk constraint location RESOURCE avoids NODE role=promoted",
               "pk resource clear RESOURCE ends a switchover and all bans: to end only one of them, use pk constraint remove",
-              "a resource has each operation once: change it with pk resource update RESOURCE op OPERATION NAME=VALUE");
+              "a resource has each operation once: change it with pk resource update RESOURCE op OPERATION NAME=VALUE",
+              "pk has no pcsd to log in to: pk host auth NODE... checks the credentials of nodes",
+              "pk has no corosync.conf, so leave this out: all nodes read each change from the store");
 
   /** Other spellings of arguments, by command. One that ends in {@code =} keeps its value. */
   private static final Map<String, Map<String, String>> ARGUMENTS =
@@ -179,7 +185,7 @@ public final class PcsWords {
         matches =
             commandStart(root, rest) == rest.size()
                 && Collections.disjoint(rest, Set.of("-h", "--help"));
-      } else if (wanted.startsWith("--")) {
+      } else if (wanted.startsWith("-")) {
         matches = rest.remove(wanted);
       } else {
         String word = rest.isEmpty() ? "" : rest.remove(0);

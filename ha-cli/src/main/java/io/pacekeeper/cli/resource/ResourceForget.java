@@ -51,6 +51,7 @@ final class ResourceForget implements Callable<Integer> {
       Set<String> groups = view.groups().names();
       List<String> names = new ArrayList<>();
       for (String name : resources) {
+        ClusterLookup.requireNoDevice(view, name);
         ResourceTarget target = ResourceTarget.orNull(view, name);
         names.addAll(target != null && target.isGroup() ? target.ids() : List.of(name));
         if (target != null && groups.contains(target.name())) {

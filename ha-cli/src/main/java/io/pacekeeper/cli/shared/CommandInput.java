@@ -1,6 +1,7 @@
 package io.pacekeeper.cli.shared;
 
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.Names;
 import io.pacekeeper.core.cib.AttributeValue;
 import java.time.Duration;
 import java.util.List;
@@ -74,6 +75,16 @@ public final class CommandInput {
     } catch (IllegalArgumentException e) {
       throw new HaException(String.valueOf(e.getMessage()), e);
     }
+  }
+
+  /** Throws unless a new node can have this name. In its place, pcs also takes addresses. */
+  public static void requireNodeName(String word) {
+    if (word.contains(",") || word.startsWith("addr=")) {
+      throw new HaException(
+          "invalid node '%s': give only its name, with spaces between nodes; they meet in the store, and need no addresses"
+              .formatted(word));
+    }
+    checked(() -> Names.requireValid("node", word));
   }
 
   /** Parses the value of a setting. An error names both the setting and the value. */

@@ -5,9 +5,11 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.ExplanationOutput;
 import io.pacekeeper.cli.shared.RootCommand;
+import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.policy.rule.RuleTime;
 import io.pacekeeper.core.policy.simulate.Change;
 import io.pacekeeper.core.policy.simulate.Change.TicketEvent;
+import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.pacemaker.CibLimits;
 import io.pacekeeper.pacemaker.CibLimits.UnknownElements;
 import io.pacekeeper.runtime.file.FileProblem;
@@ -199,8 +201,12 @@ public final class SimulateCommand implements Callable<Integer> {
 
   private SimulationResult live(List<Change> changes) {
     try (ClusterClient client = pk.connect()) {
+      ClusterView view = client.view();
+      if (explained != null) {
+        ClusterLookup.requireNoDevice(view, explained.split("@", 2)[0]);
+      }
       return SimulationFile.named(
-          "cluster " + client.cluster(), () -> SimulatedCluster.of(client.view(), changes));
+          "cluster " + client.cluster(), () -> SimulatedCluster.of(view, changes));
     }
   }
 

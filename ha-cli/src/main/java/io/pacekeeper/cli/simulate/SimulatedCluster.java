@@ -4,6 +4,7 @@ import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -54,6 +55,11 @@ record SimulatedCluster(
       view.document(DocumentKey.DIRECTIVES, DirectivesDocument.class);
     } catch (IllegalArgumentException e) {
       throw new HaException("cannot simulate the cluster: " + e.getMessage(), e);
+    }
+    for (Change change : changes) {
+      if (change instanceof Change.Failure failure) {
+        ClusterLookup.requireNoDevice(view, failure.resource());
+      }
     }
     ClusterSimulation simulation = ClusterSimulation.of(view.cib(), changes, view.now());
     List<String> remarks = remarks(simulation);

@@ -106,6 +106,7 @@ public final class HistoryCommand implements Callable<Integer> {
     }
     if (resource != null
         && history.events().stream().noneMatch(event -> event.isAboutResource(resource))) {
+      ClusterLookup.requireNoDevice(view, resource);
       requireKnown(
           "resource", resource, view.status().resources().stream().map(one -> one.id()).toList());
     }

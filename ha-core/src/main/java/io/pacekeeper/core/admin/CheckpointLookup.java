@@ -48,6 +48,7 @@ public final class CheckpointLookup {
             ChangeRefusedException.Reason.UNKNOWN_NAME,
             "no instance %s has checkpoints: name %s".formatted(name, whole.name()));
       }
+      ClusterLookup.requireNoDevice(view, name);
       throw ClusterLookup.unknown("resource", name, known);
     }
     return found;

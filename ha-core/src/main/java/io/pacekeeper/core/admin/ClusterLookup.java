@@ -33,6 +33,7 @@ public final class ClusterLookup {
     config(view);
     ResourceDefinition definition = view.cib().resources().get(id);
     if (definition == null) {
+      requireNoDevice(view, id);
       throw unknown("resource", id, view.cib().resources().keySet());
     }
     return definition;
@@ -47,6 +48,14 @@ public final class ClusterLookup {
   public static void requireNode(ClusterView view, String node) {
     if (!view.cib().nodes().containsKey(node)) {
       throw unknown("node", node, view.cib().nodes().keySet());
+    }
+  }
+
+  /** Throws if a fencing device is named in place of a resource, as recipes for pcs do. */
+  public static void requireNoDevice(ClusterView view, String name) {
+    String advice = view.mistakenDevice(name);
+    if (advice != null) {
+      throw new ChangeRefusedException(Reason.UNKNOWN_NAME, advice);
     }
   }
 

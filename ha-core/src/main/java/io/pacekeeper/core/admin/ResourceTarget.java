@@ -49,6 +49,7 @@ public record ResourceTarget(String name, boolean isGroup, List<ResourceDefiniti
           .map(ResourceDefinition::group)
           .filter(group -> group != null)
           .forEach(group -> known.add(group.name()));
+      ClusterLookup.requireNoDevice(view, name);
       throw ClusterLookup.unknown("resource", name, known);
     }
     return found;

@@ -49,6 +49,10 @@ public final class ClusterProperty {
       throw new IllegalArgumentException(
           "there is no stonith-enabled, so leave it out: a lost node is always fenced, and without a device the resources of its agents wait for pk fence confirm");
     }
+    if (name.equals("stonith-watchdog-timeout")) {
+      throw new IllegalArgumentException(
+          "there is no stonith-watchdog-timeout, so leave it out: Java services end with the lease of their node, and for agents use pk fence device create");
+    }
     if (property == null) {
       throw new IllegalArgumentException(
           "unknown property " + name + "; known properties: " + String.join(", ", ALL.keySet()));

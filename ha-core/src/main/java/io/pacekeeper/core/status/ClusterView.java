@@ -113,6 +113,17 @@ public final class ClusterView {
     return config == null ? ConfigDocument.EMPTY : config;
   }
 
+  /** Returns what to do instead if a name is that of a fencing device and no resource, or null. */
+  public @Nullable String mistakenDevice(String name) {
+    if (config().applications().values().stream()
+            .noneMatch(one -> one.fencing().devices().containsKey(name))
+        || !cib.graph().groups().named(name).isEmpty()) {
+      return null;
+    }
+    return name
+        + " is a fencing device, which is no resource here and needs no constraint, because the DC calls it: pk stonith config shows it, pk verify checks it, and pk fence device changes it";
+  }
+
   /** Returns what lost JVMs of a node may still run, or null if nothing. */
   public @Nullable Spared sparedOn(String node) {
     return SparedResources.of(documents, node, config());
@@ -209,6 +220,10 @@ public final class ClusterView {
       if (refusal != null && !cib.resources().containsKey(whole)) {
         throw new IllegalArgumentException(whole + " is refused, because " + refusal);
       }
+    }
+    String device = mistakenDevice(name);
+    if (device != null) {
+      throw new IllegalArgumentException(device);
     }
     LeftAlone leftAlone = leftAlone();
     TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
