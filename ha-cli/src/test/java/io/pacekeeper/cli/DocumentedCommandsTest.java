@@ -75,11 +75,11 @@ class DocumentedCommandsTest {
     return pattern.matcher(text).results().map(found -> found.group(1)).toList();
   }
 
-  /** Splits what is typed as a shell does, up to a comment, a pipe or a file for the output. */
+  /** Splits what is typed as a shell does, up to a comment, the next command or a redirection. */
   private static List<String> words(String typed) {
     return WORD.matcher(typed)
         .results()
-        .takeWhile(word -> !Set.of("#", "|", ">").contains(word.group()))
+        .takeWhile(word -> !Set.of("#", "|", ">", "&&").contains(word.group()))
         .map(DocumentedCommandsTest::unquoted)
         .toList();
   }

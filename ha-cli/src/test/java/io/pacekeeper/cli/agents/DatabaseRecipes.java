@@ -2,28 +2,32 @@ package io.pacekeeper.cli.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Types the lines of the manual's page on databases on the hosts of a lab. */
+/** Types the lines of the manual's page on databases into a shell on the hosts of a lab. */
 record DatabaseRecipes(HostLab lab, String nodeOptions) {
-  private static final Pattern WORD = Pattern.compile("(?:[^ \"]|\"[^\"]*\")+");
+  static final Path PAGE = Path.of("../docs/databases.md");
 
   DatabaseRecipes(HostLab lab) {
     this(lab, "--lease 10s");
   }
 
-  /**
-   * Switches a host on, with folders of its own that survive a loss of power, and runs its node.
-   */
+  /** Switches a host on, and runs its node. */
   void boot(String host, String user, String... folders) throws Exception {
+    switchOn(host, user, folders);
+    startNode(host);
+  }
+
+  /** Switches a host on, with folders of its own that survive a loss of power. */
+  void switchOn(String host, String user, String... folders) throws Exception {
     lab.switchOn(host);
     StringBuilder names = new StringBuilder("127.0.0.1 localhost\n");
     for (String one : HostLab.HOSTS) {
-      names.append(
-          lab.address().replaceFirst("\\.200$", ".1" + one.substring(4)) + " " + one + "\n");
+      names.append(lab.address(one) + " " + one + "\n");
     }
     lab.on(
         host,
@@ -35,25 +39,41 @@ record DatabaseRecipes(HostLab lab, String nodeOptions) {
           "mkdir -p %3$s && install -d -o %1$s %2$s && mount --bind %2$s %3$s"
               .formatted(user, lab.file(host + folder.replace('/', '-')), folder));
     }
+  }
+
+  void startNode(String host) throws Exception {
     lab.startNode(host, nodeOptions);
+  }
+
+  /** Ends a node in order, as a shutdown of its host does. */
+  void stopNode(String host) throws Exception {
+    lab.on(host, "pkill -f 'Pk hos[t] run'");
+    lab.eventually(() -> lab.on(host, "! pgrep -x java"));
   }
 
   /** Types the lines under a heading on a host. */
   void type(String heading, String host) throws Exception {
-    run(lines(heading), host);
+    lab.on(host, "bash " + script(lines(heading)));
   }
 
   /** The same for lines that take host2 as their example. */
   void typeFor(String heading, String host) throws Exception {
-    run(lines(heading).replace("host2", host), host);
+    lab.on(host, "bash " + script(lines(heading).replace("host2", host)));
+  }
+
+  /** Types lines that must fail, without and with {@code set -e}, and returns what they print. */
+  String typeInVain(String heading, String host) throws Exception {
+    return lab.on(
+        host,
+        "! bash %1$s && ! bash -e %1$s".formatted(script(lines(heading).replace("host2", host))));
   }
 
   private String lines(String heading) throws Exception {
     Matcher block =
         Pattern.compile("(?s)### " + heading + "\n.*?```sh\n(.*?)```")
-            .matcher(Files.readString(Path.of("../docs/databases.md")));
+            .matcher(Files.readString(PAGE));
     assertThat(block.find()).as(heading).isTrue();
-    String lines = block.group(1).replace("\\\n", "").replace("192.168.90.200", lab.address());
+    String lines = block.group(1).replace("192.168.90.200", lab.address());
     return lines.contains("/15/bin")
         ? lines.replace("/usr/lib/postgresql/15/bin", postgresPrograms())
         : lines;
@@ -63,22 +83,18 @@ record DatabaseRecipes(HostLab lab, String nodeOptions) {
     return HostLab.shell("ls -d /usr/lib/postgresql/*/bin | tail -1");
   }
 
-  private void run(String lines, String host) throws Exception {
-    String cd = "cd /";
-    for (String line : lines.lines().toList()) {
-      if (line.startsWith("pk ")) {
-        System.out.print(
-            lab.pk(
-                WORD.matcher(line)
-                    .results()
-                    .skip(1)
-                    .map(word -> word.group().replace("\"", ""))
-                    .toList()));
-      } else if (line.startsWith("cd ")) {
-        cd = line;
-      } else {
-        lab.on(host, "set -e; " + cd + "; " + line);
-      }
-    }
+  private Path script(String lines) throws IOException {
+    return Files.writeString(
+        lab.file("typed"),
+        """
+        export PACEKEEPER_ZOOKEEPER=%s PACEKEEPER_CLUSTER=lab CLASSPATH='%s'
+        pk() { '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData io.pacekeeper.cli.Pk "$@"; }
+        %s
+        """
+            .formatted(
+                lab.servers(),
+                System.getProperty("java.class.path"),
+                System.getProperty("java.home"),
+                lines));
   }
 }

@@ -263,7 +263,8 @@ final class HostLab implements AutoCloseable {
     }
   }
 
-  private String servers() {
+  /** Returns the address of ZooKeeper. */
+  String servers() {
     return network + ".1:" + zooKeeper.getLocalPort();
   }
 

@@ -1,0 +1,37 @@
+package io.pacekeeper.cli.agents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** What holds for all recipes of the manual's page on databases. */
+class DatabaseRecipesTest {
+  @Test
+  void noLineRunsAfterOneThatHasFailed() throws IOException {
+    List<String> blocks =
+        Pattern.compile("(?s)```sh\n(.*?)\n```")
+            .matcher(Files.readString(DatabaseRecipes.PAGE))
+            .results()
+            .map(block -> block.group(1))
+            .toList();
+
+    assertThat(blocks).isNotEmpty();
+    for (String block : blocks) {
+      String unquoted = block.replaceAll("\"(\\\\\"|[^\"])*\"|'[^']*'", "");
+      assertThat(unquoted.replaceAll("(&&|\\||\\\\)\n", ""))
+          .as(block)
+          .doesNotContain("\n", ";", "||");
+    }
+  }
+
+  @Test
+  void aHeadingNamesOneRecipe() throws IOException {
+    assertThat(Files.readAllLines(DatabaseRecipes.PAGE))
+        .filteredOn(line -> line.startsWith("#"))
+        .doesNotHaveDuplicates();
+  }
+}

@@ -1,0 +1,142 @@
+package io.pacekeeper.cli.agents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Measures the recipe with PAF and then Patroni under the same faults, and prints Markdown. */
+@Tag("thorough")
+@Isolated
+@EnabledIfSystemProperty(named = "pacekeeper.patroni", matches = "true")
+class PatroniComparisonTest {
+  private static final int ROUNDS = Integer.getInteger("pacekeeper.rounds", 1);
+
+  /** A former primary that is no standby after this time is repaired by hand. */
+  private static final Duration PATIENCE = Duration.ofSeconds(25);
+
+  /** Patroni's standby can miss a switchover until its next check, so one would not be typical. */
+  private static final List<Fault> ROUND =
+      List.of(
+          Fault.SWITCHOVER,
+          Fault.SWITCHOVER,
+          Fault.SWITCHOVER,
+          Fault.KILLED_SERVER,
+          Fault.LOST_HOST);
+
+  private enum Fault {
+    SWITCHOVER,
+    KILLED_SERVER,
+    LOST_HOST
+  }
+
+  private record Result(Fault fault, Duration pause, int lost, int steps) {}
+
+  @Test
+  @Timeout(1800)
+  void noConfirmedWriteIsLost(@TempDir Path first, @TempDir Path second) throws Exception {
+    List<Result> ours;
+    List<Result> theirs;
+    try (HostLab lab = new HostLab(first, PafCluster.AGENT, PatroniCluster.PROGRAM)) {
+      ours = measure(new PafCluster(lab));
+    }
+    try (HostLab lab = new HostLab(second)) {
+      theirs = measure(new PatroniCluster(lab));
+    }
+
+    String patroni =
+        HostLab.shell(PatroniCluster.PROGRAM + " --version").replace("patroni", "Patroni");
+    System.out.println(
+        "| fault | manager | seconds without writes | lost writes | steps by hand |");
+    System.out.println("|---|---|---|---|---|");
+    for (Fault fault : Fault.values()) {
+      printRow(fault, "Pacekeeper with PAF", ours);
+      printRow(fault, patroni, theirs);
+    }
+    assertThat(ours).allMatch(result -> result.lost() == 0);
+  }
+
+  private static List<Result> measure(PostgresCluster cluster) throws Exception {
+    List<Result> results = new ArrayList<>();
+    try (NumberWriter client = cluster.start()) {
+      cluster.awaitWrites(client);
+      for (int round = 0; round < ROUNDS; round++) {
+        for (Fault fault : ROUND) {
+          results.add(survive(cluster, client, fault, round));
+        }
+      }
+    }
+    return results;
+  }
+
+  private static Result survive(
+      PostgresCluster cluster, NumberWriter client, Fault fault, int round) throws Exception {
+    String primary = cluster.primary();
+    int lostBefore = cluster.lost(client).size();
+    if (fault != Fault.SWITCHOVER) {
+      // The rounds spread evenly between two checks, so that luck does not decide. One is halfway.
+      Duration delay =
+          cluster.awaitCheck(primary).multipliedBy(2L * round + 1).dividedBy(2L * ROUNDS);
+      await().pollDelay(delay).atMost(HostLab.TIMEOUT).until(cluster::primary, primary::equals);
+    }
+    Duration before = client.pauses();
+
+    switch (fault) {
+      case SWITCHOVER -> cluster.switchOver(cluster.standbys().get(0));
+      case KILLED_SERVER -> cluster.killServer(primary);
+      case LOST_HOST -> cluster.cutPower(primary);
+    }
+
+    cluster.awaitWrites(client);
+    if (fault == Fault.LOST_HOST) {
+      cluster.boot(primary);
+    }
+    int steps = 0;
+    try {
+      await()
+          .atMost(PATIENCE)
+          .pollInterval(PostgresCluster.POLL)
+          .ignoreExceptions()
+          .untilAsserted(cluster::assertWhole);
+    } catch (ConditionTimeoutException notByItself) {
+      steps++;
+      cluster.repair(primary);
+      cluster.awaitWhole();
+    }
+    cluster.awaitWrites(client);
+    Result result =
+        new Result(
+            fault, client.pauses().minus(before), cluster.lost(client).size() - lostBefore, steps);
+    System.out.println(cluster.getClass().getSimpleName() + ": " + result);
+    return result;
+  }
+
+  /** Prints each pause, all lost writes, and the most steps that one fault needed. */
+  private static void printRow(Fault fault, String manager, List<Result> all) {
+    List<Result> rounds = all.stream().filter(result -> result.fault() == fault).toList();
+    System.out.printf(
+        Locale.ROOT,
+        "| %s | %s | %s | %d | %d |%n",
+        fault.name().toLowerCase(Locale.ROOT).replace('_', ' '),
+        manager,
+        rounds.stream()
+            .map(Result::pause)
+            .sorted()
+            .map(pause -> String.format(Locale.ROOT, "%.1f", pause.toMillis() / 1e3))
+            .collect(Collectors.joining(", ")),
+        rounds.stream().mapToInt(Result::lost).sum(),
+        rounds.stream().mapToInt(Result::steps).max().orElseThrow());
+  }
+}
