@@ -396,6 +396,38 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <!-- Scripts find jars by wildcards, and would run those that a build of another version has left. -->
+          <execution>
+            <id>other-versions</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>${project.artifactId}-*.jar</include>
+                    <include>lib/ha-*.jar</include>
+                    <include>lib/pacekeeper-*.jar</include>
+                  </includes>
+                  <excludes>
+                    <exclude>**/*-${project.version}.jar</exclude>
+                    <exclude>*-${project.version}-sources.jar</exclude>
+                    <exclude>*-${project.version}-javadoc.jar</exclude>
+                  </excludes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.6.2</version>
         <executions>
