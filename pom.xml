@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.pacekeeper</groupId>
     <artifactId>ha-bom</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>ha-bom/pom.xml</relativePath>
   </parent>
 
@@ -99,6 +99,9 @@
     <nullaway.version>0.12.10</nullaway.version>
 
     <google-java-format.version>1.28.0</google-java-format.version>
+
+    <!-- Only the BOM publishes its dependencyManagement. -->
+    <flatten.management>remove</flatten.management>
 
     <!-- True in the modules that are programs: they may choose a logging backend, a library may not. -->
     <module.program>false</module.program>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.pacekeeper</groupId>
     <artifactId>pacekeeper-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>pk</artifactId>
@@ -68,6 +68,8 @@
               <goal>shade</goal>
             </goals>
             <configuration>
+              <!-- It would take the place of the flattened pom. -->
+              <createDependencyReducedPom>false</createDependencyReducedPom>
               <filters>
                 <filter>
                   <artifact>*:*</artifact>

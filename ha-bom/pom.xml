@@ -6,7 +6,7 @@
   <!-- No parent on purpose: a child would hand the build's own dependencyManagement to whoever imports it. -->
   <groupId>io.pacekeeper</groupId>
   <artifactId>ha-bom</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Pacekeeper BOM</name>
   <description>The versions of all published modules of Pacekeeper.</description>
@@ -17,6 +17,12 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
+
+  <properties>
+    <!-- The version of all modules. -Drevision=VERSION builds under another one. -->
+    <revision>0.5.0-SNAPSHOT</revision>
+    <flatten.management>expand</flatten.management>
+  </properties>
 
   <dependencyManagement>
     <dependencies>
@@ -110,6 +116,32 @@
 
   <build>
     <plugins>
+      <!-- Applications get poms without a parent and without properties, so ${revision} never reaches them. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <!-- The newest that runs on Maven 3.8. -->
+        <version>1.8.0</version>
+        <configuration>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+          <flattenedPomFilename>flattened-pom.xml</flattenedPomFilename>
+          <updatePomFile>true</updatePomFile>
+          <pomElements>
+            <name>expand</name>
+            <description>expand</description>
+            <dependencyManagement>${flatten.management}</dependencyManagement>
+          </pomElements>
+        </configuration>
+        <executions>
+          <execution>
+            <id>flatten</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Nothing to format here, but mvn spotless:apply wants to find its plugin in every module. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
