@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,7 @@ final class StatusText {
   private final int nameWidth;
   private final int stateWidth;
   private final int idWidth;
+  private final boolean versionsDiffer;
 
   StatusText(ClusterStatus status, ZoneId zone) {
     this.status = status;
@@ -55,6 +57,9 @@ final class StatusText {
     this.nameWidth = width(status.nodes(), NodeStatus::name);
     this.stateWidth = width(status.nodes(), StatusText::state);
     this.idWidth = width(status.resources(), ResourceStatus::id);
+    this.versionsDiffer =
+        status.nodes().stream().map(NodeStatus::version).filter(Objects::nonNull).distinct().count()
+            > 1;
   }
 
   String text() {
@@ -157,6 +162,9 @@ final class StatusText {
       return line + state + notes;
     }
     line += padded(state, stateWidth) + "  " + node.host() + " pid " + node.pid();
+    if (versionsDiffer && node.version() != null) {
+      line += ", version " + node.version();
+    }
     if (details.waitsFor() != null) {
       return line + ", " + details.waitsFor() + notes;
     }

@@ -30,8 +30,12 @@ class ClusterStatusTest {
   private boolean dcTakesPart = true;
 
   private static NodeStatus node(Membership membership) {
+    return node("node1", membership, "0.1.0");
+  }
+
+  private static NodeStatus node(String name, Membership membership, String version) {
     return new NodeStatus(
-        "node1",
+        name,
         membership,
         false,
         null,
@@ -40,7 +44,7 @@ class ClusterStatusTest {
         "host1",
         42L,
         INCARNATION,
-        "0.1.0",
+        version,
         new TreeMap<>(),
         NodeDetails.NONE);
   }
@@ -91,6 +95,19 @@ class ClusterStatusTest {
     assertThat(status().toText())
         .contains("* node1  online  host1 pid 42, incarnation d754271b\n")
         .contains("at 2026-01-01 00:00:00 UTC: lease, by node1, incarnation d754271b\n");
+  }
+
+  @Test
+  void theTextShowsTheVersionOfEachNodeWhileTheyDiffer() {
+    nodes.add(node("node2", Membership.ONLINE, "0.1.0"));
+    nodes.add(node("node3", Membership.OFFLINE, null));
+    assertThat(status().toText()).doesNotContain(", version");
+
+    nodes.set(1, node("node2", Membership.ONLINE, "0.5.0"));
+    assertThat(status().toText())
+        .containsPattern("node1 .* pid 42, version 0.1.0, ")
+        .containsPattern("node2 .* pid 42, version 0.5.0, ")
+        .doesNotContainPattern("node3 .*version");
   }
 
   @Test
