@@ -18,13 +18,34 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 
 /** Only the end of a process is a proof, whatever an application does to the file. */
 @EnabledOnOs(OS.LINUX)
 class LifeSocketTest {
-  @TempDir Path parent;
+  @TempDir(factory = OnLocalVolume.class)
+  Path parent;
+
   private LifeSocket living;
+
+  /** Takes a tmpfs where the temporary folder gives no proofs, as on a container's overlay. */
+  static final class OnLocalVolume implements TempDirFactory {
+    @Override
+    public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext context)
+        throws IOException {
+      Path usual = Path.of(System.getProperty("java.io.tmpdir"));
+      Path memory = Path.of("/dev/shm");
+      return Files.createTempDirectory(
+          isLocal(usual) || !Files.isWritable(memory) ? usual : memory, "junit");
+    }
+  }
+
+  private static boolean isLocal(Path folder) throws IOException {
+    return Set.of("ext4", "xfs", "btrfs", "tmpfs").contains(Files.getFileStore(folder).type());
+  }
 
   /** Listens until it is killed, or its input ends. */
   public static final class Holder {
@@ -38,9 +59,7 @@ class LifeSocketTest {
 
   @BeforeEach
   void oneJvmLives() throws IOException {
-    assumeTrue(
-        Set.of("ext4", "xfs", "btrfs", "tmpfs").contains(Files.getFileStore(parent).type()),
-        "the temporary folder is on a local volume");
+    assumeTrue(isLocal(parent), "the temporary folder is on a local volume");
     living = LifeSocket.open(parent, "living");
   }
 
