@@ -4,9 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
-  schedule:
-    - cron: '17 2 * * *'
-  workflow_dispatch:
+  workflow_call:
 
 permissions:
   contents: read
@@ -14,13 +12,14 @@ permissions:
 jobs:
   checks:
     runs-on: ubuntu-24.04
-    # The tests need Debian's packages, and root with namespaces.
+    # The tests need Debian's packages, and root with namespaces. Proofs of death need a /tmp that is no overlay.
     container:
       image: debian:12
       options: --privileged --init
+      volumes:
+        - /tmp
     timeout-minutes: 60
     env:
-      THOROUGH: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
       LANG: C.UTF-8
     steps:
       - name: Install git
@@ -30,46 +29,11 @@ jobs:
           # The test of an upgrade builds an earlier release, and mutants are ordered by the last change.
           fetch-depth: 0
           persist-credentials: false
-      - name: Trust the checkout
-        run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: '25'
-      - name: Name JDK 25
-        run: echo "JAVA25_HOME=$JAVA_HOME" >>"$GITHUB_ENV"
-
-      - name: Checks of a change
-        if: env.THOROUGH == 'false'
-        run: .ci/run
-
-      - name: Restore the records of the last night
-        if: env.THOROUGH == 'true'
-        uses: actions/cache/restore@v4
-        with:
-          path: .thorough
-          key: thorough-${{ github.run_id }}-${{ github.run_attempt }}
-          restore-keys: thorough-
-      - uses: gradle/actions/setup-gradle@v4
-        if: env.THOROUGH == 'true'
-        with:
-          gradle-version: current
-      - name: Thorough checks
-        if: env.THOROUGH == 'true'
-        run: .ci/run thorough
-      - name: Save the records
-        if: always() && env.THOROUGH == 'true'
-        uses: actions/cache/save@v4
-        with:
-          path: .thorough
-          key: thorough-${{ github.run_id }}-${{ github.run_attempt }}
-
+      - uses: ./.github/actions/prepare
+      - run: .ci/run
       - name: Keep the logs
         if: failure()
         uses: actions/upload-artifact@v4
         with:
           name: logs
-          include-hidden-files: true
-          path: |
-            **/surefire-reports
-            .thorough
+          path: '**/surefire-reports'
