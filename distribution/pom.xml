@@ -17,6 +17,8 @@
     <module.name>io.pacekeeper.pk</module.name>
     <module.program>true</module.program>
     <maven.source.skip>true</maven.source.skip>
+    <!-- ci/release puts its files beside the Maven repository. -->
+    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>
@@ -127,6 +129,7 @@
             </goals>
             <configuration>
               <projectType>application</projectType>
+              <skipNotDeployed>false</skipNotDeployed>
               <includeTestScope>false</includeTestScope>
               <outputFormat>json</outputFormat>
               <outputName>sbom</outputName>

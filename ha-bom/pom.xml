@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-    xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+    xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+    child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <!-- No parent on purpose: a child would hand the build's own dependencyManagement to whoever imports it. -->
@@ -18,10 +19,27 @@
     </license>
   </licenses>
 
+  <!-- Parameters of ci/release. The profiles below put them into the published poms if they are given. -->
+  <url>${release.url}</url>
+  <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false">
+    <url>${release.url}</url>
+    <connection>scm:git:${release.url}</connection>
+    <tag>v${revision}</tag>
+  </scm>
+  <developers>
+    <developer>
+      <name>${release.name}</name>
+      <email>${release.email}</email>
+    </developer>
+  </developers>
+
   <properties>
     <!-- The version of all modules. -Drevision=VERSION builds under another one. -->
     <revision>0.5.0-SNAPSHOT</revision>
     <flatten.management>expand</flatten.management>
+    <flatten.address>remove</flatten.address>
+    <flatten.developers>remove</flatten.developers>
+    <release.url/>
   </properties>
 
   <dependencyManagement>
@@ -115,6 +133,20 @@
   </dependencyManagement>
 
   <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-install-plugin</artifactId>
+          <version>3.1.4</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-deploy-plugin</artifactId>
+          <version>3.1.4</version>
+        </plugin>
+      </plugins>
+    </pluginManagement>
     <plugins>
       <!-- Applications get poms without a parent and without properties, so ${revision} never reaches them. -->
       <plugin>
@@ -130,6 +162,9 @@
             <name>expand</name>
             <description>expand</description>
             <dependencyManagement>${flatten.management}</dependencyManagement>
+            <url>${flatten.address}</url>
+            <scm>${flatten.address}</scm>
+            <developers>${flatten.developers}</developers>
           </pomElements>
         </configuration>
         <executions>
@@ -150,4 +185,57 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>address</id>
+      <activation>
+        <property>
+          <name>release.url</name>
+        </property>
+      </activation>
+      <properties>
+        <flatten.address>expand</flatten.address>
+      </properties>
+    </profile>
+    <profile>
+      <id>maintainer</id>
+      <activation>
+        <property>
+          <name>release.name</name>
+        </property>
+      </activation>
+      <properties>
+        <flatten.developers>expand</flatten.developers>
+      </properties>
+    </profile>
+    <profile>
+      <id>signed</id>
+      <activation>
+        <property>
+          <name>release.key</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <id>sign</id>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+                <configuration>
+                  <keyname>${release.key}</keyname>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -16,6 +16,7 @@
   <properties>
     <module.name>io.pacekeeper.examples</module.name>
     <module.program>true</module.program>
+    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>

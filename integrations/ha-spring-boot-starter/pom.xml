@@ -16,6 +16,8 @@
 
   <properties>
     <module.name>io.pacekeeper.spring.starter</module.name>
+    <!-- The pom is its only source. -->
+    <maven.source.includePom>true</maven.source.includePom>
     <!-- Those of Spring Boot, which its applications have. -->
     <jackson.version>2.21.8</jackson.version>
   </properties>

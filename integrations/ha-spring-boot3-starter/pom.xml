@@ -16,6 +16,8 @@
 
   <properties>
     <module.name>io.pacekeeper.spring.starter3</module.name>
+    <!-- The pom is its only source. -->
+    <maven.source.includePom>true</maven.source.includePom>
     <!-- Those of Spring Boot, which its applications have. -->
     <h2.version>2.3.232</h2.version>
     <jackson.version>2.21.4</jackson.version>
