@@ -11,7 +11,7 @@
 
   <artifactId>pk</artifactId>
   <name>Pacekeeper Distribution</name>
-  <description>pk without a checkout: one jar that runs, and an archive with a start script.</description>
+  <description>pk without a checkout: one jar that runs, an archive with a start script, and a Debian package.</description>
 
   <properties>
     <module.name>io.pacekeeper.pk</module.name>
@@ -19,6 +19,8 @@
     <maven.source.skip>true</maven.source.skip>
     <!-- ci/release puts its files beside the Maven repository. -->
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- Debian requires one. ci/release can name a person. -->
+    <release.maintainer>Pacekeeper</release.maintainer>
   </properties>
 
   <dependencies>
@@ -205,6 +207,98 @@
               <descriptors>
                 <descriptor>src/main/assembly/archive.xml</descriptor>
               </descriptors>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.2.0</version>
+        <executions>
+          <execution>
+            <id>debian-unit</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy file="src/main/files/pacekeeper.service" todir="${project.build.directory}" overwrite="true"/>
+                <replace file="${project.build.directory}/pacekeeper.service" token="/usr/local/bin/" value="/usr/bin/"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.vafer</groupId>
+        <artifactId>jdeb</artifactId>
+        <version>1.14</version>
+        <executions>
+          <execution>
+            <id>debian</id>
+            <phase>package</phase>
+            <goals>
+              <goal>jdeb</goal>
+            </goals>
+            <configuration>
+              <deb>${project.build.directory}/pacekeeper_${project.version}_all.deb</deb>
+              <controlDir>${project.basedir}/src/main/debian</controlDir>
+              <dataSet>
+                <data>
+                  <type>files</type>
+                  <paths>
+                    <path>${project.basedir}/../pk</path>
+                    <path>${project.basedir}/../pk-guard</path>
+                  </paths>
+                  <dst>/usr/share/pacekeeper/bin</dst>
+                  <mapper>
+                    <type>perm</type>
+                    <filemode>755</filemode>
+                  </mapper>
+                </data>
+                <data>
+                  <type>files</type>
+                  <paths>
+                    <path>${project.build.directory}/${project.build.finalName}.jar</path>
+                  </paths>
+                  <dst>/usr/share/pacekeeper/lib</dst>
+                </data>
+                <data>
+                  <type>files</type>
+                  <paths>
+                    <path>${project.build.directory}/THIRD-PARTY.txt</path>
+                    <path>${project.build.directory}/sbom.json</path>
+                  </paths>
+                  <dst>/usr/share/doc/pacekeeper</dst>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${project.basedir}/../LICENSE</src>
+                  <dst>/usr/share/doc/pacekeeper/copyright</dst>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${project.build.directory}/pk.completion</src>
+                  <dst>/usr/share/bash-completion/completions/pk</dst>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${project.build.directory}/pacekeeper.service</src>
+                  <dst>/usr/lib/systemd/system/pacekeeper.service</dst>
+                </data>
+                <data>
+                  <type>link</type>
+                  <linkName>/usr/bin/pk</linkName>
+                  <linkTarget>../share/pacekeeper/bin/pk</linkTarget>
+                </data>
+                <data>
+                  <type>link</type>
+                  <linkName>/usr/bin/pk-guard</linkName>
+                  <linkTarget>../share/pacekeeper/bin/pk-guard</linkTarget>
+                </data>
+              </dataSet>
             </configuration>
           </execution>
         </executions>
