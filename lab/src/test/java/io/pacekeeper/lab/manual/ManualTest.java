@@ -176,6 +176,27 @@ class ManualTest {
         .allMatch((tests() + withoutSpace(Files.readString(ROOT.resolve(BILLING))))::contains);
   }
 
+  @Test
+  void theFirstJobIsOneThatRuns() throws IOException {
+    for (Path page : List.of(ROOT.resolve("README.md"), DOCS.resolve("first-job.md"))) {
+      String job = matches(JAVA_BLOCK, Files.readString(page)).get(0);
+      assertThat(job).startsWith("@Component").contains("@HaJob");
+      assertThat(tests()).contains(withoutSpace(job.replace("@Component", "")));
+    }
+  }
+
+  @Test
+  void theWayToAJobInProductionIsShortAndNeedsNoKnowledgeOfPacemaker() throws IOException {
+    Pattern step = Pattern.compile("(?m)^\\d+\\. \\[.*?]\\((.*?)\\)");
+    Pattern jargon = Pattern.compile("\\b(Pacemaker|pcs|CIB|DC|STONITH|colocation|failcount)\\b");
+    List<String> way = matches(step, Files.readString(DOCS.resolve("README.md")));
+
+    assertThat(way).hasSizeBetween(1, 5);
+    for (String page : way) {
+      assertThat(matches(jargon, Files.readString(DOCS.resolve(page)))).as(page).isEmpty();
+    }
+  }
+
   private static String withoutSpace(String text) {
     return text.replaceAll("\\s", "");
   }

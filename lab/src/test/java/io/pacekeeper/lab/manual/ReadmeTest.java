@@ -76,7 +76,9 @@ class ReadmeTest {
   void everyPageIsInItsIndex() throws IOException {
     for (Path page : pages()) {
       Path index =
-          (page.getParent().endsWith("decisions") ? page.getParent() : ROOT).resolve("README.md");
+          page.getParent().equals(ROOT)
+              ? ROOT.resolve("docs/README.md")
+              : page.resolveSibling("README.md");
       if (!page.equals(index)) {
         assertThat(Files.readString(index))
             .withFailMessage("%s does not link to %s", index, page)
