@@ -52,7 +52,8 @@ final class Browser implements AutoCloseable {
     resize(1440, 900);
   }
 
-  private static File program(String name) {
+  /** Finds a program, or skips the test. */
+  static File program(String name) {
     Optional<File> found =
         Stream.of(String.valueOf(System.getenv("PATH")).split(File.pathSeparator, -1))
             .map(folder -> new File(folder, name))
