@@ -19,14 +19,14 @@ import java.util.stream.Stream;
  * clone leave room for it.
  */
 record SupposedInstances(
-    DecisionIndex decisionIndex, ResourceStatus[] statuses, BlockedResources blocked) {
+    DecisionIndex decisionIndex, List<ResourceStatus> statuses, BlockedResources blocked) {
   List<Place> of(int r, BitSet unprobed) {
     ResourceDefinition definition = decisionIndex.resources.get(r);
     ClonePolicy cloning = definition.cloning();
-    if (cloning == null || !statuses[r].isUnsure()) {
+    if (cloning == null || !statuses.get(r).isUnsure()) {
       return List.of();
     }
-    List<Place> known = statuses[r].active();
+    List<Place> known = statuses.get(r).active();
     BitSet primaries = reliedOn(r, true);
     BitSet nodes = reliedOn(r, false);
     nodes.and(unprobed);
@@ -54,7 +54,7 @@ record SupposedInstances(
     PromotionPolicy promotion = cloning.promotion();
     return promotion == null || blocked.ends(r, true)
         ? 0
-        : promotion.max() - statuses[r].active().stream().filter(Place::isPromoted).count();
+        : promotion.max() - statuses.get(r).active().stream().filter(Place::isPromoted).count();
   }
 
   /** Returns the nodes on which something relies on any instance, or on a promoted one. */
@@ -75,7 +75,7 @@ record SupposedInstances(
   /** Each member tells where its group is, also if the others are not probed. */
   private Stream<Place> ofGroup(String id, boolean promoted) {
     return decisionIndex.graph.groups().around(id).stream()
-        .flatMap(member -> statuses[decisionIndex.resource(member)].active().stream())
+        .flatMap(member -> statuses.get(decisionIndex.resource(member)).active().stream())
         .filter(place -> !promoted || place.isPromoted());
   }
 }

@@ -7,6 +7,7 @@ import io.pacekeeper.core.constraint.Edge.Origin;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.ResourceStatus.Hold;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -41,7 +42,8 @@ final class SupposedPlaces {
     this.statuses = statuses;
     this.unprobedOn = unprobedOn;
     this.orderedOn = orderedOn;
-    SupposedInstances clones = new SupposedInstances(decisionIndex, statuses, blocked);
+    SupposedInstances clones =
+        new SupposedInstances(decisionIndex, Arrays.asList(statuses), blocked);
     unprobedOn.forEach(
         (r, nodes) -> {
           instances.put(r, clones.of(r, nodes));

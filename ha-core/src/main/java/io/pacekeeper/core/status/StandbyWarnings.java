@@ -70,7 +70,12 @@ final class StandbyWarnings {
         .filter(ResourceDefinition::isPromotable)
         .map(one -> cib.graph().groups().around(one.id()))
         .distinct()
-        .forEach(ids -> check(ids.stream().map(cib.resources()::get).toList()));
+        .forEach(
+            ids ->
+                check(
+                    ids.stream()
+                        .map(id -> Objects.requireNonNull(cib.resources().get(id)))
+                        .toList()));
   }
 
   List<String> texts() {

@@ -187,7 +187,7 @@ public final class NodeForgetting {
     return report != null
         && report.probes().results().keySet().stream()
             .filter(id -> ExternalStates.mayRun(report, id))
-            .map(documents.effective().definitions()::get)
+            .map(id -> documents.effective().definitions().get(id))
             .anyMatch(
                 one ->
                     one != null
