@@ -6,6 +6,7 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.OrdersDocument.CloneView;
@@ -90,6 +91,10 @@ final class NotificationPlanner {
     }
     Map<String, CloneView> ofStarts = external ? viewsOfStarts(clone, places) : Map.of();
     if (ofStarts.values().stream().anyMatch(NotificationPlanner::precedesPromotion)) {
+      starting.add(clone);
+    }
+    if (places.stream().anyMatch(one -> ofStarts.containsKey(one.node()) && hasLastingScore(one))) {
+      // It may be the only one with the last writes, so an election must not leave it out.
       starting.add(clone);
     }
     CloneView last = lastView(clone);
@@ -193,6 +198,11 @@ final class NotificationPlanner {
   private static boolean precedesPromotion(CloneView ofStart) {
     return ofStart.active().stream().allMatch(peer -> peer.promotion() == 0)
         || ofStart.later().stream().anyMatch(one -> one.operation() == Operation.PROMOTE);
+  }
+
+  private static boolean hasLastingScore(Place place) {
+    NodeDocument node = place.entry().facts().node();
+    return node != null && node.lastingScores().containsKey(place.name());
   }
 
   /** Returns whether orders only repeat the view that an earlier start was told. */

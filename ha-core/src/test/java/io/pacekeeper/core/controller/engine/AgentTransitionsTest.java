@@ -91,6 +91,23 @@ class AgentTransitionsTest {
   }
 
   @Test
+  void anElectionWaitsForARestartingReplicaThatMayHaveTheLastWrites() {
+    rate("n1", 990);
+    hosts.leave("n1");
+    hosts.slow.add("START db@n1");
+    hosts.start("n1");
+    hosts.kill("n2", LeaseDocument.Host.STOPPED);
+    hosts.pass(4);
+    hosts.slow.clear();
+    hosts.pass(3);
+
+    assertThat(heard("n3"))
+        .filteredOn(one -> one.startsWith("BEFORE PROMOTE"))
+        .containsExactly("BEFORE PROMOTE: n1 n3, PROMOTE n3");
+    assertThat(hosts.promoted).contains("db@n3");
+  }
+
+  @Test
   void theFormerPrimaryFacesAnElectionIfItsSuccessorMayHaveServed() {
     hosts.slow.add("PROMOTE db@n3");
     rate("n3", 2000);
