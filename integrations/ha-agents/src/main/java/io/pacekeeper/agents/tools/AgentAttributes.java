@@ -212,8 +212,13 @@ final class AgentAttributes {
       throws ToolFailure, IOException {
     known.requireReadable(attribute.node(), ToolFailure.NOT_CONNECTED);
     String before = known.value(attribute);
-    if (!Objects.equals(before, change.of(before))) {
-      remember(known.with(attribute, store().write(attribute, change)));
+    // The write of a lasting score also removes the transient one.
+    KnownCluster rest =
+        attribute.isScore() && attribute.scope() == Scope.PERMANENT
+            ? known.with(new Attribute(Scope.TRANSIENT, attribute.node(), attribute.name()), null)
+            : known;
+    if (!rest.equals(known) || !Objects.equals(before, change.of(before))) {
+      remember(rest.with(attribute, store().write(attribute, change)));
     }
   }
 

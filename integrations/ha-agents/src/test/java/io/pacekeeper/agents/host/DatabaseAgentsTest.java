@@ -89,6 +89,18 @@ class DatabaseAgentsTest {
   }
 
   @Test
+  void anAgentCanDeleteTheScoreThatItSetBeforeAnUpgrade() throws Exception {
+    host.store.put(DocumentKey.CONFIG, ConfigDocument.EMPTY.withFeatureSet(10));
+    run("crm_master -l forever -v 100", Operation.START);
+    host.store.put(DocumentKey.CONFIG, ConfigDocument.EMPTY.withFeatureSet(11));
+
+    run("crm_master -l forever -D", Operation.MONITOR);
+
+    assertThat(host.score).hasNegativeValue();
+    assertThat(run("crm_master -l reboot -Gq", Operation.MONITOR)).isEmpty();
+  }
+
+  @Test
   void aLastingScoreCanRuleAPromotionOut() throws Exception {
     run("crm_master -l forever -v -INFINITY", Operation.START);
 
