@@ -215,6 +215,7 @@ final class AgentOperations {
         tools.restoreScore(instance.name(), score);
       }
       notePromoted(instance, status.isPromoted());
+      undemoted.remove(instance.name());
       warnOfFixedPath(instance);
       return status.isSuccess() ? Found.STARTED : Found.PROMOTED;
     }

@@ -203,6 +203,17 @@ class DatabaseAgentsTest {
   }
 
   @Test
+  void aPrimaryThatIsFoundWellAfterAFailedDemotionIsDemotedBeforeItsStop() throws Exception {
+    run("", Operation.PROMOTE);
+    assertThatThrownBy(() -> run("exit 1", Operation.DEMOTE)).hasMessageContaining("error");
+    host.run(web("exit 8"), new Callback.Probe(false));
+
+    run(NOTE_ACTION, Operation.STOP);
+
+    assertThat(host.lines("actions")).containsSubsequence("demote", "stop");
+  }
+
+  @Test
   void aNodeReportsToolsThatCannotRunUntilTheyDo() throws Exception {
     run("", Operation.START);
     Path tool = folder.resolve("node1/bin/crm_node");
