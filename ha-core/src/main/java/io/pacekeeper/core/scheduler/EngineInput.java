@@ -443,7 +443,9 @@ final class EngineInput {
   }
 
   private void addOrder(HeldOrder held) {
-    if (!history.hasMet(held.order(), decisionIndex) && !history.stuck().staysWithout(held)) {
+    if (!history.hasMet(held.order(), decisionIndex)
+        && !history.stuck().staysWithout(held)
+        && !new PromotionQuorum(decisionIndex, history).rests(held)) {
       constraints.add(
           held.order().forEngine(nextId("order"), held.holder(), decisionIndex::engineRef));
     }

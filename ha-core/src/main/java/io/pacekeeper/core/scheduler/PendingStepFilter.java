@@ -161,6 +161,7 @@ final class PendingStepFilter {
       case DEMOTE -> isAgentPromoting(r);
       case PROMOTE ->
           !isStartedBefore(step, own)
+              || new PromotionQuorum(decisionIndex, history).holds(r, step.node())
               || isAgentPromoting(r)
               || isOnePromotionTooMany(step)
               || waitsForMember(step);

@@ -37,6 +37,34 @@ class ExtendedConstraintsTest {
   private final TinyHosts hosts = new TinyHosts();
 
   @ParameterizedTest
+  @ValueSource(strings = {"mandatory", "optional"})
+  void aPrimaryKeepsItsAddressWhenAnotherPromotionWouldHaveToWait(String kind) {
+    hosts.declare(
+        database(),
+        agent("address").colocate("db", Score.INFINITY, Role.STARTED, Role.PROMOTED),
+        agent("majority").cloned(clone -> clone.min(2)).colocate("db", Score.INFINITY));
+    hosts.start("n1", "n2");
+    set(
+        "address",
+        "constraint.o",
+        "order db first-action=promote then-action=start symmetrical=false kind=" + kind);
+    set(
+        "db",
+        "constraint.m",
+        "order majority first-action=start then-action=promote symmetrical=false");
+
+    hosts.calls.clear();
+    hosts.leave("n2");
+    assertThat(hosts.running).contains("address@n1");
+    assertThat(hosts.calls).doesNotContain("stop address@n1");
+
+    hosts.start("n2");
+    hosts.leave("n1");
+    assertThat(hosts.running).containsExactly("db@n2", "majority@n2");
+    assertThat(hosts.promoted).isEmpty();
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"n1", "n2"})
   void aStopWaitsForADemotion(String home) {
     hosts.declare(database(), agent("address").prefers(home, 10));
