@@ -33,7 +33,7 @@ final class ClusterChecks {
               "supervisor",
               "pk cannot see what starts the JVMs",
               "have each JVM restarted, and wait longer than close() may take after SIGTERM: 125s"
-                  + " by default. In a container, make pk-guard process 1"),
+                  + " by default, or 225s with a job. In a container, make pk-guard process 1"),
           manual(
               "jvm",
               "pk cannot see the pauses and files of a JVM",
