@@ -1,6 +1,7 @@
 package io.pacekeeper.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pacekeeper.agents.host.AgentCatalog;
@@ -63,12 +64,20 @@ class PcsLinesTest {
     return Files.readAllLines(Path.of("src/test/resources/pcs-lines.txt")).stream()
         .filter(row -> !row.isBlank() && !row.startsWith("#"))
         .map(row -> List.of(row.split(" \\| ", -1)))
-        .map(cells -> DynamicTest.dynamicTest(cells.get(0), () -> check(cells)));
+        .map(cells -> DynamicTest.dynamicTest(cells.get(0), () -> type(cells)));
+  }
+
+  private void type(List<String> cells) {
+    if (cells.get(0).startsWith("soon ")) {
+      await().atMost(SESSION).untilAsserted(() -> check(cells));
+    } else {
+      check(cells);
+    }
   }
 
   private void check(List<String> cells) {
     String[] words =
-        Stream.of(cells.get(0).split(" ", -1))
+        Stream.of(cells.get(0).replaceFirst("^soon ", "").split(" ", -1))
             .map(word -> word.replace("FOLDER", folder.toString()))
             .toArray(String[]::new);
 
