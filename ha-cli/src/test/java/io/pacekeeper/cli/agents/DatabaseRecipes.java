@@ -73,7 +73,11 @@ record DatabaseRecipes(HostLab lab, String nodeOptions) {
         Pattern.compile("(?s)### " + heading + "\n.*?```sh\n(.*?)```")
             .matcher(Files.readString(PAGE));
     assertThat(block.find()).as(heading).isTrue();
-    String lines = block.group(1).replace("192.168.90.200", lab.address());
+    String lines =
+        block
+            .group(1)
+            .replace("192.168.90.200", lab.address())
+            .replace("/usr/local/lib/paf", "/var/log/postgresql/paf"); // Each host has its own.
     return lines.contains("/15/bin")
         ? lines.replace("/usr/lib/postgresql/15/bin", postgresPrograms())
         : lines;

@@ -15,11 +15,12 @@ final class PafCluster extends PostgresCluster {
 
   @Override
   void create() throws Exception {
+    lab.awaitNodes(HostLab.HOSTS);
     for (String host : HostLab.HOSTS) {
       recipes.type("Set up each host", host);
+      recipes.type("Watch the timelines", host);
     }
     lab.on("host1", "echo host all postgres samenet trust >>/var/lib/postgresql/ha/pg_hba.conf");
-    lab.awaitNodes(HostLab.HOSTS);
     lab.pk("fence device create power fence_lab --force lab=" + lab.file(""));
     recipes.type("Start the primary", "host1");
     lab.eventually(() -> assertThat(lab.pk("resource locate address")).contains("running on"));

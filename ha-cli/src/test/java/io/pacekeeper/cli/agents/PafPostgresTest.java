@@ -32,6 +32,7 @@ class PafPostgresTest {
     whileAClientWrites(
         () -> {
           recipes.typeInVain("Set up each host", "host2");
+          recipes.type("Watch the timelines", "host2");
           recipes.typeInVain("Start the primary", "host2");
           recipes.typeInVain("Require two hosts for a promotion", "host2");
           recipes.typeInVain("Copy the primary", "host1");
@@ -83,12 +84,7 @@ class PafPostgresTest {
           recipes.stopNode(standby);
 
           recipes.startNode("host1");
-          lab.eventually(() -> cluster.ask("host1", "select 1"));
-          await()
-              .during(Duration.ofSeconds(8))
-              .atMost(Duration.ofSeconds(20))
-              .pollInterval(PostgresCluster.POLL)
-              .until(cluster::primaries, List::isEmpty);
+          assertNoPromotion("host1");
           recipes.startNode(standby);
           cluster.awaitWrites(client);
           recipes.startNode(last);
@@ -190,6 +186,93 @@ class PafPostgresTest {
           assertWholeAfter("a loss of power");
           assertThat(cluster.primary()).isEqualTo("host1");
         });
+  }
+
+  @Test
+  void aFormerPrimaryWithMoreRecordsLosesToAStandbyOfItsSuccessor() throws Exception {
+    whileAClientWrites(
+        () -> {
+          for (String host : HostLab.HOSTS) {
+            cluster.ask(host, "checkpoint");
+            cluster.awaitWrites(client);
+          }
+          // With so many changed pages, the first checkpoint of the successor takes minutes.
+          cluster.ask("host1", "create table pages as select generate_series(1, 500000)");
+          cluster.awaitWrites(client);
+          lab.plug("host1", false);
+          writeAlone("host1");
+          lab.eventually(() -> assertThat(lab.isOn("host1")).isFalse());
+          cluster.awaitWrites(client);
+          cluster.cutPower(cluster.primary());
+          cluster.boot("host1");
+
+          lab.eventually(PostgresCluster.POLL, cluster::primary);
+          assertThat(cluster.lost(client)).isEmpty();
+        });
+  }
+
+  @Test
+  void aHostWithANewDiskDoesNotCountUntilItHasACopy() throws Exception {
+    whileAClientWrites(
+        () -> {
+          recipes.stopNode("host2");
+          cluster.awaitWrites(client);
+          recipes.stopNode("host3");
+          recipes.stopNode("host1");
+          lab.on("host3", "rm -r /var/lib/postgresql/*");
+          recipes.type("Set up each host", "host3");
+          lab.pk("node attribute host2 master-db=1000");
+          recipes.startNode("host2");
+          recipes.startNode("host3");
+          lab.awaitNodes(List.of("host2", "host3"));
+          assertNoPromotion("host2");
+
+          recipes.startNode("host1");
+          cluster.awaitWrites(client);
+          recipes.type("Copy the primary", "host3");
+          assertWholeAfter("a new disk");
+        });
+  }
+
+  @Test
+  void aPrimaryWhoseTimelineWasUsedAgainStaysOutUntilItHasACopy() throws Exception {
+    whileAClientWrites(
+        () -> {
+          lab.on("host2", "sed -i /replicator/d /var/lib/postgresql/ha/pg_hba.conf");
+          cluster.ask("host2", "select pg_reload_conf()");
+          cluster.switchOver("host2");
+          writeAlone("host2");
+          recipes.stopNode("host2");
+          // As if it had gone before its first monitor, which rules out those that do not follow.
+          lab.pk("node attribute host1 master-db=1000");
+          cluster.awaitWrites(client);
+          recipes.stopNode("host1");
+          recipes.startNode("host2");
+          lab.awaitNodes(List.of("host2"));
+          assertNoPromotion("host3");
+
+          recipes.startNode("host1");
+          cluster.awaitWrites(client);
+          recipes.typeInVain("Rewind a former primary", "host2");
+          recipes.type("Copy the primary", "host2");
+          assertWholeAfter("two promotions to one timeline");
+        });
+  }
+
+  /** Writes megabytes that no standby receives. */
+  private void writeAlone(String host) throws Exception {
+    lab.on(
+        host,
+        "runuser -u postgres -- psql -c 'set synchronous_commit = local' -c 'create table alone as select generate_series(1, 100000)'");
+  }
+
+  private void assertNoPromotion(String standby) {
+    lab.eventually(() -> cluster.ask(standby, "select 1"));
+    await()
+        .during(Duration.ofSeconds(12))
+        .atMost(Duration.ofSeconds(20))
+        .pollInterval(PostgresCluster.POLL)
+        .until(cluster::primaries, List::isEmpty);
   }
 
   private void whileAClientWrites(Story story) throws Exception {
