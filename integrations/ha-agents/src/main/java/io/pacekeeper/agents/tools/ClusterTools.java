@@ -23,6 +23,11 @@ public final class ClusterTools implements AutoCloseable {
   private static final SafeLog LOG = new SafeLog(ClusterTools.class);
   private static final long BUSY_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
+  /** Calls come in series, so this many polls after a call are quick. */
+  private static final int QUICK_POLLS = 20;
+
+  private static final long QUICK_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
   /** Between actions there are only delayed values, and the daemons that agents have left. */
   private static final long IDLE_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -42,6 +47,7 @@ public final class ClusterTools implements AutoCloseable {
 
   private final Thread thread = new Thread(this::serve, "ha-agent-tools");
   private volatile boolean closed;
+  private int quickPolls;
 
   /**
    * Begins to answer.
@@ -184,7 +190,9 @@ public final class ClusterTools implements AutoCloseable {
         }
         failing = true;
       }
-      LockSupport.parkNanos(running.isEmpty() ? IDLE_POLL_NANOS : BUSY_POLL_NANOS);
+      long pause = running.isEmpty() ? IDLE_POLL_NANOS : BUSY_POLL_NANOS;
+      LockSupport.parkNanos(quickPolls > 0 ? QUICK_POLL_NANOS : pause);
+      quickPolls = Math.max(0, quickPolls - 1);
     }
   }
 
@@ -196,6 +204,7 @@ public final class ClusterTools implements AutoCloseable {
   }
 
   private Answer answer(List<String> words) {
+    quickPolls = QUICK_POLLS;
     String instance = words.get(0);
     String tool = words.get(2);
     List<String> arguments = words.subList(3, words.size());

@@ -23,7 +23,8 @@ tries=2000
 until [ -e "$call.answer" ]; do
   tries=$((tries - 1))
   [ $tries -gt 0 ] || { rm -f "$call.call"; unanswered "the node does not answer" "$@"; }
-  sleep 0.01
+  # Most answers come at once.
+  if [ $tries -gt 1995 ]; then sleep 0.002; else sleep 0.01; fi
 done
 exec <"$call.answer"
 true 2>/dev/null >"$call.done"
