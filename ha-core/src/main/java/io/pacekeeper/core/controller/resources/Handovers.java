@@ -47,10 +47,11 @@ final class Handovers {
    */
   boolean ask(LocalResource service, Moment now, Conditions given) {
     OrderedAction stop = service.orders.stop();
+    if (stop == null || !stop.migrates()) {
+      return false;
+    }
     MigrationPolicy migration = given.definition(service).handling().migration();
-    if (stop == null
-        || !stop.migrates()
-        || migration == null
+    if (migration == null
         || service.orders.stopReason() != null
         || service.phase() != Phase.STARTED) {
       return false;

@@ -53,7 +53,8 @@ final class OperationStarter {
   void advance(Moment now, Conditions given) {
     // Thousands may only wait for a place, and need none of the other checks.
     List<LocalResource> attention = new ArrayList<>();
-    for (LocalResource service : table.busy.values()) {
+    List<LocalResource> busy = new ArrayList<>(table.busy.values());
+    for (LocalResource service : busy) {
       if (!service.onlyWaitsToStart() && !service.onlyWaitsToStop()) {
         attention.add(service);
       }
@@ -62,10 +63,12 @@ final class OperationStarter {
     dependencies.dropImpossible(attention);
     attention.forEach(service -> beginDemote(service, now, given));
     inTurn(
+        busy,
         Operation.STOP,
         service -> prepareStop(service, now, given),
         service -> beginStop(service, now, given));
     inTurn(
+        busy,
         Operation.START,
         service -> prepareStart(service, now, given),
         service -> beginStart(service, now, given));
@@ -81,9 +84,12 @@ final class OperationStarter {
 
   /** Begins the operations that are ready, as far as there are places. */
   private void inTurn(
-      Operation operation, Predicate<LocalResource> ready, Consumer<LocalResource> begin) {
+      List<LocalResource> busy,
+      Operation operation,
+      Predicate<LocalResource> ready,
+      Consumer<LocalResource> begin) {
     Turns turns = new Turns(table.lane(operation), operation == Operation.START);
-    for (LocalResource service : List.copyOf(table.busy.values())) {
+    for (LocalResource service : busy) {
       turns.add(service, ready.test(service));
     }
     for (LocalResource next = turns.next(); next != null; next = turns.next()) {

@@ -2,7 +2,9 @@ package io.pacekeeper.core.controller.resources;
 
 import io.pacekeeper.core.controller.state.Lane;
 import io.pacekeeper.core.document.OrderedAction;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +17,14 @@ final class Turns {
   private final Lane lane;
   private final boolean starts;
   private boolean retryRuns;
-  private final List<LocalResource> waiting = new ArrayList<>();
+
+  /** Neighbours that always rank alike, such as the shards of one order, share a queue. */
+  private final List<Deque<LocalResource>> waiting = new ArrayList<>();
+
+  /** The rank of the last turn. Ranks only get worse, so the search ends at one that is as good. */
+  private long lastRank = -1;
+
+  private long lastToken;
 
   Turns(Lane lane, boolean starts) {
     this.lane = lane;
@@ -25,41 +34,63 @@ final class Turns {
   void add(LocalResource service, boolean ready) {
     retryRuns |= service.isStarting() && service.isRetried();
     if (ready) {
-      waiting.add(service);
+      if (waiting.isEmpty() || !areAlike(service, waiting.get(waiting.size() - 1).element())) {
+        waiting.add(new ArrayDeque<>(1));
+      }
+      waiting.get(waiting.size() - 1).add(service);
     }
   }
 
   /** Removes and returns whose turn it is; null if nobody can have a place. */
   @Nullable LocalResource next() {
     int best = -1;
-    for (int i = 0; i < waiting.size() && !lane.isFull(); i++) {
-      LocalResource service = waiting.get(i);
-      // What the node stops by itself may have to end with the lease, and needs every place.
-      boolean admitted =
-          (!starts && service.orders.stopReason() != null)
-              || lane.admits(service.resource, isRetry(service));
-      if (admitted && (best < 0 || isBefore(service, waiting.get(best)))) {
+    long bestRank = Long.MAX_VALUE;
+    long bestToken = 0;
+    for (int i = 0;
+        i < waiting.size() && !lane.isFull() && (bestRank != lastRank || bestToken != lastToken);
+        i++) {
+      LocalResource service = waiting.get(i).element();
+      long rank = rank(service);
+      boolean better = rank == bestRank ? token(service) < bestToken : rank < bestRank;
+      if (better && (isOwnStop(service) || lane.admits(service.resource, isRetry(service)))) {
         best = i;
+        bestRank = rank;
+        bestToken = token(service);
       }
     }
-    retryRuns |= best >= 0 && isRetry(waiting.get(best));
-    return best < 0 ? null : waiting.remove(best);
+    if (best < 0) {
+      return null;
+    }
+    LocalResource next = waiting.get(best).remove();
+    if (waiting.get(best).isEmpty()) {
+      waiting.remove(best);
+    }
+    lastRank = bestRank;
+    lastToken = bestToken;
+    retryRuns |= isRetry(next);
+    return next;
   }
 
-  private boolean isBefore(LocalResource one, LocalResource other) {
-    if (yields(one) != yields(other)) {
-      return yields(other);
-    }
-    int more = lane.heldBy(one.resource) - lane.heldBy(other.resource);
-    return more == 0 ? token(one) < token(other) : more < 0;
+  private boolean areAlike(LocalResource one, LocalResource other) {
+    return one.resource.equals(other.resource)
+        && token(one) == token(other)
+        && isRetry(one) == isRetry(other)
+        && isOwnStop(one) == isOwnStop(other);
+  }
+
+  private long rank(LocalResource service) {
+    long held = lane.heldBy(service.resource);
+    boolean yields = isRetry(service) && (retryRuns || held > 0);
+    return yields ? Integer.MAX_VALUE + held : held;
+  }
+
+  /** What the node stops by itself may have to end with the lease, and needs every place. */
+  private boolean isOwnStop(LocalResource service) {
+    return !starts && service.orders.stopReason() != null;
   }
 
   private boolean isRetry(LocalResource service) {
     return starts && service.isRetried();
-  }
-
-  private boolean yields(LocalResource service) {
-    return isRetry(service) && (retryRuns || lane.heldBy(service.resource) > 0);
   }
 
   private long token(LocalResource service) {
