@@ -218,7 +218,6 @@ record RestingCluster(
     TransitionOptions options = effective.options().transition();
     Set<String> ids = Objects.requireNonNull(nodes.get(node)).facts().resources().keySet();
     return !options.shutdownLock()
-        && ids.size() <= MAX_ACTIONS
         && options.batchLimit() == 0
         && options.nodeActionLimit() == 0
         && ids.stream().allMatch(id -> effective.graph().ties(id, Wait.class).findAny().isEmpty())

@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -413,5 +414,28 @@ class SuccessionPlanTest {
     cluster.pass(Duration.ofSeconds(1));
 
     assertThat(cluster.node("n3").active).as("a has not stopped yet").containsKey("c");
+  }
+
+  @Test
+  void aNodeWithMoreServicesThanAPlanHoldsStillLeavesByIt() {
+    ResourceDefinition[] many =
+        IntStream.range(0, 1100)
+            .mapToObj(i -> resource("r" + i).prefers("n2", 100).build().definition())
+            .toArray(ResourceDefinition[]::new);
+    for (String name : List.of("n1", "n2")) {
+      cluster
+          .add(name, LeaseOptions.ofLength(Duration.ofSeconds(8)), JoinOptions.DEFAULTS, many)
+          .connect();
+    }
+    cluster.pass(UNTIL_PLANNED);
+    assertThat(cluster.node("n2").active).hasSize(many.length);
+    cluster.writes.clear();
+
+    cluster.node("n2").tell(new Input.LeaveRequested("a deployment"));
+    cluster.pass(Duration.ofSeconds(1));
+
+    assertThat(writersOfOrders()).startsWith("n2", "n1");
+    assertThat(cluster.node("n2").active).isEmpty();
+    assertThat(cluster.node("n1").active).hasSize(many.length);
   }
 }
