@@ -65,4 +65,12 @@ final class ClientThreads implements HostProvider {
   public boolean updateServerList(Collection<InetSocketAddress> list, InetSocketAddress current) {
     return servers.updateServerList(list, current);
   }
+
+  /** Ends the sleep of 100 ms that the send thread takes after it has closed its socket. */
+  void wakeSender() {
+    Thread thread = sender;
+    if (thread != null && thread.getState() == Thread.State.TIMED_WAITING) {
+      thread.interrupt();
+    }
+  }
 }

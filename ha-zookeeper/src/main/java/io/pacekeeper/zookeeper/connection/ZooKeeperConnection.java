@@ -212,7 +212,13 @@ public final class ZooKeeperConnection implements AutoCloseable {
     closed = true;
     LockSupport.unpark(supervisor);
     try {
-      supervisor.join(CLOSE_TIMEOUT_MILLIS);
+      for (int waited = 0; waited < CLOSE_TIMEOUT_MILLIS && supervisor.isAlive(); waited += 5) {
+        supervisor.join(5);
+        Handle last = latest;
+        if (last != null && !last.zooKeeper.join().getState().isAlive()) {
+          last.threads.wakeSender();
+        }
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
