@@ -36,6 +36,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -179,16 +180,19 @@ public final class Pk extends RootCommand {
   }
 
   /**
-   * Returns a parser for these arguments. If they begin with a command, it knows only that one,
-   * because Picocli takes longer to read all commands than most of them take to run.
+   * Returns a parser for these arguments. If they name a command, it knows only that one, because
+   * Picocli takes longer to read all commands than most of them take to run.
    */
   private CommandLine parser(List<String> args) {
+    CommandLine parser = new CommandLine(this);
+    int start = PcsWords.commandStart(parser.getCommandSpec(), args);
+    boolean listsAll = args.stream().limit(start).anyMatch(Set.of("-h", "--help")::contains);
+    List<String> words = listsAll ? List.of() : args.subList(start, args.size());
     List<Class<?>> named =
         COMMANDS.stream()
             .filter(command -> command != CompletionCommand.class) // It lists all others.
-            .filter(command -> args.indexOf(command.getAnnotation(Command.class).name()) == 0)
+            .filter(command -> words.indexOf(command.getAnnotation(Command.class).name()) == 0)
             .toList();
-    CommandLine parser = new CommandLine(this);
     for (Class<?> command : named.isEmpty() ? COMMANDS : named) {
       // Given only the class, Picocli would not apply the model transformers.
       parser.addSubcommand(new CommandLine(command));

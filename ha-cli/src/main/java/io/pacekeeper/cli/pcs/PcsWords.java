@@ -143,7 +143,7 @@ public final class PcsWords {
   }
 
   /** Returns the index of the first argument after the options of pk itself. */
-  static int commandStart(CommandSpec root, List<String> line) {
+  public static int commandStart(CommandSpec root, List<String> line) {
     int at = 0;
     while (at < line.size()) {
       String[] parts = line.get(at).split("=", 2);

@@ -8,26 +8,37 @@ import java.nio.file.Path;
  */
 public final class Logging {
   private static final String CONFIGURATION = "logback.configurationFile";
+  private static final String PROVIDER = "slf4j.provider";
+  private static final String NO_LOG = "org.slf4j.helpers.NOP_FallbackServiceProvider";
   private static final String FOLDER = "io/pacekeeper/cli/";
 
   private Logging() {}
 
   /** Logs nothing, or everything to the standard error output. */
   public static void configure(boolean debug) {
-    if (System.getProperty(CONFIGURATION) == null) {
-      System.setProperty(CONFIGURATION, FOLDER + (debug ? "debug" : "quiet") + "-logback.xml");
+    if (System.getProperty(CONFIGURATION) != null) {
+      return;
+    }
+    if (debug) {
+      System.setProperty(CONFIGURATION, FOLDER + "debug-logback.xml");
+    } else {
+      // Starting Logback would slow every command down.
+      System.getProperties().putIfAbsent("slf4j.internal.verbosity", "WARN");
+      System.getProperties().putIfAbsent(PROVIDER, NO_LOG);
     }
   }
 
   /** Logs to a file. */
   public static void configure(Path file) {
+    System.getProperties().remove(PROVIDER, NO_LOG);
     System.setProperty("pk.log", file.toString());
     System.setProperty(CONFIGURATION, FOLDER + "file-logback.xml");
   }
 
   /** Logs to the standard error output, for commands that run until they are stopped. */
   public static void toConsole() {
-    System.getProperties()
-        .replace(CONFIGURATION, FOLDER + "quiet-logback.xml", FOLDER + "console-logback.xml");
+    if (System.getProperties().remove(PROVIDER, NO_LOG)) {
+      System.setProperty(CONFIGURATION, FOLDER + "console-logback.xml");
+    }
   }
 }
