@@ -104,6 +104,7 @@ public final class Demo {
     progress.await("the cluster to form", cluster::isThere);
     endStandbyOfEarlierRuns();
     progress.await("all six services to run on their preferred nodes", this::areAllServicesHome);
+    progress.await("the companions to start", this::areAllNodesGuarded);
     table();
   }
 
@@ -242,6 +243,14 @@ public final class Demo {
           }
         });
     return moves;
+  }
+
+  /** Only Linux has companions. */
+  private boolean areAllNodesGuarded() {
+    return !System.getProperty("os.name").equals("Linux")
+        || cluster.client().status().nodes().stream()
+            .filter(node -> running.contains(node.name()))
+            .allMatch(node -> Boolean.TRUE.equals(node.details().guarded()));
   }
 
   private boolean areAllServicesHome() {
