@@ -75,6 +75,12 @@ public final class FailoverBenchmark {
       return;
     }
     Machine machine = new Machine();
+    Outcome outcome = measure(options, machine);
+    machine.describe("failover", args).forEach(System.out::println);
+    outcome.tables(options).forEach(System.out::println);
+  }
+
+  static Outcome measure(Options options, Machine machine) throws Exception {
     Outcome outcome = new Outcome();
     try (ServerJvm server = ServerJvm.start(options.folder())) {
       warmUp(server, options);
@@ -84,8 +90,7 @@ public final class FailoverBenchmark {
       }
     }
     machine.sample();
-    machine.describe("failover", args).forEach(System.out::println);
-    outcome.tables(options).forEach(System.out::println);
+    return outcome;
   }
 
   /** Latches cause the most requests, so they warm the server up. */

@@ -3,6 +3,8 @@ package io.pacekeeper.benchmarks.failover;
 import io.pacekeeper.api.process.ProgramRun;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +23,9 @@ public final class Machine {
     return List.of(
         "Machine: "
             + Runtime.getRuntime().availableProcessors()
-            + " cores, "
+            + " cores of "
+            + processor()
+            + ", "
             + System.getProperty("os.name")
             + " "
             + System.getProperty("os.version")
@@ -35,6 +39,16 @@ public final class Machine {
             + Summary.of(loads),
         "Commit: " + commit(),
         "Command: benchmarks/" + script + " " + String.join(" ", args));
+  }
+
+  private static String processor() throws IOException {
+    Path file = Path.of("/proc/cpuinfo");
+    return (Files.exists(file) ? Files.readString(file) : "")
+        .lines()
+        .filter(line -> line.startsWith("model name"))
+        .map(line -> line.replaceFirst(".*?: ", ""))
+        .findFirst()
+        .orElse(System.getProperty("os.arch"));
   }
 
   private static String commit() throws IOException, InterruptedException {

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The figures of all trials, and the tables of them: medians, with the lowest and the highest. */
@@ -25,6 +26,11 @@ final class Outcome {
             key -> new EnumMap<>(Metric.class));
     figures.forEach(
         (metric, figure) -> row.computeIfAbsent(metric, key -> new ArrayList<>()).add(figure));
+  }
+
+  Summary of(Contender contender, int resources, Step step, Metric metric) {
+    return Objects.requireNonNull(
+        summary(new Row(contender, resources, step), metric), contender + " has failed each trial");
   }
 
   List<String> tables(Options options) {

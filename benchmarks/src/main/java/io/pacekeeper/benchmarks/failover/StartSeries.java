@@ -1,5 +1,6 @@
 package io.pacekeeper.benchmarks.failover;
 
+import com.google.common.collect.Maps;
 import io.pacekeeper.benchmarks.outages.PlainNode;
 import io.pacekeeper.benchmarks.outages.Setting;
 import io.pacekeeper.lab.evidence.EvidenceFile;
@@ -21,6 +22,13 @@ final class StartSeries {
   /** Prints a row for each library. They take turns, and their first starts do not count. */
   static void run(Options options, String... args) throws Exception {
     Machine machine = new Machine();
+    System.out.println("| | start of the JVM to its first service, ms |");
+    measure(options, machine)
+        .forEach((library, time) -> System.out.printf("| %s | %s |%n", library, time));
+    machine.describe("failover", args).forEach(System.out::println);
+  }
+
+  static Map<String, Summary> measure(Options options, Machine machine) throws Exception {
     Map<String, List<Double>> millis = new LinkedHashMap<>();
     try (Ensemble ensemble = EnsembleServer.start(1, options.folder())) {
       for (int round = 0; round <= options.starts(); round++) {
@@ -34,11 +42,7 @@ final class StartSeries {
         }
       }
     }
-    System.out.println("| | start of the JVM to its first service, ms |");
-    millis.forEach(
-        (library, all) ->
-            System.out.printf("| %s | %s |%n", library, Summary.of(all.subList(1, all.size()))));
-    machine.describe("failover", args).forEach(System.out::println);
+    return Maps.transformValues(millis, all -> Summary.of(all.subList(1, all.size())));
   }
 
   private static double start(Setting library, String name, Ensemble ensemble, Options options)

@@ -276,7 +276,7 @@ final class Trial implements AutoCloseable {
     if (held.isEmpty()) {
       throw new IllegalStateException(victim + " runs nothing");
     }
-    Waits.keepStill();
+    Waits.keepStill(evidence);
     Waits.await(
         "everything to be active elsewhere",
         () -> activity().startedElsewhere(victim, since).keySet().containsAll(held));

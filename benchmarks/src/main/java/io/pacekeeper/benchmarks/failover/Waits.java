@@ -1,5 +1,8 @@
 package io.pacekeeper.benchmarks.failover;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -39,6 +42,16 @@ public final class Waits {
   /** Leaves the processors to what is measured. Reading the evidence would compete with it. */
   static void keepStill() throws InterruptedException {
     TimeUnit.MILLISECONDS.sleep(500);
+  }
+
+  /** Keeps still until a file has stopped growing. */
+  static void keepStill(Path evidence) throws IOException, InterruptedException {
+    long end = System.nanoTime() + MAX_WAIT.toNanos();
+    long size;
+    do {
+      size = Files.size(evidence);
+      TimeUnit.SECONDS.sleep(1);
+    } while (Files.size(evidence) != size && System.nanoTime() - end < 0);
   }
 
   /** Waits until the JVMs have warmed up and compiled their code, which takes both processors. */

@@ -37,20 +37,31 @@ final class WarmSeries {
   static void run(Options options, String... args) throws Exception {
     Machine machine = new Machine();
     System.out.println("| warm JVMs | services | added, ms | a node leaves, ms |");
+    for (Row row : measure(options, machine)) {
+      System.out.printf(
+          "| %s | %s | %s | %s |%n", row.title(), row.resources(), row.added(), row.left());
+    }
+    machine.describe("failover", args).forEach(System.out::println);
+  }
+
+  record Row(String title, int resources, Summary added, Summary left) {}
+
+  static List<Row> measure(Options options, Machine machine) throws Exception {
+    List<Row> rows = new ArrayList<>();
     try (Ensemble ensemble = EnsembleServer.start(1, options.folder())) {
       for (int resources : options.resources()) {
         for (Contender contender : options.contenders()) {
           machine.sample();
-          System.out.println(
+          rows.add(
               new WarmSeries(options, new Store(ensemble.connectString()), contender, resources)
                   .row());
         }
       }
     }
-    machine.describe("failover", args).forEach(System.out::println);
+    return rows;
   }
 
-  private String row() throws Exception {
+  private Row row() throws Exception {
     List<Double> added = new ArrayList<>();
     List<Double> left = new ArrayList<>();
     int rounds = options.warm() + options.repetitions();
@@ -73,12 +84,11 @@ final class WarmSeries {
         store.clear();
       }
     }
-    return "| %s | %s | %s | %s |"
-        .formatted(
-            contender.title(),
-            resources,
-            Summary.of(added.subList(options.warm(), rounds)),
-            Summary.of(left.subList(options.warm(), rounds)));
+    return new Row(
+        contender.title(),
+        resources,
+        Summary.of(added.subList(options.warm(), rounds)),
+        Summary.of(left.subList(options.warm(), rounds)));
   }
 
   private long rest(int round) throws Exception {

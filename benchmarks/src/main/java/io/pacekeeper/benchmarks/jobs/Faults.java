@@ -28,7 +28,7 @@ record Faults(Fleet fleet) {
         String.format(
             Locale.ROOT,
             "%s | %s | %s | %s | %,d",
-            repeat(3, node -> fleet.jvm(node).close()),
+            kills(),
             repeat(1, node -> pause(node, 3)),
             repeat(1, node -> pause(node, 20)),
             repeat(Fleet.NAMES.size(), node -> fleet.leave(next.next())),
@@ -37,6 +37,10 @@ record Faults(Fleet fleet) {
     Tally tally = Tally.of(fleet.journal.runs());
     return "%s | %s | %s | %s | %s"
         .formatted(tally.runs(), tally.doubled(), tally.overlapping(), tally.lost(), times);
+  }
+
+  Summary kills() throws Exception {
+    return repeat(3, node -> fleet.jvm(node).close());
   }
 
   private Summary repeat(int times, Fault fault) throws Exception {

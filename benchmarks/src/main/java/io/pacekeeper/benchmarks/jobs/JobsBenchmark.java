@@ -3,6 +3,7 @@ package io.pacekeeper.benchmarks.jobs;
 import io.pacekeeper.benchmarks.failover.EnsembleServer;
 import io.pacekeeper.benchmarks.failover.FailoverBenchmark;
 import io.pacekeeper.benchmarks.failover.Machine;
+import io.pacekeeper.benchmarks.failover.Summary;
 import io.pacekeeper.benchmarks.jobs.JobNode.Setup;
 import io.pacekeeper.benchmarks.jobs.Journal.Run;
 import io.pacekeeper.programs.Ensemble;
@@ -47,6 +48,21 @@ public final class JobsBenchmark {
     machine.sample();
     Stream.of(machine.describe("jobs", args), faults, load)
         .forEach(lines -> System.out.println(String.join("\n", lines) + "\n"));
+  }
+
+  /** Measures only the kills, and returns their row for the headline figures. */
+  public static String headline(Path folder) throws Exception {
+    List<Summary> times = new ArrayList<>();
+    Peers.createTables();
+    try (Ensemble ensemble = EnsembleServer.start(1, folder)) {
+      for (Setup setup : List.of(Setup.PACEKEEPER, Setup.SHEDLOCK, Setup.DB_SCHEDULER)) {
+        try (Fleet fleet = new Fleet(setup, folder, ensemble.connectString())) {
+          times.add(new Faults(fleet).kills());
+        }
+      }
+    }
+    return "| from `kill -9` until the next run of a job that is due every second; 3 trials, with timeouts of 10 s | %s ms; ShedLock %s, db-scheduler %s |"
+        .formatted(times.get(0), times.get(1), times.get(2));
   }
 
   /** Returns by how many milliseconds the runs of one minute began late. */

@@ -1,0 +1,87 @@
+package io.pacekeeper.benchmarks.failover;
+
+import static java.util.Objects.requireNonNull;
+
+import io.pacekeeper.benchmarks.failover.Contender.Step;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The runs of {@link FailoverBenchmark} that are headlines or have a target. */
+public record FailoverFigures(Path folder, Machine machine) {
+  private static final String LATCH = "`LeaderLatch`";
+
+  /** Returns the rows for a crash, and for a cluster at rest. */
+  public List<String> headlines() throws Exception {
+    Outcome outcome =
+        FailoverBenchmark.measure(
+            options(
+                "--repetitions 5 --resources 1000 --steps crash --contenders pacekeeper,latch,helix --idle 10s --lease 20s"),
+            machine);
+    return List.of(
+        "| from `kill -9` until all of 1,000 services run again; 5 trials, with a session timeout of 2 s | %s ms; `LeaderLatch` %s, Helix %s |"
+            .formatted(
+                crash(outcome, Contender.PACEKEEPER, Metric.TOTAL),
+                crash(outcome, Contender.LATCH, Metric.TOTAL),
+                crash(outcome, Contender.HELIX, Metric.TOTAL)),
+        "| writes in a second of those three nodes at rest | %s renewals, and %s others |"
+            .formatted(
+                crash(outcome, Contender.PACEKEEPER, Metric.IDLE_RENEWALS),
+                crash(outcome, Contender.PACEKEEPER, Metric.IDLE_WRITES)),
+        "| resident memory of their largest companion | %s KB |"
+            .formatted(crash(outcome, Contender.PACEKEEPER, Metric.COMPANION)));
+  }
+
+  private static Summary crash(Outcome outcome, Contender contender, Metric metric) {
+    return outcome.of(contender, 1000, Step.CRASH, metric);
+  }
+
+  public List<Comparison> starts() throws Exception {
+    Map<String, Summary> times = StartSeries.measure(options("--starts 7"), machine);
+    return List.of(
+        start("the only JVM starts, until its first service", "again", times),
+        start("the same in a new cluster, which waits for `startupDelay`", "new", times));
+  }
+
+  private static Comparison start(String what, String kind, Map<String, Summary> times) {
+    return new Comparison(
+        what,
+        requireNonNull(times.get("DEFAULTS, " + kind)),
+        LATCH,
+        requireNonNull(times.get("LATCH, " + kind)),
+        1.5);
+  }
+
+  public Comparison warmLeave() throws Exception {
+    List<WarmSeries.Row> rows =
+        WarmSeries.measure(
+            options(
+                "--warm 10 --repetitions 7 --resources 100 --contenders pacekeeper,latch --lease 20s --session-timeout 10s"),
+            machine);
+    return new Comparison(
+        "a warm JVM leaves, 100 services", rows.get(0).left(), LATCH, rows.get(1).left(), 0.5);
+  }
+
+  public Comparison largeLeave() throws Exception {
+    Outcome outcome =
+        FailoverBenchmark.measure(
+            options(
+                "--repetitions 3 --resources 1000,10000 --contenders pacekeeper --steps leave --idle 0s --lease 20s --session-timeout 10s"),
+            machine);
+    return new Comparison(
+        "a fresh JVM leaves, 10,000 services",
+        outcome.of(Contender.PACEKEEPER, 10_000, Step.LEAVE, Metric.TOTAL),
+        "1,000 services",
+        outcome.of(Contender.PACEKEEPER, 1000, Step.LEAVE, Metric.TOTAL),
+        10);
+  }
+
+  private Options options(String line) throws IOException {
+    List<String> words = new ArrayList<>(List.of(line.split(" ", -1)));
+    words.addAll(List.of("--folder", Files.createTempDirectory(folder, "failover").toString()));
+    return Options.parse(words.toArray(String[]::new));
+  }
+}

@@ -1,0 +1,64 @@
+package io.pacekeeper.benchmarks.figures;
+
+import io.pacekeeper.benchmarks.failover.Comparison;
+import io.pacekeeper.benchmarks.failover.FailoverBenchmark;
+import io.pacekeeper.benchmarks.failover.FailoverFigures;
+import io.pacekeeper.benchmarks.failover.Machine;
+import io.pacekeeper.benchmarks.jobs.JobsBenchmark;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The program of {@code benchmarks/figures}. */
+public final class Figures {
+  private final List<String> lines = new ArrayList<>();
+
+  private Figures() {}
+
+  /** Takes the checkout of another commit, the output of the outages, and the file to write. */
+  public static void main(String[] args) throws Exception {
+    System.setProperty("logback.configurationFile", FailoverBenchmark.LOGGING);
+    Figures figures = new Figures();
+    figures.measure(Path.of(args[0]), Files.readString(Path.of(args[1])));
+    Files.write(Path.of(args[2]), figures.lines);
+  }
+
+  private void measure(Path former, String outages) throws Exception {
+    Path folder =
+        Files.createTempDirectory(Path.of("benchmarks", "target").toAbsolutePath(), "figures");
+    Machine machine = new Machine();
+    FailoverFigures failover = new FailoverFigures(folder, machine);
+    add("| | |\n|---|---|");
+    failover.headlines().forEach(this::add);
+    add(JobsBenchmark.headline(Files.createDirectory(folder.resolve("jobs"))));
+    add(
+        "| time without service, with peers and a lease of 3 s; one trial | a lost host %s s; two minutes without ZooKeeper %s s |"
+            .formatted(seconds("HOST_LOST", outages), seconds("ZOOKEEPER_DOWN", outages)));
+    add("\n" + Comparison.HEADER);
+    failover.starts().forEach(start -> add(start.row()));
+    add(PkFigures.status(former, Files.createDirectory(folder.resolve("pk"))).row());
+    add(PkFigures.demo().row());
+    add(failover.warmLeave().row());
+    add(failover.largeLeave().row());
+    add("");
+    machine
+        .describe("figures", new String[] {String.valueOf(former.getFileName())})
+        .forEach(line -> add("- " + line));
+  }
+
+  private static String seconds(String fault, String outages) {
+    Matcher row = Pattern.compile(fault + " \\| ([0-9.]+) \\| 0 \\|").matcher(outages);
+    if (!row.find()) {
+      throw new IllegalStateException(fault + " has no result without overlaps:\n" + outages);
+    }
+    return row.group(1);
+  }
+
+  private void add(String line) {
+    System.err.println(line);
+    lines.add(line);
+  }
+}

@@ -1,0 +1,101 @@
+package io.pacekeeper.benchmarks.figures;
+
+import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.benchmarks.failover.Comparison;
+import io.pacekeeper.benchmarks.failover.DrivenJvm;
+import io.pacekeeper.benchmarks.failover.EnsembleServer;
+import io.pacekeeper.benchmarks.failover.Summary;
+import io.pacekeeper.benchmarks.failover.Waits;
+import io.pacekeeper.benchmarks.outages.PlainNode;
+import io.pacekeeper.programs.Ensemble;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Times the script {@code pk}. The first calls do not count: they write the class archives. */
+final class PkFigures {
+  private PkFigures() {}
+
+  static Comparison demo() throws Exception {
+    List<String> outputs = new ArrayList<>();
+    for (int trial = -2; trial < 7; trial++) {
+      String output = run(new ProcessBuilder("./pk", "demo"));
+      if (trial >= 0) {
+        outputs.add(output);
+      }
+    }
+    return new Comparison(
+        "the kill in `./pk demo`, as soon as the companions run",
+        gaps("kill9", outputs),
+        "its standby",
+        gaps("standby", outputs),
+        3);
+  }
+
+  private static Summary gaps(String step, List<String> outputs) {
+    return Summary.of(
+        Pattern.compile("RESULT " + step + " .* gap_ms=(\\d+)")
+            .matcher(String.join("\n", outputs))
+            .results()
+            .map(found -> Double.valueOf(found.group(1)))
+            .toList());
+  }
+
+  /** Compares with the script in the checkout of another commit. They take turns. */
+  static Comparison status(Path former, Path folder) throws Exception {
+    List<Double> ours = new ArrayList<>();
+    List<Double> theirs = new ArrayList<>();
+    try (Ensemble ensemble = EnsembleServer.start(1, folder);
+        DrivenJvm node =
+            DrivenJvm.start(
+                "n1",
+                folder.resolve("n1.log"),
+                PlainNode.class,
+                List.of(
+                    "DEFAULTS",
+                    ensemble.connectString(),
+                    "shop",
+                    "n1",
+                    folder.resolve("evidence").toString()))) {
+      node.hear("ready");
+      Waits.awaitIdleJvms();
+      for (int trial = -4; trial < 15; trial++) {
+        double now = millis("./pk", ensemble);
+        double before = millis(former + "/pk", ensemble);
+        if (trial >= 0) {
+          ours.add(now);
+          theirs.add(before);
+        }
+      }
+      node.killWithChildren();
+    }
+    return new Comparison(
+        "`pk status`, six services",
+        Summary.of(ours),
+        "commit `" + former.getFileName() + "`",
+        Summary.of(theirs),
+        0.5);
+  }
+
+  private static double millis(String pk, Ensemble ensemble) throws Exception {
+    ProcessBuilder command = new ProcessBuilder(pk, "status");
+    command
+        .environment()
+        .putAll(
+            Map.of("PACEKEEPER_ZOOKEEPER", ensemble.connectString(), "PACEKEEPER_CLUSTER", "shop"));
+    long begun = System.nanoTime();
+    run(command);
+    return (System.nanoTime() - begun) / 1e6;
+  }
+
+  private static String run(ProcessBuilder command) throws Exception {
+    ProgramRun run = ProgramRun.of(command, "", Duration.ofMinutes(2));
+    if (run.status() != 0) {
+      throw new IllegalStateException(command.command() + " has failed: " + run);
+    }
+    return run.out();
+  }
+}
