@@ -341,6 +341,10 @@
           <configuration>
             <failIfNoTests>${module.tested}</failIfNoTests>
             <excludedGroups>${tests.excluded}</excludedGroups>
+            <environmentVariables>
+              <!-- No test may depend on the class archives that another has left. -->
+              <PACEKEEPER_ARCHIVES>/dev/null</PACEKEEPER_ARCHIVES>
+            </environmentVariables>
             <systemPropertyVariables>
               <pacekeeper.thorough>${tests.thorough}</pacekeeper.thorough>
               <!-- The warm-up would cost each test JVM several seconds. -->

@@ -95,6 +95,7 @@ class ArchiveTest {
     }
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().keySet().removeIf(name -> name.startsWith("PACEKEEPER_"));
+    builder.environment().put("PACEKEEPER_ARCHIVES", "");
     builder.environment().put("PACEKEEPER_JAVA_OPTS", "-Xmx128m");
     Process process = builder.start();
     // An interrupt does not end a read from a pipe; the end of the process does.

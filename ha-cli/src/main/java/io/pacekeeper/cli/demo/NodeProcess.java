@@ -2,6 +2,7 @@ package io.pacekeeper.cli.demo;
 
 import java.io.File;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +30,10 @@ final class NodeProcess {
   static NodeProcess start(String node, Path folder, List<String> arguments) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    // The class archive of pk fits the nodes, too.
+    ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(option -> option.matches("-XX:(SharedArchiveFile=.*|\\+VerifySharedSpaces)"))
+        .forEach(command::add);
     command.addAll(
         List.of(
             "-Xmx64m",
