@@ -7,6 +7,7 @@ import io.pacekeeper.core.controller.state.CurrentPlan;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.controller.state.ReadState;
+import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.Transaction;
 import java.util.List;
@@ -70,11 +71,18 @@ final class PlannedLeave {
     services.stopAll(self.node() + " is leaving");
   }
 
-  /** Gives the plan up if it is void, or if the stops take too long. */
+  /** Gives the plan up if it is void, or if the stops fail or take too long. */
   void advance(Moment now) {
-    if (plan != null) {
-      use(now.nanos() - untilNanos < 0 ? current(now) : null);
+    if (plan == null) {
+      return;
     }
+    if (services.awaitsOnlySlowOnes()) {
+      untilNanos = WakeTimes.earlier(untilNanos, now.nanos() + reporter.firstWait());
+    }
+    // The JVM halts after a failed stop, and only a report lets the others start before that is
+    // known.
+    boolean failed = services.isQuiet() && !services.givenUp().isEmpty();
+    use(now.nanos() - untilNanos < 0 && !failed ? current(now) : null);
   }
 
   /** Returns the steps that use the plan, once: a release that failed is repeated without them. */

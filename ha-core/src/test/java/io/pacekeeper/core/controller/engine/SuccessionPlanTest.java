@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
@@ -418,24 +419,58 @@ class SuccessionPlanTest {
 
   @Test
   void aNodeWithMoreServicesThanAPlanHoldsStillLeavesByIt() {
-    ResourceDefinition[] many =
-        IntStream.range(0, 1100)
-            .mapToObj(i -> resource("r" + i).prefers("n2", 100).build().definition())
-            .toArray(ResourceDefinition[]::new);
-    for (String name : List.of("n1", "n2")) {
-      cluster
-          .add(name, LeaseOptions.ofLength(Duration.ofSeconds(8)), JoinOptions.DEFAULTS, many)
-          .connect();
-    }
-    cluster.pass(UNTIL_PLANNED);
-    assertThat(cluster.node("n2").active).hasSize(many.length);
-    cluster.writes.clear();
+    Node leaver = startFullNode(resource("a"));
 
-    cluster.node("n2").tell(new Input.LeaveRequested("a deployment"));
+    leaver.tell(new Input.LeaveRequested("a deployment"));
     cluster.pass(Duration.ofSeconds(1));
 
     assertThat(writersOfOrders()).startsWith("n2", "n1");
-    assertThat(cluster.node("n2").active).isEmpty();
-    assertThat(cluster.node("n1").active).hasSize(many.length);
+    assertThat(leaver.active).isEmpty();
+    assertThat(cluster.node("n1").active).hasSize(1100);
+  }
+
+  @Test
+  void aStopThatFailsInALeaveHoldsUpNoOtherService() {
+    Node leaver = startFullNode(resource("a").stop(Duration.ofSeconds(1), OnFail.BLOCK));
+    leaver.service = run -> run.resource().equals("a") ? "it is stuck" : null;
+
+    leaver.tell(new Input.LeaveRequested("a deployment"));
+    cluster.pass(Duration.ofMillis(500));
+
+    assertThat(cluster.node("n1").active).hasSize(1099).doesNotContainKey("a");
+  }
+
+  @Test
+  void aLongStopInALeaveHoldsUpNoOtherService() {
+    Node leaver = startFullNode(resource("a").longStop().stopTimeout(Duration.ofMinutes(1)));
+    leaver.holdsOperations = true;
+
+    leaver.tell(new Input.LeaveRequested("a deployment"));
+    for (int round = 0; round < 500; round++) {
+      cluster.pass(Duration.ofMillis(1));
+      for (var run : List.copyOf(leaver.held)) {
+        if (!run.resource().equals("a")) {
+          leaver.held.remove(run);
+          leaver.finish(run);
+        }
+      }
+    }
+
+    assertThat(cluster.node("n1").active).hasSize(1099).doesNotContainKey("a");
+  }
+
+  /** Returns n2, which runs this service and 1,099 others. */
+  private Node startFullNode(Resource.Builder first) {
+    ResourceDefinition[] many =
+        IntStream.range(0, 1100)
+            .mapToObj(
+                i -> (i == 0 ? first : resource("r" + i)).prefers("n2", 100).build().definition())
+            .toArray(ResourceDefinition[]::new);
+    cluster.add("n1", many).connect();
+    cluster.add("n2", many).connect();
+    cluster.pass(UNTIL_PLANNED);
+    assertThat(cluster.node("n2").active).hasSize(many.length);
+    cluster.writes.clear();
+    return cluster.node("n2");
   }
 }
