@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +74,7 @@ public final class Demo {
     if (options.keep()) {
       keep();
     }
-    title("End: the nodes leave, and all files are deleted");
+    title("End: the nodes leave, and their folder is deleted");
     running.clear();
     cluster.leave();
   }
@@ -104,7 +105,10 @@ public final class Demo {
     progress.await("the cluster to form", cluster::isThere);
     endStandbyOfEarlierRuns();
     progress.await("all six services to run on their preferred nodes", this::areAllServicesHome);
-    progress.await("the companions to start", this::areAllNodesGuarded);
+    // Where they cannot start, the demo shows a failover without them.
+    long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+    progress.await(
+        "the companions to start", () -> areAllNodesGuarded() || System.nanoTime() - until >= 0);
     table();
   }
 

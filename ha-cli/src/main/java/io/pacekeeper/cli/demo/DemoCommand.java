@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
     description =
         "Runs a cluster of four JVMs on this host, kills one, shuts one down, puts one in standby"
             + " and ends that, and shows how the services move. Takes about half a minute and"
-            + " leaves nothing behind.")
+            + " leaves only a class archive behind.")
 public final class DemoCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @ParentCommand private RootCommand pk;
