@@ -46,7 +46,7 @@ class PkArchiveTest {
         """
         printf '%%s\\n' "$@"
         for option; do case $option in
-          -Xshare:dump) umask 222; echo archive >new.jsa ;;
+          -Xshare:dump) umask 002; echo archive >new.jsa ;;
           -XX:DumpLoadedClassList=*) list=${option#*=} ;;
           status) [ -z "$list" ] || echo %s >"$list" ;;
         esac; done
@@ -60,8 +60,8 @@ class PkArchiveTest {
 
   @Test
   void onlyACallThatHasReadAStatusLeadsToAnArchive() throws Exception {
-    assertThat(pk("--help")).contains(LISTS);
-    assertThat(pk("--help")).contains(LISTS);
+    assertThat(pk("host run")).doesNotContain(LISTS);
+    assertThat(pk("status --help")).contains(LISTS);
 
     assertThat(writeArchive()).hasContent("archive");
   }
@@ -78,6 +78,16 @@ class PkArchiveTest {
   @Test
   void anArchiveThatWasChangedIsWrittenAgain() throws Exception {
     Files.setLastModifiedTime(writeArchive(), FileTime.from(Instant.now().plusSeconds(60)));
+
+    writeArchive();
+  }
+
+  @Test
+  void soIsOneThatWasCutShort() throws Exception {
+    Path archive = writeArchive();
+    FileTime time = Files.getLastModifiedTime(archive);
+    archive.toFile().setWritable(true);
+    Files.setLastModifiedTime(Files.writeString(archive, "arc"), time);
 
     writeArchive();
   }

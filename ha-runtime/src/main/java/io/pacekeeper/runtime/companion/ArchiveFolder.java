@@ -18,8 +18,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where a user's class archives are, each in a folder of its own. They are code, so no other user
  * may be able to replace them. The script {@code pk} keeps its own there by the same rules.
+ *
+ * @param memory takes what a companion writes, because a disk that stalls would keep it from its
+ *     work
  */
-record ArchiveFolder(Path parent) {
+record ArchiveFolder(Path parent, Path memory) {
   private static final String PREFIX = "companion-";
   private static final int MAX_ENTRIES = 4;
   private static final int OTHERS_WRITE = 0b000_010_010;
@@ -28,11 +31,15 @@ record ArchiveFolder(Path parent) {
   /** Returns null if archives are turned off. */
   static @Nullable ArchiveFolder of(Map<String, String> environment) {
     String parent = environment.getOrDefault("PACEKEEPER_ARCHIVES", "/var/tmp");
-    return parent.isEmpty() ? null : new ArchiveFolder(Path.of(parent));
+    return parent.isEmpty() ? null : new ArchiveFolder(Path.of(parent), Path.of("/dev/shm"));
   }
 
   /** Returns the folder with this key, which takes the place of the one that was unused longest. */
   Path entry(String key) throws IOException {
+    return entry(parent, key);
+  }
+
+  private static Path entry(Path parent, String key) throws IOException {
     int user = (int) Files.getAttribute(Path.of("/proc/self"), "unix:uid");
     Path real = parent.toRealPath();
     for (Path above = real; above != null; above = above.getParent()) {
@@ -54,6 +61,10 @@ record ArchiveFolder(Path parent) {
       requireSafe(archive, user, 0);
     }
     return entry;
+  }
+
+  Path entryInMemory(String key) throws IOException {
+    return entry(memory, key);
   }
 
   private static Path create(Path folder, int user) throws IOException {

@@ -8,11 +8,13 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.zip.CRC32;
 
 /**
@@ -22,6 +24,9 @@ import java.util.zip.CRC32;
 final class ClassArchive {
   static final String ARCHIVE = "classes.jsa";
   private static final String LIST = "classes.txt";
+
+  /** Shows that the folder has outlasted a start. */
+  private static final String SEEN = "seen";
 
   /** Whoever creates this file is the only writer. */
   private static final String ATTEMPT = "attempt";
@@ -33,6 +38,8 @@ final class ClassArchive {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration RETRY = Duration.ofHours(1);
 
+  private final ArchiveFolder folder;
+  private final String key;
   private final Path java;
   private final List<String> originals;
   private final Path entry;
@@ -51,7 +58,9 @@ final class ClassArchive {
     int version = (jdk + " " + jdk.length() + " " + jdk.lastModified()).hashCode();
     this.java = java;
     this.originals = classPath;
-    this.entry = folder.entry(Integer.toHexString(version) + "-" + bytes + "-" + crc(classPath));
+    this.folder = folder;
+    this.key = Integer.toHexString(version) + "-" + bytes + "-" + crc(classPath);
+    this.entry = folder.entry(key);
     while (jars.size() < classPath.size()) {
       jars.add(entry.resolve(jars.size() + ".jar").toString());
     }
@@ -94,14 +103,21 @@ final class ClassArchive {
    * write to the old one.
    */
   String listing() throws IOException {
-    Files.deleteIfExists(entry.resolve(LIST));
-    return "-XX:DumpLoadedClassList=" + Files.createFile(entry.resolve(LIST));
+    Path list = list();
+    Files.writeString(entry.resolve(SEEN), "");
+    Files.deleteIfExists(list);
+    return "-XX:DumpLoadedClassList=" + Files.createFile(list);
+  }
+
+  private Path list() throws IOException {
+    return folder.entryInMemory(key).resolve(LIST);
   }
 
   /** Returns whether an earlier JVM has got as far as loading this class. */
   boolean lists(Class<?> type) throws IOException {
-    Path list = entry.resolve(LIST);
-    return Files.exists(list)
+    Path list = list();
+    return Files.exists(entry.resolve(SEEN))
+        && Files.exists(list)
         && Files.readString(list, StandardCharsets.ISO_8859_1)
             .contains(type.getName().replace('.', '/'));
   }
@@ -113,6 +129,7 @@ final class ClassArchive {
     }
     try {
       dump();
+      Files.setPosixFilePermissions(entry.resolve(ARCHIVE), Set.of(PosixFilePermission.OWNER_READ));
       Path checksum = Files.writeString(entry.resolve(CHECKSUM + ".new"), checksum());
       Files.move(checksum, entry.resolve(CHECKSUM));
     } catch (InterruptedException e) {
@@ -130,7 +147,7 @@ final class ClassArchive {
     for (int i = 0; i < jars.size(); i++) {
       Files.copy(Path.of(originals.get(i)), Path.of(jars.get(i)));
     }
-    if (!entry.toString().endsWith("-" + crc(jars))) {
+    if (!key.endsWith("-" + crc(jars))) {
       throw new IOException("its jars have changed");
     }
     List<String> command = new ArrayList<>();
@@ -141,7 +158,7 @@ final class ClassArchive {
         List.of(
             java.toString(),
             "-Xshare:dump",
-            "-XX:SharedClassListFile=" + LIST,
+            "-XX:SharedClassListFile=" + list(),
             "-Xmx32m",
             "-XX:+UseSerialGC",
             "-XX:-UsePerfData"));

@@ -6,6 +6,7 @@ import io.pacekeeper.runtime.log.BackgroundLog;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +30,6 @@ final class CompanionArchive implements AutoCloseable {
   private static final Duration DELAY = Duration.ofSeconds(10);
 
   private static final long MIN_FREE_BYTES = 512L << 20;
-  private static final long PLENTY_BYTES = 4L << 30;
 
   private final Duration delay;
   private final ThreadFactory threads;
@@ -92,14 +94,22 @@ final class CompanionArchive implements AutoCloseable {
     }
   }
 
-  /**
-   * The writer must not push a container over its limit. A large host has little free memory, too,
-   * but only because it caches files.
-   */
+  /** The writer must push neither a container nor the host over its limit. */
   private static boolean hasMemoryToSpare() {
-    return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
-        && (system.getFreeMemorySize() >= MIN_FREE_BYTES
-            || system.getTotalMemorySize() - Runtime.getRuntime().maxMemory() >= PLENTY_BYTES);
+    try {
+      String host = Files.readString(Path.of("/proc/meminfo"));
+      return bytes("MemAvailable", host) >= MIN_FREE_BYTES
+          && ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean own
+          && (own.getTotalMemorySize() >= bytes("MemTotal", host)
+              || own.getFreeMemorySize() >= MIN_FREE_BYTES);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private static long bytes(String name, String meminfo) {
+    Matcher line = Pattern.compile(name + ": *(\\d+) kB").matcher(meminfo);
+    return line.find() ? 1024 * Long.parseLong(line.group(1)) : 0;
   }
 
   @Override

@@ -32,6 +32,7 @@ class CompanionArchiveTest {
   private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
   @TempDir Path folder;
+  @TempDir Path memory;
   private final List<Thread> writers = new ArrayList<>();
   private ThreadFactory threads =
       work -> {
@@ -114,6 +115,14 @@ class CompanionArchiveTest {
   }
 
   @Test
+  void aCompanionWritesItsListToNoDisk() throws IOException {
+    assertThat(options(archive()))
+        .last()
+        .asString()
+        .startsWith("-XX:DumpLoadedClassList=" + memory.toRealPath());
+  }
+
+  @Test
   void nothingIsWrittenWithLittleMemory() throws Exception {
     hasRoom = false;
     startsFromArchive();
@@ -137,7 +146,7 @@ class CompanionArchiveTest {
       deploy(version);
       options(archive());
     }
-    assertThat(files("classes.txt")).hasSize(4);
+    assertThat(files("seen")).hasSize(4);
   }
 
   private void writeArchive() throws Exception {
@@ -166,7 +175,8 @@ class CompanionArchiveTest {
   }
 
   private CompanionArchive archive() {
-    return new CompanionArchive(new ArchiveFolder(folder), Duration.ZERO, threads, () -> hasRoom);
+    return new CompanionArchive(
+        new ArchiveFolder(folder, memory), Duration.ZERO, threads, () -> hasRoom);
   }
 
   private List<String> options(CompanionArchive archive) {
