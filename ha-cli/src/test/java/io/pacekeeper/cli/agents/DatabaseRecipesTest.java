@@ -21,7 +21,8 @@ class DatabaseRecipesTest {
 
     assertThat(blocks).isNotEmpty();
     for (String block : blocks) {
-      String unquoted = block.replaceAll("\"(\\\\\"|[^\"])*\"|'[^']*'", "");
+      String commands = block.replaceFirst("(?s)<<'END'\n.*?\nEND$", "");
+      String unquoted = commands.replaceAll("\"(\\\\\"|[^\"])*\"|'[^']*'", "");
       assertThat(unquoted.replaceAll("(&&|\\||\\\\)\n", ""))
           .as(block)
           .doesNotContain("\n", ";", "||");
