@@ -1,6 +1,5 @@
 package io.pacekeeper.core.controller.engine;
 
-import com.google.common.collect.Iterables;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Moment;
@@ -13,18 +12,12 @@ import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.document.LeaseDocument;
-import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.RestoreMark;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.HeldLease;
-import io.pacekeeper.core.lease.LeaseObservation;
-import io.pacekeeper.core.promise.OutageLimits;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * it has read, and joins again when the term has a {@link RestoreMark} for that loss.
  */
 final class RollbackRecovery {
-  private static final String NOBODY = "none";
 
   private final NodeIdentity self;
   private final ClusterDocuments documents;
@@ -96,12 +88,13 @@ final class RollbackRecovery {
       lifecycle.setLease(lease.givenUp());
     }
     if (recovering && reads.hasRead() && reads.observes() && !underWay) {
-      Duration hold = hold();
+      RollbackMarking marking = new RollbackMarking(self.node(), documents, documents.config());
+      Duration hold = marking.hold(knownMaxLease, profile.peer());
       // A node that comes back late and runs nothing must not stop the cluster a second time.
       recovering =
           hadRight ? news == null || news.hold().compareTo(hold) < 0 : news == null && !hasMoved();
       if (recovering) {
-        mark(term, hold, now);
+        mark(marking.steps(knownTerm, hold, now.wall()));
       }
     }
     if (!recovering && reads.hasRead()) {
@@ -132,33 +125,7 @@ final class RollbackRecovery {
     }
   }
 
-  /** Returns how long any lease may last with its promises. */
-  private Duration hold() {
-    Duration longest =
-        longer(
-            knownMaxLease,
-            OutageLimits.maxLease(self.node(), documents.config(), documents, profile.peer()));
-    for (Stored trace :
-        Iterables.concat(
-            documents.all(DocumentKey.Kind.REPORT), documents.all(DocumentKey.Kind.ORDERS))) {
-      longest = LeaseObservation.maxLeaseOf(trace.key().node(), longest, documents::get);
-    }
-    return longest.plus(longest.dividedBy(10));
-  }
-
-  private void mark(@Nullable TermDocument term, Duration hold, Moment now) {
-    TermDocument before = term == null ? new TermDocument(1, self.node(), NOBODY) : term;
-    long above = RestoreMark.termAbove(Math.max(knownTerm, before.term()), now.wall());
-    RestoreMark mark =
-        new RestoreMark(
-            now.wall(), Math.min(above, TermDocument.MAX_TERM - 1), longer(hold, before.hold()));
-    List<Transaction.Step> steps = new ArrayList<>();
-    steps.add(
-        Transaction.write(
-            DocumentKey.TERM,
-            documents.get(DocumentKey.TERM),
-            new TermDocument(mark.term(), before.node(), NOBODY, mark)));
-    documents.all(DocumentKey.Kind.LEASE).forEach(lease -> steps.addAll(ending(lease, mark)));
+  private void mark(List<Transaction.Step> steps) {
     underWay = true;
     out.commit(
         steps,
@@ -172,42 +139,7 @@ final class RollbackRecovery {
         });
   }
 
-  /** Returns the steps after which a lease cannot be renewed, and no outdated orders count. */
-  private List<Transaction.Step> ending(Stored stored, RestoreMark mark) {
-    if (!(stored.document() instanceof LeaseDocument lease)) {
-      return List.of();
-    }
-    String node = stored.key().node();
-    if (lease.state().isOver()) {
-      // Beside an older lease, the others would count as new names that replace its node.
-      return documents.has(DocumentKey.report(node)) ? replacing(stored, lease) : List.of();
-    }
-    List<Transaction.Step> steps =
-        new ArrayList<>(replacing(stored, lease.with(LeaseDocument.State.ENDING)));
-    DocumentKey orders = DocumentKey.orders(node);
-    steps.add(
-        Transaction.write(
-            orders, documents.get(orders), OrdersDocument.lost(lease.incarnation(), mark.term())));
-    return steps;
-  }
-
-  /**
-   * Creates a lease anew, because its next version may be the lost one that its holder compares.
-   */
-  private List<Transaction.Step> replacing(Stored stored, LeaseDocument lease) {
-    ConfigDocument config = documents.config();
-    return config != null && config.featureSet() < FeatureSet.DELETED_LEASES
-        ? List.of(new Transaction.Set(stored.key(), stored.version(), lease))
-        : List.of(
-            new Transaction.Delete(stored.key(), stored.version()),
-            new Transaction.Create(stored.key(), lease));
-  }
-
   private void warn(String text) {
     out.publish(new ClusterEvent.Warned(self.node(), text, Warning.Kind.STORE));
-  }
-
-  private static Duration longer(Duration one, Duration other) {
-    return one.compareTo(other) > 0 ? one : other;
   }
 }

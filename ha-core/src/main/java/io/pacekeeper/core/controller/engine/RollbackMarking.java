@@ -1,0 +1,115 @@
+package io.pacekeeper.core.controller.engine;
+
+import com.google.common.collect.Iterables;
+import io.pacekeeper.core.controller.state.DocumentCache;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.PeerEndpoint;
+import io.pacekeeper.core.document.RestoreMark;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.lease.LeaseObservation;
+import io.pacekeeper.core.node.Documents;
+import io.pacekeeper.core.promise.OutageLimits;
+import io.pacekeeper.core.protocol.FeatureSet;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the transaction that notes in a store that it has lost confirmed writes. */
+public final class RollbackMarking {
+  private static final String NOBODY = "none";
+
+  private final String writer;
+  private final Documents documents;
+  private final @Nullable ConfigDocument config;
+
+  RollbackMarking(String writer, Documents documents, @Nullable ConfigDocument config) {
+    this.writer = writer;
+    this.documents = documents;
+    this.config = config;
+  }
+
+  /**
+   * Returns the steps for a store that has noticed the loss itself, or none if no cluster lives in
+   * it. A node that remembers a higher term or a longer lease marks it again.
+   */
+  public static List<Transaction.Step> of(String writer, List<Stored> all, Instant now) {
+    DocumentCache read = new DocumentCache();
+    all.forEach(read::put);
+    if (!read.has(DocumentKey.CONFIG) && !read.has(DocumentKey.TERM)) {
+      return List.of();
+    }
+    RollbackMarking marking =
+        new RollbackMarking(writer, read, read.get(DocumentKey.CONFIG, ConfigDocument.class));
+    return marking.steps(0, marking.hold(Duration.ZERO, null), now);
+  }
+
+  /** Returns how long any lease may last with its promises. */
+  Duration hold(Duration knownMaxLease, @Nullable PeerEndpoint peer) {
+    Duration longest =
+        longer(knownMaxLease, OutageLimits.maxLease(writer, config, documents, peer));
+    for (Stored trace :
+        Iterables.concat(
+            documents.all(DocumentKey.Kind.REPORT), documents.all(DocumentKey.Kind.ORDERS))) {
+      longest = LeaseObservation.maxLeaseOf(trace.key().node(), longest, documents::get);
+    }
+    return longest.plus(longest.dividedBy(10));
+  }
+
+  List<Transaction.Step> steps(long knownTerm, Duration hold, Instant now) {
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
+    TermDocument before = term == null ? new TermDocument(1, writer, NOBODY) : term;
+    long above = RestoreMark.termAbove(Math.max(knownTerm, before.term()), now);
+    RestoreMark mark =
+        new RestoreMark(
+            now, Math.min(above, TermDocument.MAX_TERM - 1), longer(hold, before.hold()));
+    List<Transaction.Step> steps = new ArrayList<>();
+    steps.add(
+        Transaction.write(
+            DocumentKey.TERM,
+            documents.get(DocumentKey.TERM),
+            new TermDocument(mark.term(), before.node(), NOBODY, mark)));
+    documents.all(DocumentKey.Kind.LEASE).forEach(lease -> steps.addAll(ending(lease, mark)));
+    return steps;
+  }
+
+  /** Returns the steps after which a lease cannot be renewed, and no outdated orders count. */
+  private List<Transaction.Step> ending(Stored stored, RestoreMark mark) {
+    if (!(stored.document() instanceof LeaseDocument lease)) {
+      return List.of();
+    }
+    String node = stored.key().node();
+    if (lease.state().isOver()) {
+      // Beside an older lease, the others would count as new names that replace its node.
+      return documents.has(DocumentKey.report(node)) ? replacing(stored, lease) : List.of();
+    }
+    List<Transaction.Step> steps =
+        new ArrayList<>(replacing(stored, lease.with(LeaseDocument.State.ENDING)));
+    DocumentKey orders = DocumentKey.orders(node);
+    steps.add(
+        Transaction.write(
+            orders, documents.get(orders), OrdersDocument.lost(lease.incarnation(), mark.term())));
+    return steps;
+  }
+
+  /**
+   * Creates a lease anew, because its next version may be the lost one that its holder compares.
+   */
+  private List<Transaction.Step> replacing(Stored stored, LeaseDocument lease) {
+    return config != null && config.featureSet() < FeatureSet.DELETED_LEASES
+        ? List.of(new Transaction.Set(stored.key(), stored.version(), lease))
+        : List.of(
+            new Transaction.Delete(stored.key(), stored.version()),
+            new Transaction.Create(stored.key(), lease));
+  }
+
+  private static Duration longer(Duration one, Duration other) {
+    return one.compareTo(other) > 0 ? one : other;
+  }
+}
