@@ -1,7 +1,9 @@
 package io.pacekeeper.store;
 
 import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
@@ -10,11 +12,13 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.runtime.admin.Administration;
 import io.pacekeeper.runtime.admin.StoreConnection;
 import io.pacekeeper.store.json.UnknownFields;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +85,37 @@ public interface ClusterClient extends AutoCloseable {
   /** Returns the cluster's status now. */
   default ClusterStatus status() {
     return view().status();
+  }
+
+  /**
+   * Returns the administrator of the cluster, which uses this connection. The history shows the
+   * user of this JVM as the author.
+   */
+  default ClusterAdmin admin() {
+    return new Administration(
+        new Administration.Connections() {
+          @Override
+          public <T> T use(Function<StoreConnection, T> work) {
+            return work.apply(store());
+          }
+        },
+        cluster(),
+        System.getProperty("user.name"),
+        null);
+  }
+
+  /**
+   * Explains the placement of a resource.
+   *
+   * @throws HaException if there is no such resource; the message lists the known ones
+   */
+  default Explanation explain(String resource) {
+    ClusterView view = view();
+    try {
+      return view.explain(resource);
+    } catch (IllegalArgumentException e) {
+      throw new HaException(String.valueOf(e.getMessage()), e);
+    }
   }
 
   /**

@@ -1,37 +1,21 @@
 package io.pacekeeper.zookeeper;
 
-import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.core.document.AccessDocument.Role;
-import io.pacekeeper.core.document.AnswersDocument;
-import io.pacekeeper.core.document.AnswersDocument.Answer;
 import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.document.DocumentKey.Kind;
-import io.pacekeeper.core.document.HostDocument;
-import io.pacekeeper.core.document.MemberDocument;
-import io.pacekeeper.core.document.NodeRequest;
-import io.pacekeeper.core.document.RequestsDocument;
-import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.store.Credentials;
+import io.pacekeeper.store.HostChallenges;
+import io.pacekeeper.store.HostChallenges.Verdict;
 import io.pacekeeper.zookeeper.access.CredentialsProof;
 import io.pacekeeper.zookeeper.connection.Identity;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.store.BlockingLayer;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.UUID;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Perms;
@@ -47,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 @ToolApi
 public final class HostProofs {
-  private static final int CHALLENGE_BYTES = 32;
 
   private final ZooKeeperOptions options;
   private final BlockingLayer layer;
@@ -67,13 +50,6 @@ public final class HostProofs {
    * @param text one clause that describes the proof or the problem
    */
   public record Result(String node, boolean authorized, String text) {}
-
-  /**
-   * A challenge that awaits its answer.
-   *
-   * @param without the user that the node must not be, or null
-   */
-  private record Open(String request, String challenge, String process, @Nullable String without) {}
 
   /**
    * Challenges nodes in parallel.
@@ -118,40 +94,12 @@ public final class HostProofs {
       // Fail early if the caller may not read the roles, which are needed to check the answers.
       client.access().roles();
     }
-    Semaphore changes = new Semaphore(1);
-    client.watch(changes::release);
-    SortedMap<String, Open> waiting = new TreeMap<>();
-    for (String node : new TreeSet<>(nodes)) {
-      String process = process(client.documents(), node);
-      if (process == null) {
-        results.accept(new Result(node, false, notFoundMessage(open)));
-      } else if (process.isEmpty()) {
-        results.accept(
-            new Result(
-                node, false, "runs a version that cannot prove its credentials: upgrade it"));
-      } else {
-        waiting.put(node, put(node, process, by, without));
-      }
-    }
-    long until = System.nanoTime() + timeout.toNanos();
-    for (long left = timeout.toNanos();
-        left > 0 && !waiting.isEmpty();
-        left = until - System.nanoTime()) {
-      if (changes.tryAcquire(left, TimeUnit.NANOSECONDS)) {
-        changes.drainPermits();
-        collectAnswers(waiting, open, results);
-      }
-    }
-    // Checking a proof takes long, and more answers may have come in time meanwhile.
-    if (!waiting.isEmpty()) {
-      collectAnswers(waiting, open, results);
-    }
-    waiting.forEach(
-        (node, asked) -> {
-          withdraw(node, asked.request());
-          results.accept(
-              new Result(node, false, "did not answer within " + Durations.format(timeout)));
-        });
+    new HostChallenges(client, notFoundMessage(open), answer -> judge(answer, without, open))
+        .ask(
+            nodes,
+            by,
+            timeout,
+            one -> results.accept(new Result(one.node(), one.authorized(), one.text())));
   }
 
   private String notFoundMessage(boolean open) {
@@ -161,92 +109,18 @@ public final class HostProofs {
             + " credentials";
   }
 
-  /** Returns the ID of a node's JVM: null if there is no JVM, empty if it publishes no ID. */
-  private static @Nullable String process(List<Stored> documents, String node) {
-    String process = null;
-    for (Stored stored : documents) {
-      if (stored.key().node().equals(node)) {
-        MemberDocument member = stored.as(MemberDocument.class);
-        HostDocument host = stored.as(HostDocument.class);
-        if (member != null) {
-          process = member.process() == null ? "" : member.process();
-        } else if (host != null && process == null) {
-          process = host.process();
-        }
-      }
-    }
-    return process;
-  }
-
-  private Open put(String node, String process, String by, @Nullable String without) {
-    byte[] bytes = new byte[CHALLENGE_BYTES];
-    new SecureRandom().nextBytes(bytes);
-    String challenge = HexFormat.of().formatHex(bytes);
-    NodeRequest request =
-        new NodeRequest(
-            UUID.randomUUID().toString(),
-            NodeRequest.Kind.PROVE,
-            null,
-            challenge,
-            by,
-            Instant.now());
-    client.change(
-        DocumentKey.requests(node),
-        RequestsDocument.EMPTY,
-        before -> {
-          List<NodeRequest> all = new ArrayList<>(before.requests());
-          if (all.stream().noneMatch(one -> one.id().equals(request.id()))) {
-            all.add(request);
-          }
-          return new RequestsDocument(all);
-        });
-    return new Open(request.id(), challenge, process, without);
-  }
-
-  private void withdraw(String node, String request) {
-    client.change(
-        DocumentKey.requests(node),
-        RequestsDocument.EMPTY,
-        before ->
-            new RequestsDocument(
-                before.requests().stream().filter(one -> !one.id().equals(request)).toList()));
-  }
-
-  private void collectAnswers(
-      SortedMap<String, Open> waiting, boolean open, Consumer<? super Result> results) {
-    for (Stored stored : client.documents()) {
-      String node = stored.key().node();
-      Open asked = stored.key().kind() == Kind.ANSWERS ? waiting.get(node) : null;
-      AnswersDocument answers = stored.as(AnswersDocument.class);
-      if (asked == null || answers == null) {
-        continue;
-      }
-      for (Answer answer : answers.answers()) {
-        if (answer.request().equals(asked.request())) {
-          waiting.remove(node);
-          withdraw(node, asked.request());
-          results.accept(judge(node, asked, answers.process(), answer, open));
-        }
-      }
-    }
-  }
-
-  private Result judge(String node, Open asked, String process, Answer answer, boolean open) {
-    if (!process.equals(asked.process())) {
-      return new Result(node, false, "another JVM with this name answered: run the command again");
-    } else if (!answer.done()) {
-      return new Result(node, false, answer.text());
-    }
+  private Verdict judge(HostChallenges.Proof answer, @Nullable String without, boolean open) {
+    String node = answer.node();
     CredentialsProof proof = CredentialsProof.parse(answer.text());
     String holds =
         proof.user().isEmpty() ? "it has no password" : "it has the credentials of " + proof.user();
-    if (asked.without() != null) {
-      return new Result(node, !proof.user().equals(asked.without()), holds);
+    if (without != null) {
+      return new Verdict(node, !proof.user().equals(without), holds);
     }
     if (options.credentials() != null && proof.user().equals(options.credentials().user())) {
       boolean same =
-          proof.isSame(CredentialsProof.of(options, node, asked.process(), asked.challenge()));
-      return new Result(
+          proof.isSame(CredentialsProof.of(options, node, answer.process(), answer.challenge()));
+      return new Verdict(
           node,
           same,
           same
@@ -255,11 +129,11 @@ public final class HostProofs {
     }
     Credentials own = options.credentials();
     if (own != null && client.access().isNode(own.user())) {
-      return new Result(node, false, holds + ": restart it with the credentials of " + own.user());
+      return new Verdict(node, false, holds + ": restart it with the credentials of " + own.user());
     }
     String writer =
         open ? "the cluster is open, and its credentials differ from yours" : whyUntrusted(node);
-    return new Result(
+    return new Verdict(
         node, writer == null, writer == null ? "by its right to write answers/" + node : writer);
   }
 

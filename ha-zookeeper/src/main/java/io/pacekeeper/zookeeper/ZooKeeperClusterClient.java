@@ -1,11 +1,9 @@
 package io.pacekeeper.zookeeper;
 
 import io.pacekeeper.api.Durations;
-import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.Names;
 import io.pacekeeper.api.ToolApi;
-import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
@@ -13,12 +11,11 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.runtime.admin.Administration;
 import io.pacekeeper.runtime.admin.StoreConnection;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.ClusterClient.WriteResult;
 import io.pacekeeper.store.ClusterFollower;
+import io.pacekeeper.store.ClusterNames;
 import io.pacekeeper.store.Credentials;
 import io.pacekeeper.store.json.UnknownFields;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
@@ -31,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,23 +95,6 @@ public final class ZooKeeperClusterClient implements ClusterClient {
     return layer.mayRead();
   }
 
-  /**
-   * Returns the administrator of the cluster, which uses this connection. The history shows the
-   * user of this JVM as the author.
-   */
-  public ClusterAdmin admin() {
-    return new Administration(
-        new Administration.Connections() {
-          @Override
-          public <T> T use(Function<StoreConnection, T> work) {
-            return work.apply(store());
-          }
-        },
-        cluster,
-        System.getProperty("user.name"),
-        null);
-  }
-
   @Override
   public StoreConnection store() {
     return layer.store();
@@ -139,20 +118,6 @@ public final class ZooKeeperClusterClient implements ClusterClient {
   /** Returns the API that asks nodes to prove that they hold the cluster's credentials. */
   public HostProofs hostProofs() {
     return new HostProofs(options, layer, this);
-  }
-
-  /**
-   * Explains the placement of a resource.
-   *
-   * @throws HaException if there is no such resource; the message lists the known ones
-   */
-  public Explanation explain(String resource) {
-    ClusterView view = view();
-    try {
-      return view.explain(resource);
-    } catch (IllegalArgumentException e) {
-      throw new HaException(String.valueOf(e.getMessage()), e);
-    }
   }
 
   /**
@@ -322,15 +287,12 @@ public final class ZooKeeperClusterClient implements ClusterClient {
      * @throws HaException if ZooKeeper cannot be reached in time, or there is no such cluster
      */
     public ZooKeeperClusterClient connect() {
-      String name = cluster == null ? only(clusters()) : cluster;
+      String name = cluster == null ? ClusterNames.choose(null, clusters(), where()) : cluster;
       ZooKeeperOptions here = options.withCluster(name);
       BlockingLayer layer = new BlockingLayer(here, timeout);
       try {
         layer.connect();
-        List<String> clusters = layer.clusters();
-        if (!clusters.contains(name)) {
-          throw new HaException("unknown cluster " + name + where() + known("clusters", clusters));
-        }
+        ClusterNames.choose(name, layer.clusters(), where());
       } catch (RuntimeException e) {
         layer.close();
         throw e;
@@ -338,21 +300,8 @@ public final class ZooKeeperClusterClient implements ClusterClient {
       return new ZooKeeperClusterClient(here, timeout, layer);
     }
 
-    private String only(List<String> clusters) {
-      if (clusters.size() != 1) {
-        throw new HaException(
-            clusters.isEmpty()
-                ? "no cluster was found" + where()
-                : "several clusters were found"
-                    + where()
-                    + ": name one of "
-                    + String.join(", ", clusters));
-      }
-      return clusters.get(0);
-    }
-
     private String where() {
-      return " in ZooKeeper at " + options.connectString() + " below " + options.chroot();
+      return "ZooKeeper at " + options.connectString() + " below " + options.chroot();
     }
   }
 }

@@ -5,9 +5,7 @@ import io.pacekeeper.runtime.ClusterLayer;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.runtime.SavedInput;
 import io.pacekeeper.runtime.companion.CompanionLaunch;
-import io.pacekeeper.runtime.file.NodeFiles;
 import io.pacekeeper.store.Credentials;
-import io.pacekeeper.zookeeper.companion.CompanionClassPath;
 import io.pacekeeper.zookeeper.companion.CompanionSettings;
 import io.pacekeeper.zookeeper.connection.CuratorSettings;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
@@ -207,15 +205,8 @@ public final class ZooKeeperNode {
       }
       SortedMap<String, String> settings =
           new CompanionSettings(node, options.withCluster(cluster)).toMap();
-      Path folder = companionLog;
-      if (folder != null) {
-        String name =
-            "companion-%s-%s.log"
-                .formatted(NodeFiles.name(cluster, node), ProcessHandle.current().pid());
-        settings.put(CompanionLaunch.LOG, folder.resolve(name).toString());
-      }
-      return new CompanionLaunch(
-          CompanionClassPath.locate(), CompanionMain.class.getName(), settings);
+      return new CompanionLaunch(CompanionMain.classPath(), CompanionMain.class.getName(), settings)
+          .withLog(companionLog, cluster, node);
     }
 
     @Override

@@ -1,10 +1,12 @@
 package io.pacekeeper.runtime.companion;
 
+import io.pacekeeper.runtime.file.NodeFiles;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How to start a companion.
@@ -32,6 +34,19 @@ public record CompanionLaunch(
     SortedMap<String, String> more = new TreeMap<>(settings);
     more.put(AGENT_NODE, node);
     more.put(AGENT_FOLDER, folder.toString());
+    return new CompanionLaunch(classPath, mainClass, more);
+  }
+
+  /** Returns a copy whose companion logs to a file of this JVM in a folder, if there is one. */
+  public CompanionLaunch withLog(@Nullable Path folder, String cluster, String node) {
+    if (folder == null) {
+      return this;
+    }
+    String name =
+        "companion-%s-%s.log"
+            .formatted(NodeFiles.name(cluster, node), ProcessHandle.current().pid());
+    SortedMap<String, String> more = new TreeMap<>(settings);
+    more.put(LOG, folder.resolve(name).toString());
     return new CompanionLaunch(classPath, mainClass, more);
   }
 

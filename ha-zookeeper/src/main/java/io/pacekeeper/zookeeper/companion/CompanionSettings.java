@@ -1,6 +1,7 @@
 package io.pacekeeper.zookeeper.companion;
 
 import io.pacekeeper.store.Credentials;
+import io.pacekeeper.store.companion.SystemProperties;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,12 +25,6 @@ public record CompanionSettings(String node, ZooKeeperOptions options) {
   private static final String CREDENTIALS = "credentials";
   private static final String IDENTITY = "identity.";
   private static final String PROPERTY = "property.";
-  private static final String SYSTEM = "system.";
-
-  /** The prefixes of the system properties that affect the connection to ZooKeeper. */
-  private static final String[] HANDED_ON = {
-    "zookeeper.", "jute.", "java.security.", "javax.net.ssl.", "javax.security.", "sun.security."
-  };
 
   /** Returns the settings as text, with this JVM's system properties for ZooKeeper's client. */
   public SortedMap<String, String> toMap() {
@@ -48,14 +43,7 @@ public record CompanionSettings(String node, ZooKeeperOptions options) {
       map.put(IDENTITY + count++, identity);
     }
     options.properties().forEach((name, value) -> map.put(PROPERTY + name, value));
-    for (String name : System.getProperties().stringPropertyNames()) {
-      for (String beginning : HANDED_ON) {
-        String value = name.startsWith(beginning) ? System.getProperty(name) : null;
-        if (value != null) {
-          map.put(SYSTEM + name, value);
-        }
-      }
-    }
+    SystemProperties.addTo(map, List.of("zookeeper.", "jute."));
     return map;
   }
 
@@ -71,13 +59,12 @@ public record CompanionSettings(String node, ZooKeeperOptions options) {
       options =
           options.withCredentials(Credentials.ofToken(Base64.getDecoder().decode(credentials)));
     }
+    SystemProperties.setFrom(map);
     List<String> identities = new ArrayList<>();
     for (var entry : map.entrySet()) {
       String name = entry.getKey();
       if (name.startsWith(IDENTITY)) {
         identities.add(entry.getValue());
-      } else if (name.startsWith(SYSTEM)) {
-        System.setProperty(name.substring(SYSTEM.length()), entry.getValue());
       } else if (name.startsWith(PROPERTY)) {
         options = options.withProperty(name.substring(PROPERTY.length()), entry.getValue());
       }

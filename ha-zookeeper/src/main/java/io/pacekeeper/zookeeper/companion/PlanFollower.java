@@ -8,6 +8,7 @@ import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.DeathCertificate;
 import io.pacekeeper.core.lease.DeathReport;
 import io.pacekeeper.core.lease.PreparedDeath;
+import io.pacekeeper.store.companion.SmallDocuments;
 import io.pacekeeper.store.json.DocumentFormat;
 import io.pacekeeper.store.json.JsonReader;
 import io.pacekeeper.store.json.UnknownFields;
@@ -35,11 +36,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the documents of a {@link PreparedDeath} from ZooKeeper whenever they change. */
 final class PlanFollower {
-  /** A larger document might not fit into the companion's heap, which would end it. */
-  private static final int MAX_BYTES = 400_000;
-
-  private static final int MAX_TOKENS = 30_000;
-  private static final int MAX_DEPTH = 16;
   private static final int REHEARSALS = 200;
   private static final Duration LOOK_AGAIN = Duration.ofMinutes(1);
 
@@ -129,13 +125,12 @@ final class PlanFollower {
     boolean isLease = key.kind() == DocumentKey.Kind.LEASE;
     Stat stat = zooKeeper.exists(paths.of(key), watcher);
     if (stat == null
-        || stat.getDataLength() > MAX_BYTES
+        || stat.getDataLength() > SmallDocuments.MAX_BYTES
         || stat.getNumChildren() > (isLease ? 1 : 0)) {
       return null;
     }
     byte[] bytes = zooKeeper.getData(paths.of(key), false, stat);
-    DocumentFormat.requireWithin(bytes, MAX_DEPTH, MAX_TOKENS);
-    ObjectNode json = DocumentFormat.parse(bytes);
+    ObjectNode json = SmallDocuments.parse(bytes);
     if (key.kind() == DocumentKey.Kind.MEMBER) {
       CodeList.takeName(json);
     }

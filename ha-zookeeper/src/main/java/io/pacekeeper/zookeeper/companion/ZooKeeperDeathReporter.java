@@ -9,6 +9,7 @@ import io.pacekeeper.core.lease.DeathCertificate;
 import io.pacekeeper.core.lease.DeathReport;
 import io.pacekeeper.runtime.companion.DeathReporter;
 import io.pacekeeper.runtime.thread.Backoff;
+import io.pacekeeper.store.companion.Obstacles;
 import io.pacekeeper.zookeeper.access.AccessTracker;
 import io.pacekeeper.zookeeper.connection.DedicatedSession;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
@@ -95,8 +96,6 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
   private @Nullable List<ACL> provedWith;
 
   private long checkedNanos;
-  private String obstacle = NO_SESSION;
-  private String warnedOf = "";
   private boolean warm;
 
   public ZooKeeperDeathReporter(CompanionSettings settings) {
@@ -123,15 +122,14 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
 
   @Override
   public void open(Log log) {
-    log.obstacle(obstacle);
-    Thread thread = new Thread(() -> stayReady(log), "companion-connect");
+    Obstacles obstacles = new Obstacles(log, NO_SESSION);
+    Thread thread = new Thread(() -> stayReady(obstacles), "companion-connect");
     thread.setDaemon(true);
     thread.start();
   }
 
   /** Keeps a session that may write, follows the plan, and says when there is no such session. */
-  private void stayReady(Log log) {
-    long begun = System.nanoTime();
+  private void stayReady(Obstacles obstacles) {
     Backoff delays = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30));
     boolean expected = true;
     while (!closed) {
@@ -144,23 +142,23 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
         expected = zooKeeper != null;
         if (zooKeeper == null) {
           // A refusal ends sessions, and is the better reason.
-          tell(log, obstacle.isEmpty() ? NO_SESSION : obstacle, begun);
+          tell(obstacles, obstacles.current().isEmpty() ? NO_SESSION : obstacles.current());
           LockSupport.parkNanos(LOOK_EVERY_NANOS);
           continue;
         }
         requireRightToWrite(zooKeeper);
-        tell(log, "", begun);
+        tell(obstacles, "");
         if (!warm) {
           warmUp(zooKeeper);
           warm = true;
-          log.say("ready to write to " + options.connectString() + after(begun));
+          obstacles.ready(options.connectString());
         }
         delays.reset();
         session.resetDelay();
         plan.follow(zooKeeper);
       } catch (IOException | KeeperException | RuntimeException e) {
         provedWith = null;
-        tell(log, obstacle(e), begun);
+        tell(obstacles, obstacle(e));
         long delay = delays.next().toNanos();
         LockSupport.parkNanos(delay);
         if (delay > LOOK_EVERY_NANOS && !closed) {
@@ -172,22 +170,9 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     }
   }
 
-  private void tell(Log log, String newest, long begun) {
-    if (closed) {
-      return;
-    }
-    if (!newest.equals(obstacle)) {
-      obstacle = newest;
-      log.obstacle(newest);
-    }
-    // At the start the node may still be creating the cluster.
-    if (!newest.equals(warnedOf) && System.nanoTime() - begun > MAX_SESSION.toNanos()) {
-      warnedOf = newest;
-      if (newest.isEmpty()) {
-        log.say("it can report a crash now");
-      } else {
-        log.warn("it cannot report a crash: " + newest);
-      }
+  private void tell(Obstacles obstacles, String newest) {
+    if (!closed) {
+      obstacles.set(newest);
     }
   }
 
@@ -353,10 +338,6 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     } catch (IOException e) {
       // The next attempt reports the error.
     }
-  }
-
-  private static String after(long begun) {
-    return ", after " + (System.nanoTime() - begun) / 1_000_000 + " ms";
   }
 
   /** Returns whether a retry would fail with this code again, even after a new read. */

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.programs.TcpProxy;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import io.pacekeeper.zookeeper.fixture.ClientThread;
-import io.pacekeeper.zookeeper.fixture.TcpProxy;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;

@@ -3,13 +3,13 @@ package io.pacekeeper.zookeeper.store;
 import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.programs.TcpProxy;
 import io.pacekeeper.runtime.ClusterLayer;
 import io.pacekeeper.testkit.ClusterLayerContract;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import io.pacekeeper.zookeeper.fixture.RawClient;
-import io.pacekeeper.zookeeper.fixture.TcpProxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,5 +1,6 @@
-package io.pacekeeper.zookeeper.companion;
+package io.pacekeeper.store.companion;
 
+import com.google.common.collect.Iterables;
 import io.pacekeeper.api.HaException;
 import java.io.File;
 import java.net.URI;
@@ -16,56 +17,42 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the jars that a companion needs, from the locations of classes in this JVM. */
 public final class CompanionClassPath {
-  /** One class from each required jar. */
+  /** One class from each jar that every companion needs. */
   private static final List<String> NEEDED =
       List.of(
-          "io.pacekeeper.zookeeper.CompanionMain",
           "io.pacekeeper.store.json.DocumentFormat",
           "io.pacekeeper.runtime.companion.CompanionProgram",
           "io.pacekeeper.core.document.LeaseDocument",
           "io.pacekeeper.api.Names",
-          "org.apache.zookeeper.ZooKeeper",
-          "org.apache.zookeeper.data.Stat",
           "com.fasterxml.jackson.databind.ObjectMapper",
           "com.fasterxml.jackson.core.JsonFactory",
           "com.fasterxml.jackson.annotation.JsonProperty",
           "com.google.common.collect.ImmutableSortedSet",
           "org.slf4j.Logger");
 
-  /**
-   * A class of ha-agents, and of each jar that ZooKeeper's client loads, though it may not use it.
-   */
-  private static final List<String> USEFUL =
-      List.of(
-          "io.pacekeeper.agents.host.LocalAgentHost",
-          "io.netty.handler.ssl.SslContext",
-          "io.netty.buffer.ByteBuf",
-          "io.netty.util.ReferenceCounted",
-          "io.netty.channel.Channel",
-          "io.netty.handler.codec.ByteToMessageDecoder",
-          "io.netty.handler.codec.DecoderException",
-          "io.netty.resolver.AddressResolver",
-          "io.netty.channel.unix.UnixChannel",
-          "io.netty.channel.epoll.Epoll");
+  private static final String AGENTS = "io.pacekeeper.agents.host.LocalAgentHost";
 
   private CompanionClassPath() {}
 
   /**
    * Returns the paths of the jars and folders, and the URLs of nested jars.
    *
+   * @param main the main class of the companion
+   * @param needed a class from each jar of the store's client
+   * @param useful a class from each jar that it can do without
    * @throws HaException if a required class is in none of those
    */
-  public static List<String> locate() {
+  public static List<String> locate(Class<?> main, List<String> needed, List<String> useful) {
     Set<String> files = new LinkedHashSet<>();
-    for (String name : NEEDED) {
-      String file = fileOf(name);
+    for (String name : Iterables.concat(List.of(main.getName()), NEEDED, needed)) {
+      String file = fileOf(name, main.getClassLoader());
       if (file == null) {
         return wholeClassPath(name);
       }
       files.add(file);
     }
-    for (String name : USEFUL) {
-      String file = fileOf(name);
+    for (String name : Iterables.concat(List.of(AGENTS), useful)) {
+      String file = fileOf(name, main.getClassLoader());
       if (file != null) {
         files.add(file);
       }
@@ -93,9 +80,8 @@ public final class CompanionClassPath {
     return files;
   }
 
-  private static @Nullable String fileOf(String name) {
+  private static @Nullable String fileOf(String name, ClassLoader loader) {
     try {
-      ClassLoader loader = CompanionClassPath.class.getClassLoader();
       CodeSource source = Class.forName(name, false, loader).getProtectionDomain().getCodeSource();
       URL location = source == null ? null : source.getLocation();
       if (location != null && isInnerJar(location.toString())) {

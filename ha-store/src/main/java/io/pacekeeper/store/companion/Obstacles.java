@@ -1,0 +1,49 @@
+package io.pacekeeper.store.companion;
+
+import io.pacekeeper.runtime.companion.DeathReporter;
+import java.time.Duration;
+
+/** Tells the node whether its companion could report a crash. One thread at a time uses it. */
+public final class Obstacles {
+  /** At the start the node may still be creating the cluster. */
+  private static final Duration QUIET = Duration.ofSeconds(10);
+
+  private final DeathReporter.Log log;
+  private final long begunNanos = System.nanoTime();
+  private String current;
+  private String warnedOf = "";
+
+  /** Reports the first obstacle at once. */
+  public Obstacles(DeathReporter.Log log, String first) {
+    this.log = log;
+    this.current = first;
+    log.obstacle(first);
+  }
+
+  /** Returns the last obstacle, which is empty if there is none. */
+  public String current() {
+    return current;
+  }
+
+  /** Sets the obstacle. An empty text removes it. */
+  public void set(String newest) {
+    if (!newest.equals(current)) {
+      current = newest;
+      log.obstacle(newest);
+    }
+    if (!newest.equals(warnedOf) && System.nanoTime() - begunNanos > QUIET.toNanos()) {
+      warnedOf = newest;
+      if (newest.isEmpty()) {
+        log.say("it can report a crash now");
+      } else {
+        log.warn("it cannot report a crash: " + newest);
+      }
+    }
+  }
+
+  /** Logs that the code of a report has been warmed up. */
+  public void ready(String store) {
+    long millis = (System.nanoTime() - begunNanos) / 1_000_000;
+    log.say("ready to write to " + store + ", after " + millis + " ms");
+  }
+}
