@@ -1,5 +1,6 @@
 package io.pacekeeper.api;
 
+import java.sql.Connection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -67,4 +68,19 @@ public interface Checkpoints {
    * @throws IllegalArgumentException if a key is not valid, or a value is not valid Unicode
    */
   CompletionStage<Void> saveAsync(Map<String, String> values);
+
+  /**
+   * Returns these checkpoints as part of the current transaction of a connection to the database
+   * that holds the cluster. Each method of the result runs a statement on it and checks the fencing
+   * token. A save takes effect exactly if the transaction commits, and has no limit of rate. After
+   * a {@link CheckpointRefusedException}, roll the transaction back.
+   *
+   * <p>After its first such save, an activation can read and save only in this way.
+   *
+   * @throws IllegalStateException if the cluster is not stored in a database
+   */
+  default Checkpoints in(Connection transaction) {
+    throw new IllegalStateException(
+        "Checkpoints.in needs a cluster in the application's database: use io.pacekeeper:ha-postgresql as the store");
+  }
 }

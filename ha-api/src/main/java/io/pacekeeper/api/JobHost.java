@@ -1,7 +1,10 @@
 package io.pacekeeper.api;
 
+import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -11,10 +14,24 @@ import org.jspecify.annotations.Nullable;
  */
 @ToolApi
 public interface JobHost {
+  /** How the checkpoints begin that a job keeps for itself. */
+  String RESERVED = "job.";
+
   /** An activation of a node. */
   interface Source {
     /** Returns the same host in each call. */
     JobHost jobHost();
+  }
+
+  /** The transactions in which the application has used the activation's checkpoints. */
+  interface Transactions {
+    /** Makes a transaction unable to commit. */
+    void fail(Connection transaction);
+
+    /**
+     * Ends those that are open, and returns what the others have saved, if that is known in time.
+     */
+    Optional<Map<String, String>> settle(Duration timeout);
   }
 
   /** Returns the host of an activation. */
@@ -61,4 +78,9 @@ public interface JobHost {
    * the node can afford to wait.
    */
   default void stopAwaitsRun(Instant dueTime) {}
+
+  /** Returns the transactions, whose methods block. */
+  default Transactions transactions() {
+    throw new IllegalStateException("exactlyOnce needs a cluster in the application's database");
+  }
 }

@@ -27,14 +27,17 @@ public final class Resource {
   private final ResourceDefinition definition;
   private final Supplier<? extends ResourceAgent> agents;
   private final boolean checkpoints;
+  private final boolean transactions;
 
   private Resource(
       ResourceDefinition definition,
       Supplier<? extends ResourceAgent> agents,
-      boolean checkpoints) {
+      boolean checkpoints,
+      boolean transactions) {
     this.definition = Objects.requireNonNull(definition, "definition");
     this.agents = Objects.requireNonNull(agents, "agents");
     this.checkpoints = checkpoints;
+    this.transactions = transactions;
     if (checkpoints) {
       CheckpointOwner.require(definition);
     }
@@ -97,7 +100,7 @@ public final class Resource {
   /** Returns a resource with this definition that an agent starts and stops. */
   public static Resource of(
       ResourceDefinition definition, Supplier<? extends ResourceAgent> agents) {
-    return new Resource(definition, agents, false);
+    return new Resource(definition, agents, false, false);
   }
 
   /** Returns a builder of a resource that is started by opening it and stopped by closing it. */
@@ -138,7 +141,20 @@ public final class Resource {
 
   /** Returns this resource with or without {@linkplain Builder#checkpoints checkpoints}. */
   public Resource withCheckpoints(boolean value) {
-    return new Resource(definition, agents, value);
+    return new Resource(definition, agents, value, value && transactions);
+  }
+
+  /** Returns whether it needs a store that has {@link Checkpoints#in}. */
+  public boolean needsTransactions() {
+    return transactions;
+  }
+
+  /**
+   * Returns this resource with checkpoints, and so that a node refuses it unless its store has
+   * {@link Checkpoints#in}.
+   */
+  public Resource withTransactions() {
+    return new Resource(definition, agents, true, true);
   }
 
   /** Returns a new agent for one activation. */
@@ -476,7 +492,8 @@ public final class Resource {
               new ResourceNeeds(utilization, allowUnhealthyNodes),
               handling),
           agents,
-          checkpoints);
+          checkpoints,
+          false);
     }
 
     /** In the definition of a Java service zero means the default, so never is the longest time. */

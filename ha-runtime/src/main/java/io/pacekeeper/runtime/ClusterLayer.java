@@ -7,6 +7,7 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.runtime.operation.SharedTransactions;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.Consumer;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node's connection to the store of its cluster. {@code ha-zookeeper} implements it for
- * ZooKeeper, {@code ha-testkit} in memory.
+ * ZooKeeper, {@code ha-postgresql} for PostgreSQL, {@code ha-testkit} in memory.
  *
  * <p>This is all that a node assumes of a store. {@code ClusterLayerContract} in {@code ha-testkit}
  * tests it, as far as a test can that has no hold on the store's replication.
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  *       connections, and report the older documents as they are: nodes then notice it.
  *   <li>A commit is sent once and never repeated. {@code Committed}, {@code Conflicted} and {@code
  *       Refused} must be certain. In doubt the answer is {@code Uncertain}.
+ *   <li>A write keeps the fields of a document that this version does not know.
+ *   <li>A client that freezes at any point of a request holds up no other.
  *   <li>An uncertain commit may still take effect, but not after a later commit of its session.
  *   <li>If the layer {@linkplain #comparesLeases compares leases}, a transaction also conflicts
  *       with each of its {@linkplain Transaction#leases leases} that is missing or has another
@@ -141,6 +144,11 @@ public interface ClusterLayer extends AutoCloseable {
   default void prove(Effect.Prove question, Consumer<? super Input.Proved> mailbox) {
     mailbox.accept(
         new Input.Proved(question.request(), false, "its cluster is not protected by anything"));
+  }
+
+  /** Returns how checkpoints join the application's transactions, or null if they cannot. */
+  default @Nullable SharedTransactions transactions() {
+    return null;
   }
 
   /** Returns the servers of the store, unresolved. A node tells its own address by them. */

@@ -101,6 +101,11 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
     return null;
   }
 
+  /** Returns whether the layers have {@linkplain ClusterLayer#transactions transactions}. */
+  protected boolean sharesTransactions() {
+    return false;
+  }
+
   /** Sets the name of the cluster. Required. */
   public B cluster(String name) {
     cluster = Names.requireValid("cluster", name);
@@ -450,6 +455,10 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * @throws IllegalArgumentException if the name of the cluster or the node is missing
    */
   public HaNode build() {
+    return buildOn(this);
+  }
+
+  HaNode buildOn(NodeBuilder<?> store) {
     String clusterName = requireNamed("cluster", cluster);
     String nodeName = requireNamed("node", node);
     LeaseOptions lease = options.lease();
@@ -468,9 +477,10 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
             clock,
             halter,
             companion,
-            () -> newCompanion(clusterName, nodeName),
-            () -> newLayer(clusterName, nodeName, lease));
-    return outputs.newNode(settings, declared.resources(), schedulerInputFormat());
+            store.sharesTransactions(),
+            () -> store.newCompanion(clusterName, nodeName),
+            () -> store.newLayer(clusterName, nodeName, lease));
+    return outputs.newNode(settings, declared.resources(), store.schedulerInputFormat());
   }
 
   /** Builds the node and starts it. Returns immediately; the node joins in the background. */

@@ -145,6 +145,7 @@ final class NodeRun {
             ? null
             : provider.open(settings.node(), settings.agentFolder(), this::setAttribute);
     runner.use(agents);
+    runner.share(layer.transactions());
     FencingSettings fencing = settings.fencing();
     this.deviceCalls = new DeviceCalls(cluster, fencing.threads(), KEEP_IDLE_THREADS);
     this.deviceMonitors =

@@ -1,6 +1,7 @@
 package io.pacekeeper.runtime;
 
 import io.pacekeeper.api.ClusterListener;
+import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.core.controller.NodeOptions;
@@ -40,5 +41,10 @@ public record NodeSetup(
    */
   public static NodeSetup of(NodeBuilder<?> builder) {
     return builder.setup();
+  }
+
+  /** Builds the node that one builder describes, on the store that another connects to. */
+  public static HaNode build(NodeBuilder<?> builder, NodeBuilder<?> store) {
+    return builder.buildOn(store);
   }
 }

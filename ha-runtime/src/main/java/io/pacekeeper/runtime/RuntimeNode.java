@@ -85,7 +85,7 @@ final class RuntimeNode implements HaNode {
     this.inputs = inputs;
     this.active = new ActiveResources(this::tellOfActive);
     this.events = new EventDispatcher(settings.log(), active::tell);
-    this.resources = new NodeResources(settings.node());
+    this.resources = new NodeResources(settings.node(), settings.transactions());
     resources.forEach(this.resources::add);
     listeners.forEach(events::add);
     if (alerts != null) {

@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param clock the clock
  * @param halter halts the JVM
  * @param companion whether the node has a companion
+ * @param transactions whether the store is in the application's database
  * @param companions returns how to start a companion, each time the node starts; null if this kind
  *     of store has none
  * @param layers creates a connection to the cluster's store, each time the node starts
@@ -60,6 +61,7 @@ record RuntimeSettings(
     Clock clock,
     Halter halter,
     Companion companion,
+    boolean transactions,
     Supplier<? extends @Nullable CompanionLaunch> companions,
     Supplier<? extends ClusterLayer> layers) {
 

@@ -29,8 +29,8 @@ final class CompanionCommand {
           "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider");
 
   /**
-   * Variables that the companion must not inherit: options for the application's JVM, and a secret,
-   * which is passed through the pipe, where no other user can read it.
+   * Variables that the companion must not inherit: options for the application's JVM, and secrets,
+   * which are passed through the pipe, where no other user can read them.
    */
   private static final List<String> NOT_INHERITED =
       List.of(
@@ -38,7 +38,8 @@ final class CompanionCommand {
           "JDK_JAVA_OPTIONS",
           "_JAVA_OPTIONS",
           "CLASSPATH",
-          "PACEKEEPER_CREDENTIALS");
+          "PACEKEEPER_CREDENTIALS",
+          "PACEKEEPER_STORE");
 
   private CompanionCommand() {}
 

@@ -16,6 +16,7 @@ final class HostedJob implements JobHost {
   private final long token;
   private final Executor threads;
   private final Observers observers;
+  private final @Nullable Transactions transactions;
   private final Consumer<? super Input> mailbox;
   private volatile @Nullable Runnable cleanup;
   private volatile @Nullable Consumer<Duration> asking;
@@ -27,11 +28,13 @@ final class HostedJob implements JobHost {
       long token,
       Executor threads,
       Observers observers,
+      @Nullable Transactions transactions,
       Consumer<? super Input> mailbox) {
     this.id = id;
     this.token = token;
     this.threads = threads;
     this.observers = observers;
+    this.transactions = transactions;
     this.mailbox = mailbox;
   }
 
@@ -74,6 +77,11 @@ final class HostedJob implements JobHost {
   @Override
   public void stopAwaitsRun(Instant dueTime) {
     mailbox.accept(new Input.StopAwaitsRun(id, token, dueTime));
+  }
+
+  @Override
+  public Transactions transactions() {
+    return transactions == null ? JobHost.super.transactions() : transactions;
   }
 
   /** Called on the loop, which must not wait for the job's lock. */

@@ -65,7 +65,14 @@ final class LeasedActivation implements Activation, JobHost.Source {
     this.guard = guard;
     this.threads = threads;
     this.mailbox = mailbox;
-    this.job = new HostedJob(granting.resource(), granting.token(), threads, observers, mailbox);
+    this.job =
+        new HostedJob(
+            granting.resource(),
+            granting.token(),
+            threads,
+            observers,
+            checkpoints == null ? null : checkpoints.transactions,
+            mailbox);
     this.published = new PublishedTexts(resource(), publishedOnNode);
   }
 

@@ -5,11 +5,13 @@ import io.pacekeeper.api.CheckpointRefusedException.Reason;
 import io.pacekeeper.api.CheckpointUncertainException;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.Names;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +22,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Passes the saves of this node's services to the controller, and its answers back. */
@@ -41,10 +44,19 @@ public final class NodeCheckpoints {
   /** What the next activation of each instance gets. Only the loop's thread uses it. */
   private final Map<String, Effect.CheckpointsTaken> taken = new HashMap<>();
 
+  /** Returns the checkpoints of an instance, until its stop has returned. */
+  private final Function<String, @Nullable Checkpoints> current;
+
+  private volatile @Nullable SharedTransactions store;
   private volatile boolean closed;
 
-  NodeCheckpoints(TaskThreads threads) {
+  NodeCheckpoints(TaskThreads threads, Function<String, @Nullable Checkpoints> current) {
     this.threads = threads;
+    this.current = current;
+  }
+
+  void share(@Nullable SharedTransactions transactions) {
+    store = transactions;
   }
 
   /** Tells the controller if a resource keeps checkpoints. Call it before the resource is added. */
@@ -135,12 +147,23 @@ public final class NodeCheckpoints {
     private final Consumer<? super Input> mailbox;
     private final Semaphore room = new Semaphore(MAX_WAITING);
     private volatile Map<String, String> values;
+    final @Nullable TransactionCheckpoints transactions;
 
     private Handle(Effect.CheckpointsTaken first, long token, Consumer<? super Input> mailbox) {
       this.first = first;
       this.token = token;
       this.mailbox = mailbox;
       this.values = first.values();
+      SharedTransactions shared = store;
+      this.transactions =
+          shared == null
+              ? null
+              : new TransactionCheckpoints(
+                  shared,
+                  first.resource(),
+                  token,
+                  () -> values,
+                  () -> !closed && equals(current.apply(first.resource())));
     }
 
     /** Throws if the values are unknown. */
@@ -153,7 +176,17 @@ public final class NodeCheckpoints {
 
     @Override
     public Map<String, String> all() {
+      if (transactions != null) {
+        transactions.requireUnused();
+      }
       return values;
+    }
+
+    @Override
+    public Checkpoints in(Connection transaction) {
+      return transactions == null
+          ? Checkpoints.super.in(transaction)
+          : transactions.in(transaction);
     }
 
     @Override
@@ -176,6 +209,10 @@ public final class NodeCheckpoints {
     }
 
     private CompletableFuture<Void> send(Map<String, String> changes, boolean shared) {
+      if (transactions != null
+          && !changes.keySet().stream().allMatch(key -> key.startsWith(JobHost.RESERVED))) {
+        transactions.requireUnused();
+      }
       Input.Save save =
           new Input.Save(lastId.incrementAndGet(), first.resource(), token, checked(changes));
       if (closed) {

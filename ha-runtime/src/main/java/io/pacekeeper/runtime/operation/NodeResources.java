@@ -15,10 +15,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /** The resources of a node. One thread at a time may change them, and readers never wait. */
 public final class NodeResources {
   private final String node;
+  private final boolean transactions;
   private final Queue<Resource> inOrder = new ConcurrentLinkedQueue<>();
   private final Map<String, ResourceDefinition> byId = new ConcurrentHashMap<>();
 
-  public NodeResources(String node) {
+  /** Creates those of a node whose store has transactions, or has not. */
+  public NodeResources(String node, boolean transactions) {
+    this.transactions = transactions;
     this.node = node;
   }
 
@@ -28,6 +31,11 @@ public final class NodeResources {
   }
 
   public void add(Resource resource) {
+    if (resource.needsTransactions() && !transactions) {
+      throw new IllegalArgumentException(
+          resource.id()
+              + " has exactlyOnce or withTransactions, but the cluster is not in the application's database: use ha-postgresql as the store, or leave that out");
+    }
     requireNumberOfGroup(resource.definition());
     if (byId.putIfAbsent(resource.id(), resource.definition()) != null) {
       throw new IllegalArgumentException(

@@ -1,6 +1,7 @@
 package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
@@ -19,6 +20,7 @@ import io.pacekeeper.runtime.log.SafeLog;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -88,7 +90,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
     this.shown = shown;
     this.observers = observers;
     this.traces = new FailureTraces(LOG, log.cluster());
-    this.checkpoints = new NodeCheckpoints(threads);
+    this.checkpoints = new NodeCheckpoints(threads, this::checkpointsOf);
     OperationAnswers.load();
   }
 
@@ -152,6 +154,18 @@ public final class ThreadedOperationRunner implements OperationRunner {
     if (job != null && job.activation.token() == news.token()) {
       job.activation.jobHost().tell(news);
     }
+  }
+
+  /** Lets checkpoints join the application's transactions, if the store can. */
+  public void share(@Nullable SharedTransactions store) {
+    checkpoints.share(store);
+  }
+
+  private @Nullable Checkpoints checkpointsOf(String instance) {
+    ActiveResource one = active.get(instance);
+    return one == null
+        ? null
+        : Objects.requireNonNullElse(one.promotion, one.activation).checkpointsOrNull();
   }
 
   /** Ends the waits for saves of checkpoints. Call it when the loop has ended. */

@@ -91,7 +91,7 @@ final class TestNode implements HaNode {
     this.numbers = numbers;
     this.listeners = new CopyOnWriteArrayList<>(setup.listeners());
     this.listened = !listeners.isEmpty();
-    this.resources = new NodeResources(setup.node());
+    this.resources = new NodeResources(setup.node(), false);
     setup.resources().forEach(resources::add);
   }
 

@@ -44,6 +44,12 @@ public @interface HaJob {
   /** See {@link Job#repeatInterrupted}. */
   boolean repeatInterrupted() default false;
 
+  /**
+   * See {@link Job#exactlyOnce}. In Spring, the method must be {@code @Transactional}, and the
+   * starter completes the run in that transaction.
+   */
+  boolean exactlyOnce() default false;
+
   /** See {@link Job#retries}. */
   int retries() default 0;
 

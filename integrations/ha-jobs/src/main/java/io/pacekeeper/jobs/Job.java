@@ -46,6 +46,7 @@ public final class Job {
   private Consumer<Resource.Builder> settings = builder -> {};
   private int catchUp = 1;
   private boolean repeatInterrupted;
+  private boolean exactlyOnce;
   private int retries;
   private Duration retryDelay = Duration.ofSeconds(10);
   private Duration stopTimeout = Duration.ofMinutes(1);
@@ -118,6 +119,17 @@ public final class Job {
     return this;
   }
 
+  /**
+   * Sets whether each run {@linkplain JobRun#complete completes} in a transaction of the
+   * application, whose effects then happen once for each due time that succeeds. It implies {@link
+   * #repeatInterrupted}. A node refuses such a job unless the cluster is stored in that database.
+   * Default false.
+   */
+  public Job exactlyOnce(boolean value) {
+    exactlyOnce = value;
+    return this;
+  }
+
   /** Sets how often a run that throws is tried again. Default 0. */
   public Job retries(int value) {
     retries = value;
@@ -178,10 +190,11 @@ public final class Job {
           new OperationDefinition(
               JobRules.checked("stopTimeout", stopTimeout).plus(JobMachine.STOP_MARGIN),
               OnFail.FENCE);
+      boolean once = exactlyOnce;
       // The rules depend on the definition, which needs the agent first.
       AtomicReference<JobRules> rules = new AtomicReference<>();
       Resource.Builder builder =
-          Resource.of(id, () -> new JobAgent(Objects.requireNonNull(rules.get()), body))
+          Resource.of(id, () -> new JobAgent(Objects.requireNonNull(rules.get()), once, body))
               .stop(stop.timeout(), stop.onFail())
               .longStop();
       settings.accept(builder);
@@ -205,7 +218,7 @@ public final class Job {
               mayOverlap,
               definition.migrationThreshold(),
               timeout));
-      return builder.checkpoints().build();
+      return once ? builder.build().withTransactions() : builder.checkpoints().build();
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("job " + id + ": " + e.getMessage(), e);
     }

@@ -10,10 +10,13 @@ import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.jobs.engine.JobMachine;
 import io.pacekeeper.jobs.engine.JobRules;
 import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.jobs.status.JobStatus.Cause;
 import io.pacekeeper.jobs.status.JobStatus.Run;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +33,12 @@ final class JobAgent implements ResourceAgent {
   private static final Duration USUAL_SKEW = Duration.ofMinutes(1);
 
   private final JobRules declared;
+  private final boolean exactlyOnce;
   private final Job.Body body;
   private @Nullable Started started;
 
-  JobAgent(JobRules rules, Job.Body body) {
+  JobAgent(JobRules rules, boolean exactlyOnce, Job.Body body) {
+    this.exactlyOnce = exactlyOnce;
     this.declared = rules;
     this.body = body;
   }
@@ -83,6 +88,7 @@ final class JobAgent implements ResourceAgent {
     private final JobHost host;
     private final JobRules rules;
     private final JobMachine machine;
+    private final boolean predecessorCommitted;
     private final CompletableFuture<Boolean> known = new CompletableFuture<>();
     private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
     private CompletableFuture<Boolean> begun = new CompletableFuture<>();
@@ -98,8 +104,21 @@ final class JobAgent implements ResourceAgent {
       this.id = activation.resource();
       this.timer = activation.timer();
       this.host = JobHost.of(activation);
-      this.rules = declared.following(stored);
+      this.rules = (exactlyOnce ? declared.repeating() : declared).following(stored);
       this.machine = new JobMachine(rules, stored, timer.now());
+      Map<String, String> found = activation.checkpoints().all();
+      Optional<Completion> unreported =
+          Optional.ofNullable(stored)
+              .map(JobStatus::last)
+              .filter(last -> last.result() != JobStatus.Result.SUCCEEDED)
+              .flatMap(last -> Completion.of(last.dueTime(), found));
+      this.predecessorCommitted = unreported.isPresent();
+      if (unreported.isPresent()) {
+        machine.predecessorCommitted(unreported.get().at(), timer.now());
+      } else if (exactlyOnce && !Completion.wasPromised(found)) {
+        // A release without the option may have committed its work, and has left no record.
+        machine.predecessorRanBy(declared.following(stored), timer.now());
+      }
     }
 
     void logTakeover(JobStatus stored) {
@@ -113,7 +132,7 @@ final class JobAgent implements ResourceAgent {
             rules.schedule());
       }
       Run last = stored.last();
-      if (last != null && stored.isRunning()) {
+      if (last != null && stored.isRunning() && !predecessorCommitted) {
         LOG.warn("job={} the run for {} was interrupted", id, last.dueTime());
       }
       if (last != null && last.dueTime().isAfter(timer.now().plus(USUAL_SKEW))) {
@@ -177,10 +196,10 @@ final class JobAgent implements ResourceAgent {
       } else if (effect instanceof JobMachine.Save save) {
         activation
             .checkpoints()
-            .saveAsync(save.status().toCheckpoints())
+            .saveAsync(Completion.saveOf(save.status(), exactlyOnce))
             .whenComplete((nothing, failure) -> tell(() -> saved(failure)));
       } else if (effect instanceof JobMachine.Begin begin) {
-        RunActivation run = new RunActivation(activation, begin.run());
+        RunActivation run = new RunActivation(activation, begin.run(), exactlyOnce);
         task = timer.schedule(Duration.ZERO, activation.withLogContext(() -> call(run)));
       } else if (effect instanceof JobMachine.Interrupt && current != null && task != null) {
         current.cancel();
@@ -248,12 +267,48 @@ final class JobAgent implements ResourceAgent {
         return;
       }
       NodeObserver.Running observed = host.runBegins();
+      Throwable thrown = null;
       try {
         CurrentRun.call(body, run);
       } catch (Throwable e) {
-        threw(run, e, observed);
-        return;
+        thrown = e;
       }
+      if (run.transaction != null) {
+        settle(run, run.transaction, thrown, observed);
+      } else if (thrown != null) {
+        threw(run, Cause.THREW, thrown, observed);
+      } else {
+        succeeded(run, observed);
+      }
+    }
+
+    private void settle(
+        RunActivation run,
+        RunTransaction transaction,
+        @Nullable Throwable thrown,
+        NodeObserver.Running observed) {
+      RunTransaction.Result result = transaction.settle(thrown);
+      Throwable failure = thrown == null ? transaction.failure(result) : thrown;
+      switch (result) {
+        case COMMITTED -> {
+          succeeded(run, observed);
+          if (thrown != null) {
+            LOG.warn(
+                "job={} has committed for {}, although attempt {} threw",
+                id,
+                run.dueTime(),
+                run.attempt(),
+                thrown);
+          }
+        }
+        case ROLLED_BACK -> threw(run, Cause.THREW, failure, observed);
+        case CUT_OFF -> threw(run, Cause.CRASHED, failure, observed);
+        // If it has committed, the repetition cannot, and then counts as the success.
+        case UNKNOWN -> threw(run, Cause.GAVE_UP, failure, observed);
+      }
+    }
+
+    private void succeeded(RunActivation run, NodeObserver.Running observed) {
       try {
         end(run, () -> machine.succeeded(timer.now()));
       } finally {
@@ -261,11 +316,13 @@ final class JobAgent implements ResourceAgent {
       }
     }
 
-    private void threw(RunActivation run, Throwable thrown, NodeObserver.Running observed) {
-      boolean gaveUp = run.givesUpWith(thrown) && !hasTimedOut();
+    private void threw(
+        RunActivation run, Cause unlessAsked, Throwable thrown, NodeObserver.Running observed) {
+      Cause cause = run.givesUpWith(thrown) ? Cause.GAVE_UP : unlessAsked;
+      boolean gaveUp = cause != Cause.THREW && !hasTimedOut();
       String failure = describe(thrown);
       try {
-        end(run, () -> machine.threw(gaveUp, failure, timer.now(), timer.nanoTime()));
+        end(run, () -> machine.ended(cause, failure, timer.now(), timer.nanoTime()));
         LOG.warn(
             "job={} attempt {} for {} {}",
             id,

@@ -90,6 +90,12 @@ public final class JobMethod {
       throw new IllegalArgumentException(
           type.getName() + " has no method with @HaJob: give an object that has one");
     }
+    for (JobMethod one : methods) {
+      if (one.isExactlyOnce() && one.method.getParameterCount() == 0) {
+        throw new IllegalArgumentException(
+            one + ": @HaJob: exactlyOnce needs run.complete(connection): take a JobRun");
+      }
+    }
     return methods.stream()
         .flatMap(
             one -> one.resource(text -> text, arguments -> one.invoke(object, arguments)).stream())
@@ -99,6 +105,10 @@ public final class JobMethod {
   /** Returns the method that has the annotation. */
   public Method method() {
     return method;
+  }
+
+  public boolean isExactlyOnce() {
+    return method.getAnnotation(HaJob.class).exactlyOnce();
   }
 
   /** Calls the method of an object, and throws what it throws. */
@@ -117,6 +127,12 @@ public final class JobMethod {
    * @throws IllegalArgumentException if the method or its annotation is wrong
    */
   public Optional<Resource> resource(UnaryOperator<String> texts, Call call) {
+    return resource(texts, call, job -> job);
+  }
+
+  /** The same, with settings that replace those of the annotation. */
+  public Optional<Resource> resource(
+      UnaryOperator<String> texts, Call call, UnaryOperator<Job> changes) {
     try {
       requireCallable();
       requireNoConstraints();
@@ -131,7 +147,9 @@ public final class JobMethod {
                       .retryDelay(duration("retryDelay", texts.apply(set.retryDelay())))
                       .stopTimeout(duration("stopTimeout", texts.apply(set.stopTimeout())))
                       .mayOverlap(set.mayOverlap())
-                      .build());
+                      .exactlyOnce(set.exactlyOnce()))
+          .map(changes)
+          .map(Job::build);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(this + ": @HaJob: " + e.getMessage(), e);
     }

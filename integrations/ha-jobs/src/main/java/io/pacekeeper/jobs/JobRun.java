@@ -1,6 +1,7 @@
 package io.pacekeeper.jobs;
 
 import io.pacekeeper.api.Activation;
+import java.sql.Connection;
 import java.time.Instant;
 import java.util.concurrent.CancellationException;
 
@@ -44,6 +45,22 @@ public interface JobRun {
    * while a deployment waits for it.
    */
   Activation activation();
+
+  /**
+   * Makes the end of this run part of the current transaction of a connection: the run succeeds
+   * exactly if that commits before the run returns. From now on the run's checkpoints are part of
+   * it, too.
+   *
+   * <p>Call it once, before the work. If the transaction hangs after that, a successor can end it.
+   *
+   * @throws io.pacekeeper.api.CheckpointRefusedException if the job has moved, an earlier attempt
+   *     has committed, or the cluster is not stored in that database. Roll the transaction back
+   * @throws IllegalStateException if the job does not have {@link Job#exactlyOnce}
+   */
+  default void complete(Connection transaction) {
+    throw new IllegalStateException(
+        "only a job with exactlyOnce completes in a transaction: set that");
+  }
 
   /**
    * Registers what cancels work that ignores an interrupt, such as {@code statement::cancel}. It is

@@ -6,12 +6,14 @@ import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.jobs.status.JobStatus;
+import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,10 +25,12 @@ final class RunActivation implements JobRun, Activation {
   private final JobStatus.Run run;
   private final Queue<Runnable> actions = new ConcurrentLinkedQueue<>();
   private final Cancellations cancellations;
+  final @Nullable RunTransaction transaction;
   private volatile boolean revoked;
   private volatile boolean knowsOfItsEnd;
 
-  RunActivation(Activation job, JobStatus.Run run) {
+  RunActivation(Activation job, JobStatus.Run run, boolean exactlyOnce) {
+    this.transaction = exactlyOnce ? new RunTransaction(job, run.dueTime()) : null;
     this.job = job;
     this.run = run;
     this.cancellations = new Cancellations(job);
@@ -174,7 +178,16 @@ final class RunActivation implements JobRun, Activation {
 
   @Override
   public Checkpoints checkpoints() {
-    return new RunCheckpoints(this, job.checkpoints());
+    return new RunCheckpoints(job, () -> transaction == null ? null : transaction.connection());
+  }
+
+  @Override
+  public void complete(Connection connection) {
+    if (transaction == null) {
+      JobRun.super.complete(connection);
+    } else {
+      transaction.complete(connection);
+    }
   }
 
   @Override

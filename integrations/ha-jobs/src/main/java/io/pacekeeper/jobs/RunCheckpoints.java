@@ -2,34 +2,52 @@ package io.pacekeeper.jobs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.CheckpointRefusedException;
 import io.pacekeeper.api.CheckpointRefusedException.Reason;
 import io.pacekeeper.api.Checkpoints;
+import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.ServiceTimer;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The checkpoints as a run gets them. A job that has no room for its status never runs again. */
 final class RunCheckpoints implements Checkpoints {
-  private static final String RESERVED = "job.";
   private static final int MAX_KEYS = 9;
   private static final int MAX_BYTES = 2_048;
   private static final long TURN_NANOS = Duration.ofMillis(100).toNanos();
 
-  private final RunActivation run;
-  private final Checkpoints shared;
+  private final Activation job;
 
-  RunCheckpoints(RunActivation run, Checkpoints shared) {
-    this.run = run;
-    this.shared = shared;
+  /** Returns the transaction that they are part of, or null. */
+  private final Supplier<@Nullable Connection> transaction;
+
+  RunCheckpoints(Activation job, Supplier<@Nullable Connection> transaction) {
+    this.job = job;
+    this.transaction = transaction;
+  }
+
+  private Checkpoints shared() {
+    Connection connection = transaction.get();
+    return connection == null ? job.checkpoints() : job.checkpoints().in(connection);
+  }
+
+  @Override
+  public Checkpoints in(Connection connection) {
+    Objects.requireNonNull(connection, "transaction");
+    return new RunCheckpoints(job, () -> connection);
   }
 
   @Override
   public Map<String, String> all() {
-    return shared.all();
+    return shared().all();
   }
 
   @Override
@@ -39,19 +57,19 @@ final class RunCheckpoints implements Checkpoints {
     }
     // A job that catches up uses the whole rate for its status, which must not fail its runs.
     try {
-      shared.save(values);
+      shared().save(values);
     } catch (CheckpointRefusedException e) {
       if (e.reason() != Reason.TOO_OFTEN) {
         throw e;
       }
       awaitTurn();
-      shared.save(values);
+      shared().save(values);
     }
   }
 
   /** As in any save, an interrupt does not end the wait. */
   private void awaitTurn() {
-    ServiceTimer timer = run.timer();
+    ServiceTimer timer = job.timer();
     long until = timer.nanoTime() + TURN_NANOS;
     boolean interrupted = false;
     for (long left = TURN_NANOS; left > 0; left = until - timer.nanoTime()) {
@@ -68,23 +86,24 @@ final class RunCheckpoints implements Checkpoints {
 
   @Override
   public CompletionStage<Void> saveAsync(Map<String, String> values) {
-    return fit(values) ? shared.saveAsync(values) : CompletableFuture.failedFuture(tooLarge());
+    return fit(values) ? shared().saveAsync(values) : CompletableFuture.failedFuture(tooLarge());
   }
 
   /** Saves that are not confirmed yet do not count. */
   private boolean fit(Map<String, String> values) {
     for (String key : values.keySet()) {
-      if (key.startsWith(RESERVED)) {
+      if (key.startsWith(JobHost.RESERVED)) {
         throw new IllegalArgumentException(
             "the checkpoint "
                 + key
                 + " is reserved: take a key that does not begin with "
-                + RESERVED);
+                + JobHost.RESERVED);
       }
     }
     Map<String, String> own = new HashMap<>(all());
     own.putAll(values);
-    own.entrySet().removeIf(one -> one.getKey().startsWith(RESERVED) || one.getValue().isEmpty());
+    own.entrySet()
+        .removeIf(one -> one.getKey().startsWith(JobHost.RESERVED) || one.getValue().isEmpty());
     long bytes =
         own.entrySet().stream()
             .mapToLong(one -> (one.getKey() + one.getValue()).getBytes(UTF_8).length)
@@ -93,9 +112,13 @@ final class RunCheckpoints implements Checkpoints {
   }
 
   private CheckpointRefusedException tooLarge() {
+    Connection connection = transaction.get();
+    if (connection != null) {
+      JobHost.of(job).transactions().fail(connection);
+    }
     return new CheckpointRefusedException(
         Reason.TOO_LARGE,
         "the checkpoints of %s were not saved: a job has room for %s keys and %s bytes of yours; keep more in a database"
-            .formatted(run.resource(), MAX_KEYS, MAX_BYTES));
+            .formatted(job.resource(), MAX_KEYS, MAX_BYTES));
   }
 }

@@ -57,7 +57,9 @@ final class FormerJobs {
           "job.began",
           "job.ended",
           "job.result",
-          "job.failure");
+          "job.failure",
+          "job.done",
+          "job.once");
 
   private final String node;
   private final ClusterDocuments documents;

@@ -130,6 +130,24 @@ public final class JobMachine {
     this.unclaimed = status;
   }
 
+  /**
+   * Before the first step: the last stored run has committed at this time, whatever its status
+   * says.
+   */
+  public void predecessorCommitted(Instant at, Instant now) {
+    resume(rules, rules.succeeded(Objects.requireNonNull(confirmed), at), now);
+  }
+
+  /** Before the first step: these rules decide what becomes of the last stored run. */
+  public void predecessorRanBy(JobRules former, Instant now) {
+    resume(former, confirmed, now);
+  }
+
+  private void resume(JobRules by, @Nullable JobStatus stored, Instant now) {
+    status = by.resumed(stored, now.truncatedTo(ChronoUnit.MILLIS));
+    unclaimed = status;
+  }
+
   /** Asks for a run now. Returns false if one is under way, or the job is stopping. */
   public boolean trigger() {
     triggered = phase == Phase.IDLE && interruptAtNanos == null;
@@ -214,8 +232,13 @@ public final class JobMachine {
 
   /** The run has thrown, perhaps because it was asked to end. */
   public void threw(boolean asked, String failure, Instant now, long nanos) {
+    ended(asked ? Cause.GAVE_UP : Cause.THREW, failure, now, nanos);
+  }
+
+  /** The run has ended without a success, for this cause unless it has timed out. */
+  public void ended(Cause unlessTimedOut, String failure, Instant now, long nanos) {
     if (isRunning()) {
-      Cause cause = timedOut ? Cause.TIMED_OUT : asked ? Cause.GAVE_UP : Cause.THREW;
+      Cause cause = timedOut ? Cause.TIMED_OUT : unlessTimedOut;
       status =
           rules.ended(
               status,
@@ -224,7 +247,7 @@ public final class JobMachine {
               now.truncatedTo(ChronoUnit.MILLIS));
       endUnsaved = true;
       phase = Phase.IDLE;
-      if (cause != Cause.GAVE_UP) {
+      if (cause == Cause.THREW || cause == Cause.TIMED_OUT) {
         turn.failed(status.setbacks().inARow().thrown(), nanos);
       }
     }

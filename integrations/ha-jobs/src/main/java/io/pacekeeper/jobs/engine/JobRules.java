@@ -95,6 +95,12 @@ public record JobRules(
             timeout);
   }
 
+  /** Returns the same rules with {@code repeatInterrupted}. */
+  public JobRules repeating() {
+    return new JobRules(
+        schedule, catchUp, true, retries, retryDelay, stopTimeout, mayOverlap, moveAfter, timeout);
+  }
+
   /** Returns the status with which an activation goes on from that of its predecessor. */
   JobStatus resumed(@Nullable JobStatus stored, Instant now) {
     if (stored == null) {

@@ -1,0 +1,33 @@
+package io.pacekeeper.runtime.operation;
+
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a store in the application's database adds: checkpoints in the application's transactions.
+ * Their values lie over those of the document, and an empty one removes its key. The store shows
+ * both as one, and a write with a new token conflicts unless it has all of them.
+ */
+public interface SharedTransactions {
+  /**
+   * Keeps successors out until the transaction ends, and returns the values that it sees.
+   *
+   * @throws io.pacekeeper.api.CheckpointRefusedException if the token is outdated, or the database
+   *     fails
+   */
+  Map<String, String> lock(Connection transaction, String instance, long token);
+
+  /** Replaces the values that {@link #lock} has returned. */
+  void replace(Connection transaction, String instance, long token, Map<String, String> values);
+
+  /** Makes a transaction unable to commit. */
+  void fail(Connection transaction);
+
+  /**
+   * Ends a transaction that still has the lock, and returns the committed values; nothing if they
+   * are not known in time.
+   */
+  Optional<Map<String, String>> settle(String instance, long token, Duration timeout);
+}

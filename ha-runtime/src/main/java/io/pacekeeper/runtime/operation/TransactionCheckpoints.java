@@ -1,0 +1,123 @@
+package io.pacekeeper.runtime.operation;
+
+import io.pacekeeper.api.CheckpointRefusedException;
+import io.pacekeeper.api.CheckpointRefusedException.Reason;
+import io.pacekeeper.api.Checkpoints;
+import io.pacekeeper.api.JobHost;
+import io.pacekeeper.core.document.CheckpointsDocument;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** The checkpoints of one activation in the transactions of its application. */
+final class TransactionCheckpoints implements JobHost.Transactions {
+  private final SharedTransactions store;
+  private final String instance;
+  private final long token;
+  private final Supplier<Map<String, String>> confirmed;
+  private final BooleanSupplier isActive;
+  private volatile boolean used;
+
+  /**
+   * Creates them.
+   *
+   * @param confirmed returns what the node itself has saved
+   * @param isActive returns false when the stop has returned
+   */
+  TransactionCheckpoints(
+      SharedTransactions store,
+      String instance,
+      long token,
+      Supplier<Map<String, String>> confirmed,
+      BooleanSupplier isActive) {
+    this.store = store;
+    this.instance = instance;
+    this.token = token;
+    this.confirmed = confirmed;
+    this.isActive = isActive;
+  }
+
+  /** Throws after the first save: the node does not learn whether it was committed. */
+  void requireUnused() {
+    if (used) {
+      throw new IllegalStateException(
+          instance
+              + " has saved checkpoints in a transaction, so only the database knows them: read and save them with checkpoints.in(connection)");
+    }
+  }
+
+  @Override
+  public void fail(Connection transaction) {
+    store.fail(transaction);
+  }
+
+  @Override
+  public Optional<Map<String, String>> settle(Duration timeout) {
+    return store.settle(instance, token, timeout);
+  }
+
+  Checkpoints in(Connection transaction) {
+    Objects.requireNonNull(transaction, "transaction");
+    return new Checkpoints() {
+      @Override
+      public Map<String, String> all() {
+        return CheckpointsDocument.changed(confirmed.get(), lock(transaction));
+      }
+
+      @Override
+      public synchronized void save(Map<String, String> values) {
+        saveIn(transaction, NodeCheckpoints.checked(values));
+      }
+
+      @Override
+      public CompletionStage<Void> saveAsync(Map<String, String> values) {
+        try {
+          save(values);
+          return CompletableFuture.completedFuture(null);
+        } catch (CheckpointRefusedException e) {
+          return CompletableFuture.failedFuture(e);
+        }
+      }
+
+      @Override
+      public Checkpoints in(Connection other) {
+        return TransactionCheckpoints.this.in(other);
+      }
+    };
+  }
+
+  private Map<String, String> lock(Connection transaction) {
+    if (!isActive.getAsBoolean()) {
+      throw refusal(transaction, Reason.ENDED, "the activation has ended");
+    }
+    return store.lock(transaction, instance, token);
+  }
+
+  private void saveIn(Connection transaction, Map<String, String> values) {
+    Map<String, String> overlay = new HashMap<>(lock(transaction));
+    Map<String, String> below = confirmed.get();
+    overlay.putAll(values);
+    overlay
+        .entrySet()
+        .removeIf(one -> one.getValue().isEmpty() && !below.containsKey(one.getKey()));
+    String excess = CheckpointsDocument.excess(CheckpointsDocument.changed(below, overlay));
+    if (excess != null) {
+      throw refusal(transaction, Reason.TOO_LARGE, excess);
+    }
+    used = true;
+    store.replace(transaction, instance, token, overlay);
+  }
+
+  private CheckpointRefusedException refusal(Connection transaction, Reason reason, String why) {
+    fail(transaction);
+    return new CheckpointRefusedException(
+        reason, "the checkpoints of " + instance + " were not saved: " + why);
+  }
+}

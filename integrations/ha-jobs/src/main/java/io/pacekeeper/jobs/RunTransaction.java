@@ -1,0 +1,113 @@
+package io.pacekeeper.jobs;
+
+import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.CheckpointRefusedException;
+import io.pacekeeper.api.Checkpoints;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.JobHost;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The transaction in which a run of a job with {@link Job#exactlyOnce} completes. */
+final class RunTransaction {
+  /** Shorter than what a stop leaves a run after its interrupt. */
+  private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(3);
+
+  private static final int MAX_CAUSES = 20;
+
+  private final Activation job;
+  private final Instant dueTime;
+  private volatile @Nullable Connection connection;
+  private volatile boolean over;
+
+  /** What the database says of a run that has ended. */
+  enum Result {
+    COMMITTED,
+    ROLLED_BACK,
+    /** It was rolled back, because a connection or the server was lost. */
+    CUT_OFF,
+    UNKNOWN
+  }
+
+  RunTransaction(Activation job, Instant dueTime) {
+    this.job = job;
+    this.dueTime = dueTime;
+  }
+
+  void complete(Connection transaction) {
+    Checkpoints shared = job.checkpoints().in(transaction);
+    // The read takes the lock. Look afterwards: an end from then on waits for this transaction.
+    boolean done = !over && Completion.of(dueTime, shared.all()).isPresent();
+    if (done || over) {
+      fail(transaction);
+      throw new CheckpointRefusedException(
+          CheckpointRefusedException.Reason.ENDED,
+          "the run of %s for %s %s, so this transaction cannot commit"
+              .formatted(job.resource(), dueTime, done ? "is complete already" : "has ended"));
+    }
+    shared.save(new Completion(dueTime, job.timer().now()).toCheckpoints());
+    connection = transaction;
+  }
+
+  private void fail(Connection transaction) {
+    JobHost.of(job).transactions().fail(transaction);
+  }
+
+  /** Returns the connection that {@link #complete} got. */
+  Connection connection() {
+    Connection given = connection;
+    if (given == null || over) {
+      throw new IllegalStateException(
+          "job %s has exactlyOnce, so it keeps its checkpoints in a transaction: use them within the run and after run.complete(connection)"
+              .formatted(job.resource()));
+    }
+    return given;
+  }
+
+  /**
+   * Asks the database, because a commit that throws may have happened, and one that returns may be
+   * a rollback.
+   */
+  Result settle(@Nullable Throwable thrown) {
+    over = true;
+    Duration left = job.untilForcedStop();
+    Optional<Map<String, String>> committed =
+        JobHost.of(job)
+            .transactions()
+            .settle(left.compareTo(SETTLE_TIMEOUT) < 0 ? left : SETTLE_TIMEOUT);
+    if (committed.isEmpty()) {
+      return Result.UNKNOWN;
+    } else if (Completion.of(dueTime, committed.get()).isPresent()) {
+      return Result.COMMITTED;
+    }
+    return isLossOfConnection(thrown) ? Result.CUT_OFF : Result.ROLLED_BACK;
+  }
+
+  private static boolean isLossOfConnection(@Nullable Throwable thrown) {
+    Throwable cause = thrown;
+    for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++, cause = cause.getCause()) {
+      if (cause instanceof SQLException failure
+          && String.valueOf(failure.getSQLState()).matches("08...|57P0[123]")) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns the failure of a run that has returned with this result. */
+  HaException failure(Result result) {
+    if (connection == null) {
+      return new HaException(
+          "it has exactlyOnce, and returned without run.complete(connection): call that in its transaction");
+    }
+    return new HaException(
+        result == Result.UNKNOWN
+            ? "the store has not said whether its transaction was committed"
+            : "it returned, but its transaction was not committed");
+  }
+}
