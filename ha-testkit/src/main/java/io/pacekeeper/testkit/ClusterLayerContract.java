@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
  * <p>Each test starts with an empty store. All layers of a test belong to the same cluster.
  */
 @ToolApi
-public abstract class ClusterLayerContract extends TransactionContract {
+public abstract class ClusterLayerContract extends FaultContract {
   @Test
   void aLayerTellsItsSessionWhenItIsConnected() throws Exception {
     LayerProbe a = probe();
@@ -105,6 +105,7 @@ public abstract class ClusterLayerContract extends TransactionContract {
         a.committed(new Transaction.Create(DocumentKey.member(NODE), SampleDocuments.member()))
             .get(0);
     long former = a.session();
+    b.hears(Input.Changed.class, hint -> hint.stored().equals(first));
     expireSession(a.layer());
     a.hears(Input.Disconnected.class, hint -> true);
     assertNotEquals(former, a.connected());

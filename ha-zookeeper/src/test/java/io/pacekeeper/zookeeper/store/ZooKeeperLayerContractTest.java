@@ -10,11 +10,16 @@ import io.pacekeeper.zookeeper.connection.ZnodePaths;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import io.pacekeeper.zookeeper.fixture.RawClient;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,12 +28,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** The ZooKeeper layer keeps every promise of a cluster layer, against a real server. */
 class ZooKeeperLayerContractTest extends ClusterLayerContract {
   private static EmbeddedZooKeeper server;
+  private static Path data;
   private final Map<ClusterLayer, TcpProxy> proxies = new HashMap<>();
   private final String cluster = UUID.randomUUID().toString();
   private final ZnodePaths paths = new ZnodePaths(ZooKeeperOptions.DEFAULT_CHROOT, cluster);
 
   @BeforeAll
   static void startServer(@TempDir Path directory) {
+    data = directory;
     server = new EmbeddedZooKeeper(directory);
     server.start();
   }
@@ -82,6 +89,51 @@ class ZooKeeperLayerContractTest extends ClusterLayerContract {
   protected void delete(DocumentKey key) throws Exception {
     try (RawClient client = new RawClient(server.connectString())) {
       client.zooKeeper().delete(paths.of(key), -1);
+    }
+  }
+
+  @Override
+  protected String rewrite(DocumentKey key, UnaryOperator<String> change) throws Exception {
+    try (RawClient client = new RawClient(server.connectString())) {
+      String json =
+          change.apply(
+              new String(
+                  client.zooKeeper().getData(paths.of(key), false, null), StandardCharsets.UTF_8));
+      client.zooKeeper().setData(paths.of(key), json.getBytes(StandardCharsets.UTF_8), -1);
+      return json;
+    }
+  }
+
+  @Override
+  protected void freeze(ClusterLayer layer, String name, int unsentBytes, Runnable request) {
+    proxies.get(layer).stallIn(name, unsentBytes);
+    request.run();
+    await().until(proxies.get(layer)::isStalled);
+  }
+
+  @Override
+  protected AutoCloseable backUp() throws IOException {
+    Map<Path, byte[]> backup = new HashMap<>();
+    server.stop();
+    for (Path file : files()) {
+      backup.put(file, Files.readAllBytes(file));
+    }
+    server.start();
+    return () -> {
+      server.stop();
+      for (Path file : files()) {
+        Files.delete(file);
+      }
+      for (Map.Entry<Path, byte[]> file : backup.entrySet()) {
+        Files.write(file.getKey(), file.getValue());
+      }
+      server.start();
+    };
+  }
+
+  private static List<Path> files() throws IOException {
+    try (Stream<Path> all = Files.walk(data)) {
+      return all.filter(Files::isRegularFile).toList();
     }
   }
 

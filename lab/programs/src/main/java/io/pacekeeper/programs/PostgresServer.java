@@ -1,78 +1,159 @@
 package io.pacekeeper.programs;
 
 import io.pacekeeper.api.ToolApi;
-import io.pacekeeper.api.process.ProgramRun;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A PostgreSQL server of this JVM's own, in a temporary folder and on a free port, made of the
- * binaries that Debian's package {@code postgresql} installs. It ends with this JVM, however that
- * ends: its shell waits for the end of its input, which is a pipe from here.
+ * binaries that Debian's package {@code postgresql} installs. The system property {@code
+ * postgres.binaries} names another folder of them. It ends with this JVM.
  */
 @ToolApi
 public final class PostgresServer implements AutoCloseable {
   private static final Path INSTALLATIONS = Path.of("/usr/lib/postgresql");
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  /**
-   * Starts the server and stops it when there is no more input. It names the job, not its id, which
-   * may be that of another process if the server has died.
-   */
-  private static final String UNTIL_THE_END_OF_INPUT =
+  /** That of each {@link #newLogin}. */
+  public static final String PASSWORD = "open-sesame";
+
+  private static final String SETTINGS =
       """
-      exec 3<&0; "$@" & read -r _ <&3
-      kill -INT %1
-      for _ in {1..1500}; do [ -n "$(jobs -pr)" ] || break; sleep 0.1; done
-      kill -KILL %1 2>/dev/null
-      wait $!""";
+      listen_addresses = '127.0.0.1'
+      unix_socket_directories = ''
+      fsync = off
+      shared_buffers = 16MB
+      deadlock_timeout = 100ms
+      wal_keep_size = 256MB
+      wal_retrieve_retry_interval = 200ms
+      """;
 
   private final Path binaries = newestBinaries().orElseThrow();
-  private final int port = freePort();
-  private final Path folder = Files.createTempDirectory("pacekeeper-postgres");
-  private @Nullable Process running;
+  private final PostgresProcess process = new PostgresProcess();
+  private final AtomicInteger logins = new AtomicInteger();
 
   /** Makes an empty database and starts its server. */
   public PostgresServer() throws IOException, InterruptedException {
-    if (isRoot()) {
-      // The server refuses to be root.
-      Files.setOwner(
-          folder,
-          folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
-    }
-    initialize();
+    run(
+        "initdb",
+        "--pgdata=data",
+        "--username=postgres",
+        "--auth=trust",
+        "--encoding=UTF8",
+        "--locale=C",
+        "--no-sync");
+    Files.writeString(
+        process.folder.resolve("data/postgresql.conf"), SETTINGS, StandardOpenOption.APPEND);
+    Path access = process.folder.resolve("data/pg_hba.conf");
+    Files.writeString(
+        access, "host all +with_password 127.0.0.1/32 scram-sha-256\n" + Files.readString(access));
     start();
+  }
+
+  private PostgresServer(int primary) throws IOException, InterruptedException {
+    copy(primary);
+  }
+
+  /** Starts a streaming replica of this server. */
+  public PostgresServer newReplica() throws IOException, InterruptedException {
+    return new PostgresServer(port());
+  }
+
+  /** Drops all data, and starts again as a replica of another server. */
+  public void follow(PostgresServer primary) throws IOException, InterruptedException {
+    stop();
+    process.run("rm", "-rf", "data");
+    copy(primary.port());
+  }
+
+  private void copy(int primary) throws IOException, InterruptedException {
+    run(
+        "pg_basebackup",
+        "--pgdata=data",
+        "--host=127.0.0.1",
+        "--port=" + primary,
+        "--username=postgres",
+        "--checkpoint=fast",
+        "--write-recovery-conf",
+        "--no-sync");
+    start();
+  }
+
+  /** Runs one of PostgreSQL's programs in the server's folder. */
+  public void run(String program, String... arguments) throws IOException, InterruptedException {
+    process.run(
+        Stream.concat(Stream.of(binaries.resolve(program).toString()), Stream.of(arguments))
+            .toArray(String[]::new));
   }
 
   public static boolean installed() {
     return newestBinaries().isPresent();
   }
 
+  public int port() {
+    return process.port;
+  }
+
+  public String address() {
+    return "127.0.0.1:" + port();
+  }
+
   public String url() {
-    return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres";
+    return "jdbc:postgresql://" + address() + "/postgres?user=postgres";
+  }
+
+  /** Returns a URL with the {@link #PASSWORD}. */
+  public String url(String database, String login) {
+    return "jdbc:postgresql://%s/%s?user=%s&password=%s"
+        .formatted(address(), database, login, PASSWORD);
+  }
+
+  /** Creates a login without any right, which needs the {@link #PASSWORD}, and returns its name. */
+  public synchronized String newLogin() throws SQLException {
+    if (query("select 1 from pg_roles where rolname = 'with_password'").isEmpty()) {
+      query("create role with_password");
+    }
+    String name = "login" + logins.incrementAndGet();
+    query("create role %s login password '%s' in role with_password".formatted(name, PASSWORD));
+    return name;
+  }
+
+  /** Creates a login and a database that it owns, and returns the name of both. */
+  public String newDatabase() throws SQLException {
+    String name = newLogin();
+    query("create database %1$s owner %1$s".formatted(name));
+    return name;
+  }
+
+  /** Changes a setting that needs no restart. */
+  public void set(String name, String value) throws SQLException {
+    query("alter system set %s = '%s'".formatted(name, value));
+    query("select pg_reload_conf()");
+    Awaitility.await().until(() -> query("show " + name).contains(value));
   }
 
   /** Runs a statement, and returns the first column of its result if it has one. */
   public List<String> query(String sql) throws SQLException {
+    return query(url(), sql);
+  }
+
+  /** The same for any database and login. */
+  public static List<String> query(String url, String sql) throws SQLException {
     List<String> values = new ArrayList<>();
-    try (Connection connection = DriverManager.getConnection(url());
+    try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement()) {
       if (statement.execute(sql)) {
         try (ResultSet rows = statement.getResultSet()) {
@@ -87,44 +168,47 @@ public final class PostgresServer implements AutoCloseable {
 
   /** Starts a stopped server, and waits until it answers. */
   public void start() throws IOException {
-    Process process = serve();
-    running = process;
-    Awaitility.await()
-        .atMost(TIMEOUT)
-        .ignoreExceptionsInstanceOf(SQLException.class)
-        .failFast("the server has ended, see " + folder, () -> !process.isAlive())
-        .until(() -> !query("select 1").isEmpty());
+    process.start(
+        "INT",
+        () -> !query("select 1").isEmpty(),
+        binaries.resolve("postgres").toString(),
+        "-D",
+        "data",
+        "-p",
+        Integer.toString(port()));
   }
 
   /** Ends all sessions and the server, and keeps the data. */
   public void stop() throws IOException, InterruptedException {
-    if (running != null) {
-      running.getOutputStream().close();
-      if (!running.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-        running.descendants().forEach(ProcessHandle::destroyForcibly);
-        running.destroyForcibly();
-      }
-      running = null;
-    }
+    process.stop();
+  }
+
+  /** Ends the server at once, so that its next start has to recover. */
+  public void crash() throws IOException, InterruptedException {
+    run("pg_ctl", "stop", "--pgdata=data", "--mode=immediate");
+    stop();
+  }
+
+  /** Makes this replica a primary. */
+  public void promote() throws SQLException {
+    query("select pg_promote()");
+  }
+
+  /** Returns the processes of the server. */
+  public List<ProcessHandle> processes() {
+    return process.processes();
   }
 
   @Override
   public void close() throws IOException {
-    try {
-      stop();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted while PostgreSQL stopped", e);
-    }
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(file);
-      }
-    }
+    process.close();
   }
 
   private static Optional<Path> newestBinaries() {
-    if (!Files.isDirectory(INSTALLATIONS)) {
+    String other = System.getProperty("postgres.binaries");
+    if (other != null) {
+      return Optional.of(Path.of(other));
+    } else if (!Files.isDirectory(INSTALLATIONS)) {
       return Optional.empty();
     }
     try (Stream<Path> versions = Files.list(INSTALLATIONS)) {
@@ -140,71 +224,5 @@ public final class PostgresServer implements AutoCloseable {
   /** Returns the version, by which the folder around is called: 15, or 9.6. */
   private static double version(Path binaries) {
     return Double.parseDouble(INSTALLATIONS.relativize(binaries).getName(0).toString());
-  }
-
-  private void initialize() throws IOException, InterruptedException {
-    ProcessBuilder initdb =
-        new ProcessBuilder(
-                asItsUser(
-                    binaries.resolve("initdb").toString(),
-                    "--pgdata=data",
-                    "--username=postgres",
-                    "--auth=trust",
-                    "--encoding=UTF8",
-                    "--locale=C",
-                    "--no-sync"))
-            .directory(folder.toFile())
-            .redirectErrorStream(true);
-    ProgramRun run = ProgramRun.of(initdb, "", TIMEOUT);
-    if (run.status() != 0) {
-      throw new IOException("initdb failed or did not end: " + run.out());
-    }
-  }
-
-  private Process serve() throws IOException {
-    List<String> command =
-        new ArrayList<>(List.of("bash", "-c", UNTIL_THE_END_OF_INPUT, "postgres"));
-    command.addAll(
-        asItsUser(
-            binaries.resolve("postgres").toString(),
-            "-D",
-            "data",
-            "-p",
-            Integer.toString(port),
-            "-c",
-            "listen_addresses=127.0.0.1",
-            "-c",
-            "unix_socket_directories=",
-            "-c",
-            "fsync=off",
-            "-c",
-            "shared_buffers=16MB",
-            "-c",
-            "deadlock_timeout=100ms"));
-    return new ProcessBuilder(command)
-        .directory(folder.toFile())
-        .redirectErrorStream(true)
-        .redirectOutput(folder.resolve("log").toFile())
-        .start();
-  }
-
-  private static List<String> asItsUser(String... command) {
-    List<String> whole = new ArrayList<>();
-    if (isRoot()) {
-      whole.addAll(
-          List.of("setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups", "--"));
-    }
-    whole.addAll(List.of(command));
-    return whole;
-  }
-
-  private static boolean isRoot() {
-    return System.getProperty("user.name").equals("root");
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 }

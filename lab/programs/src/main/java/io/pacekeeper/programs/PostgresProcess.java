@@ -1,0 +1,134 @@
+package io.pacekeeper.programs;
+
+import io.pacekeeper.api.process.ProgramRun;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A server of PostgreSQL's family, with a temporary folder and a free port. It ends with this JVM,
+ * however that ends: its shell waits for the end of its input, which is a pipe from here.
+ */
+final class PostgresProcess implements AutoCloseable {
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  /**
+   * Starts the server and stops it when there is no more input. It names the job, not its id, which
+   * may be that of another process if the server has died.
+   */
+  private static final String UNTIL_THE_END_OF_INPUT =
+      """
+      exec 3<&0; "$@" & read -r _ <&3
+      kill -$0 %1
+      for _ in {1..1500}; do [ -n "$(jobs -pr)" ] || break; sleep 0.1; done
+      kill -KILL %1 2>/dev/null
+      wait $!""";
+
+  final int port = freePort();
+  final Path folder = Files.createTempDirectory("pacekeeper-postgres");
+  private @Nullable Process running;
+
+  PostgresProcess() throws IOException {
+    if (isRoot()) {
+      // The server refuses to be root.
+      Files.setOwner(
+          folder,
+          folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
+    }
+  }
+
+  /** Runs a program in the folder, to its end. */
+  void run(String... command) throws IOException, InterruptedException {
+    ProgramRun run =
+        ProgramRun.of(
+            new ProcessBuilder(asItsUser(command))
+                .directory(folder.toFile())
+                .redirectErrorStream(true),
+            "",
+            TIMEOUT);
+    if (run.status() != 0) {
+      throw new IOException(command[0] + " failed or did not end: " + run.out());
+    }
+  }
+
+  /** Starts the server, which this signal stops, and waits until it answers. */
+  void start(String signal, Callable<Boolean> answers, String... command) throws IOException {
+    List<String> whole = new ArrayList<>(List.of("bash", "-c", UNTIL_THE_END_OF_INPUT, signal));
+    whole.addAll(asItsUser(command));
+    Process process =
+        new ProcessBuilder(whole)
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()))
+            .start();
+    running = process;
+    Awaitility.await()
+        .atMost(TIMEOUT)
+        .ignoreExceptionsInstanceOf(SQLException.class)
+        .failFast("the server has ended, see " + folder, () -> !process.isAlive())
+        .until(answers);
+  }
+
+  List<ProcessHandle> processes() {
+    return running == null ? List.of() : running.descendants().toList();
+  }
+
+  /** Ends all sessions and the server, and keeps the data. */
+  void stop() throws IOException, InterruptedException {
+    if (running != null) {
+      running.getOutputStream().close();
+      if (!running.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+        running.descendants().forEach(ProcessHandle::destroyForcibly);
+        running.destroyForcibly();
+      }
+      running = null;
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    try {
+      stop();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted while PostgreSQL stopped", e);
+    }
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.deleteIfExists(file);
+      }
+    }
+  }
+
+  private static List<String> asItsUser(String... command) {
+    List<String> whole = new ArrayList<>();
+    if (isRoot()) {
+      whole.addAll(
+          List.of("setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups", "--"));
+    }
+    whole.addAll(List.of(command));
+    return whole;
+  }
+
+  private static boolean isRoot() {
+    return System.getProperty("user.name").equals("root");
+  }
+
+  private static int freePort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
+    }
+  }
+}
