@@ -35,6 +35,7 @@
     <module>ha-zookeeper</module>
     <module>integrations/ha-jobs</module>
     <module>ha-testkit</module>
+    <module>ha-postgresql</module>
     <module>lab/simulator</module>
     <module>integrations/ha-jdbc</module>
     <module>integrations/ha-agents</module>
@@ -624,6 +625,8 @@
                 <sourceFileInclude>io/pacekeeper/jobs/status/*.java</sourceFileInclude>
                 <sourceFileInclude>io/pacekeeper/micrometer/*.java</sourceFileInclude>
                 <sourceFileInclude>io/pacekeeper/pacemaker/*.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/postgresql/PostgresCluster.java</sourceFileInclude>
+                <sourceFileInclude>io/pacekeeper/postgresql/PostgresNode.java</sourceFileInclude>
                 <!-- Javadoc 17 fails on a part of this package if a record in it has a nested type. -->
                 <sourceFileInclude>io/pacekeeper/runtime/NodeBuilder.java</sourceFileInclude>
                 <sourceFileInclude>io/pacekeeper/runtime/guava/*.java</sourceFileInclude>

@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>io.pacekeeper</groupId>
+      <artifactId>ha-postgresql</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pacekeeper</groupId>
       <artifactId>ha-micrometer</artifactId>
     </dependency>
     <dependency>

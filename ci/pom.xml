@@ -33,6 +33,10 @@
     </dependency>
     <dependency>
       <groupId>io.pacekeeper</groupId>
+      <artifactId>ha-postgresql</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pacekeeper</groupId>
       <artifactId>ha-testkit</artifactId>
     </dependency>
   </dependencies>

@@ -116,6 +116,11 @@
       </dependency>
       <dependency>
         <groupId>io.pacekeeper</groupId>
+        <artifactId>ha-postgresql</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pacekeeper</groupId>
         <artifactId>ha-store</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -26,6 +26,10 @@
       <artifactId>ha-zookeeper</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.pacekeeper</groupId>
+      <artifactId>ha-postgresql</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>

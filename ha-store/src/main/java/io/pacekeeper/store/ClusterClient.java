@@ -36,7 +36,17 @@ public interface ClusterClient extends AutoCloseable {
     /** Nothing was written, because a document has changed. Read again and retry. */
     CONFLICT,
     /** There was no answer. The transaction may have been written, or may still be. */
-    UNKNOWN
+    UNKNOWN;
+
+    /** Returns what the answer to a commit means, or throws if it is a refusal. */
+    public static WriteResult of(Input.FromLayer answer) {
+      if (answer instanceof Input.Refused refused) {
+        throw new HaException(refused.reason());
+      } else if (answer instanceof Input.Committed) {
+        return WRITTEN;
+      }
+      return answer instanceof Input.Conflicted ? CONFLICT : UNKNOWN;
+    }
   }
 
   /** Returns the name of the cluster. */
@@ -133,13 +143,7 @@ public interface ClusterClient extends AutoCloseable {
    * @throws HaException if it is not permitted, or too large
    */
   default WriteResult write(Transaction transaction) {
-    Input.FromLayer answer = store().commit(transaction);
-    if (answer instanceof Input.Refused refused) {
-      throw new HaException(refused.reason());
-    } else if (answer instanceof Input.Committed) {
-      return WriteResult.WRITTEN;
-    }
-    return answer instanceof Input.Conflicted ? WriteResult.CONFLICT : WriteResult.UNKNOWN;
+    return WriteResult.of(store().commit(transaction));
   }
 
   /**

@@ -3,6 +3,7 @@ package io.pacekeeper.store;
 import io.pacekeeper.runtime.NodeBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A kind of store, as the tools see it. A module offers one through {@link
@@ -12,6 +13,11 @@ import java.time.Duration;
 public interface StoreProvider {
   /** Returns the scheme of this store's addresses: the part before {@code ://}. */
   String scheme();
+
+  /** Returns whether a cluster that is created without credentials is open to everybody. */
+  default boolean hasOpenClusters() {
+    return true;
+  }
 
   /** Checks the settings without connecting. */
   void check(StoreSettings settings);
@@ -23,6 +29,11 @@ public interface StoreProvider {
    * @throws io.pacekeeper.api.HaException if the store or the cluster cannot be reached in time
    */
   ClusterClient connect(StoreSettings settings, boolean create);
+
+  /** Connects a visitor of the page, or returns null if the store refuses the login outright. */
+  default @Nullable ClusterClient logIn(StoreSettings settings) {
+    return connect(settings, false);
+  }
 
   /**
    * Returns a builder of a node of the cluster.

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings for connecting to a cluster. A null value selects the store's default.
  *
- * @param address ZooKeeper's servers as {@code host:port,host:port}, or {@code scheme://...} for
- *     another store
+ * @param address ZooKeeper's servers as {@code host:port,host:port}, a JDBC URL, or {@code
+ *     scheme://...} for another store
  * @param chroot the path in the store that holds the clusters
  * @param cluster the cluster's name; can be null if there is only one cluster
  * @param credentials the user and password
@@ -25,7 +25,8 @@ public record StoreSettings(
     @Nullable Credentials credentials,
     @Nullable Duration timeout,
     Map<String, String> properties) {
-  private static final Pattern SCHEME = Pattern.compile("([a-z][a-z0-9]*)://.*");
+  private static final Pattern SCHEME =
+      Pattern.compile("(?is)\\s*(jdbc:[a-z][\\w-]*|[a-z][a-z0-9]*(?=://)).*");
   private static final String DEFAULT_SCHEME = "zookeeper";
 
   public StoreSettings {
@@ -51,9 +52,13 @@ public record StoreSettings(
         return provider;
       }
     }
+    if (scheme.equals("jdbc:postgresql")) {
+      throw new IllegalArgumentException(
+          "the store PostgreSQL was not found: add io.pacekeeper:ha-postgresql, and keep its META-INF/services if you merge jars");
+    }
     throw new IllegalArgumentException(
         named.matches()
-            ? "there is no store of the kind '%s': for ZooKeeper, write the servers as host:port,host:port"
+            ? "there is no store of the kind '%s': for ZooKeeper, write the servers as host:port,host:port; for PostgreSQL, jdbc:postgresql://host:port/database"
                 .formatted(scheme)
             : "the store ZooKeeper was not found: add io.pacekeeper:ha-zookeeper, and keep its"
                 + " META-INF/services if you merge jars");
@@ -62,5 +67,12 @@ public record StoreSettings(
   /** Connects to the cluster. See {@link StoreProvider#connect}. */
   public ClusterClient connect() {
     return provider().connect(this, false);
+  }
+
+  /** Leaves out the properties, also those of a URL, which may hold a password. */
+  @Override
+  public String toString() {
+    return "StoreSettings[%s, cluster=%s]"
+        .formatted(address.replaceFirst("(?s)\\?.*", ""), cluster);
   }
 }

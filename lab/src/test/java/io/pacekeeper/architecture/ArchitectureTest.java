@@ -50,6 +50,7 @@ class ArchitectureTest {
   private static final String RUNTIME = "io.pacekeeper.runtime..";
   private static final String STORE = "io.pacekeeper.store..";
   private static final String ZOOKEEPER = "io.pacekeeper.zookeeper..";
+  private static final String POSTGRESQL = "io.pacekeeper.postgresql..";
   private static final String TESTKIT = "io.pacekeeper.testkit..";
   private static final String CLI = "io.pacekeeper.cli..";
   private static final String EXAMPLES = "io.pacekeeper.examples..";
@@ -82,6 +83,7 @@ class ArchitectureTest {
             RUNTIME,
             STORE,
             ZOOKEEPER,
+            POSTGRESQL,
             TESTKIT,
             CLI,
             EXAMPLES)) {
@@ -232,7 +234,7 @@ class ArchitectureTest {
   void jacksonIsKnownToTheStoresAndTheToolsAlone() {
     noClasses()
         .that()
-        .resideOutsideOfPackages(STORE, ZOOKEEPER, CLI, WEB)
+        .resideOutsideOfPackages(STORE, ZOOKEEPER, POSTGRESQL, CLI, WEB)
         .should()
         .dependOnClassesThat()
         .resideInAPackage("com.fasterxml..")
@@ -259,7 +261,10 @@ class ArchitectureTest {
         .resideInAnyPackage(
             API, JDBC, JOBS, CORE, PACEMAKER, WEB, AGENTS, MICROMETER, SPRING, RUNTIME, TESTKIT)
         .or()
-        .resideInAnyPackage("io.pacekeeper.zookeeper", "io.pacekeeper.zookeeper.embedded")
+        .resideInAnyPackage(
+            "io.pacekeeper.zookeeper",
+            "io.pacekeeper.zookeeper.embedded",
+            "io.pacekeeper.postgresql")
         .should(
             new KeepForeignTypesOutOfSignatures(
                 "com.cronutils..", "com.google.common..", "org.apache..", "com.fasterxml.."))
@@ -297,6 +302,8 @@ class ArchitectureTest {
         .definedBy(STORE)
         .layer("zookeeper")
         .definedBy(ZOOKEEPER)
+        .layer("postgresql")
+        .definedBy(POSTGRESQL)
         .layer("testkit")
         .definedBy(TESTKIT)
         .layer("programs")
@@ -320,12 +327,15 @@ class ArchitectureTest {
         .whereLayer("micrometer")
         .mayOnlyAccessLayers("api", "jobs")
         .whereLayer("spring")
-        .mayOnlyAccessLayers("api", "jobs", "micrometer", "runtime", "zookeeper", "web")
+        .mayOnlyAccessLayers(
+            "api", "jobs", "micrometer", "runtime", "store", "zookeeper", "postgresql", "web")
         .whereLayer("runtime")
         .mayOnlyAccessLayers("api", "policy", "core")
         .whereLayer("store")
         .mayOnlyAccessLayers("api", "policy", "core", "runtime")
         .whereLayer("zookeeper")
+        .mayOnlyAccessLayers("api", "policy", "core", "runtime", "store")
+        .whereLayer("postgresql")
         .mayOnlyAccessLayers("api", "policy", "core", "runtime", "store")
         .whereLayer("testkit")
         .mayOnlyAccessLayers("api", "jobs", "policy", "core", "runtime")

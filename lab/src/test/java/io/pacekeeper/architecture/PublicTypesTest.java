@@ -44,6 +44,8 @@ class PublicTypesTest {
   private static final Set<String> TYPES_FOR_APPLICATIONS =
       Set.of(
           "io.pacekeeper.micrometer.PacekeeperMetrics",
+          "io.pacekeeper.postgresql.PostgresCluster",
+          "io.pacekeeper.postgresql.PostgresNode",
           "io.pacekeeper.runtime.NodeBuilder",
           "io.pacekeeper.spring.AutoConfigureTestNode",
           "io.pacekeeper.spring.NodeCustomizer",

@@ -24,6 +24,7 @@ class SourcesTest {
           "ha-runtime",
           "ha-store",
           "ha-zookeeper",
+          "ha-postgresql",
           "ha-testkit",
           "lab/simulator",
           "integrations/ha-jdbc",

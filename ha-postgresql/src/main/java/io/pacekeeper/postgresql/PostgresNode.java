@@ -1,0 +1,120 @@
+package io.pacekeeper.postgresql;
+
+import io.pacekeeper.api.Durations;
+import io.pacekeeper.core.controller.LeaseOptions;
+import io.pacekeeper.postgresql.connection.Database;
+import io.pacekeeper.postgresql.store.PostgresLayer;
+import io.pacekeeper.postgresql.store.SessionOptions;
+import io.pacekeeper.runtime.ClusterLayer;
+import io.pacekeeper.runtime.NodeBuilder;
+import io.pacekeeper.runtime.SavedInput;
+import io.pacekeeper.runtime.companion.CompanionLaunch;
+import io.pacekeeper.store.Credentials;
+import io.pacekeeper.store.json.SavedInputFormat;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node of a cluster that lives in a PostgreSQL database, in the schema {@code pacekeeper}. The
+ * first node creates the schema if it is missing.
+ */
+public final class PostgresNode {
+  private PostgresNode() {}
+
+  /**
+   * Returns a builder of a node. The node opens its own connections.
+   *
+   * @param url a JDBC URL such as {@code jdbc:postgresql://db1,db2/shop}
+   * @throws IllegalArgumentException if the URL is malformed
+   */
+  public static Builder builder(String url) {
+    return new Builder(Database.of(url));
+  }
+
+  /** Builds a node. The cluster and the node must be named, the rest has defaults. */
+  public static final class Builder extends NodeBuilder<Builder> {
+    private Database database;
+    private Duration sessionTimeout = SessionOptions.DEFAULT_SESSION_TIMEOUT;
+    private @Nullable Path companionLog;
+
+    Builder(Database database) {
+      this.database = database;
+    }
+
+    /** Sets the login, in place of that in the URL. The password is copied. */
+    public Builder credentials(String user, char[] password) {
+      database = database.with(Credentials.of(user, password));
+      return this;
+    }
+
+    /**
+     * Reads the login from a file with the single line {@code user:password}.
+     *
+     * @throws IllegalArgumentException if the file is unreadable or malformed
+     */
+    public Builder credentialsFile(Path file) {
+      database = database.with(Credentials.read(file));
+      return this;
+    }
+
+    /**
+     * Sets properties of the driver that the URL does not have, such as {@code user} and {@code
+     * password}. They are fetched for each new connection of the node, so a password may change.
+     * The supplier must not block.
+     */
+    public Builder properties(Supplier<Map<String, String>> current) {
+      database = database.withDefaults(Objects.requireNonNull(current, "current"));
+      return this;
+    }
+
+    /**
+     * Sets how long the database keeps the session of a silent node, from 1 second to 1 hour. It
+     * only determines how soon a fencing device may be called. Default 30 s.
+     */
+    public Builder sessionTimeout(Duration timeout) {
+      if (timeout.toSeconds() < 1 || timeout.compareTo(Duration.ofHours(1)) > 0) {
+        throw new IllegalArgumentException(
+            "sessionTimeout is " + Durations.format(timeout) + ": make it 1s to 1h");
+      }
+      sessionTimeout = timeout;
+      return this;
+    }
+
+    /** Sets the folder for the companion's log. By default only its JVM logs its messages. */
+    public Builder companionLog(Path folder) {
+      companionLog = folder.toAbsolutePath();
+      return this;
+    }
+
+    @Override
+    protected CompanionLaunch newCompanion(String cluster, String node) {
+      return CompanionMain.launch(database, cluster, node).withLog(companionLog, cluster, node);
+    }
+
+    @Override
+    protected Function<? super SavedInput, byte[]> schedulerInputFormat() {
+      return SavedInputFormat::write;
+    }
+
+    @Override
+    protected boolean sharesTransactions() {
+      return true;
+    }
+
+    @Override
+    protected Builder self() {
+      return this;
+    }
+
+    @Override
+    protected ClusterLayer newLayer(String cluster, String node, LeaseOptions lease) {
+      return new PostgresLayer(
+          SessionOptions.ofNode(database, cluster, node, sessionTimeout, lease.length()));
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package io.pacekeeper.postgresql;
+
+import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.Names;
+import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.postgresql.connection.Database;
+import io.pacekeeper.postgresql.connection.SqlConnection;
+import io.pacekeeper.postgresql.connection.SqlErrors;
+import io.pacekeeper.postgresql.tool.PasswordCheck;
+import io.pacekeeper.postgresql.tool.PostgresClient;
+import io.pacekeeper.runtime.NodeBuilder;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.Credentials;
+import io.pacekeeper.store.StoreProvider;
+import io.pacekeeper.store.StoreSettings;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Offers PostgreSQL to {@code pk}, the web page and the Spring Boot starter. */
+@ToolApi
+public final class PostgresProvider implements StoreProvider {
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
+
+  @Override
+  public String scheme() {
+    return "jdbc:postgresql";
+  }
+
+  @Override
+  public boolean hasOpenClusters() {
+    return false;
+  }
+
+  @Override
+  public void check(StoreSettings settings) {
+    database(settings);
+    timeout(settings);
+  }
+
+  @Override
+  public ClusterClient connect(StoreSettings settings, boolean create) {
+    return PostgresClient.connect(
+        database(settings), settings.cluster(), create, timeout(settings));
+  }
+
+  /** The login in the URL is that of the process, and no visitor gets it. */
+  @Override
+  public @Nullable ClusterClient logIn(StoreSettings settings) {
+    if (settings.credentials() == null) {
+      return null;
+    }
+    Database database = database(settings);
+    try {
+      // With trust, peer or a certificate the server would take any password.
+      if (!PasswordCheck.isAsked(database, timeout(settings))) {
+        return null;
+      }
+      return connect(settings, false);
+    } catch (HaException e) {
+      if (e.getCause() instanceof SQLException cause && SqlErrors.isLoginRefused(cause)) {
+        return null;
+      }
+      throw e;
+    }
+  }
+
+  @Override
+  public NodeBuilder<?> node(StoreSettings settings, Duration sessionTimeout, Path companionLog) {
+    return node(settings).sessionTimeout(sessionTimeout).companionLog(companionLog);
+  }
+
+  /** Returns the builder of a node that connects with these settings. */
+  public static PostgresNode.Builder node(StoreSettings settings) {
+    PostgresNode.Builder builder = new PostgresNode.Builder(database(settings));
+    Optional.ofNullable(settings.cluster()).ifPresent(builder::cluster);
+    return builder;
+  }
+
+  private static Database database(StoreSettings settings) {
+    if (settings.chroot() != null) {
+      throw new IllegalArgumentException(
+          "PostgreSQL has no chroot: leave it out, and tell clusters apart by their names");
+    }
+    Optional.ofNullable(settings.cluster()).ifPresent(name -> Names.requireValid("cluster", name));
+    settings.properties().keySet().forEach(SqlConnection::requireFree);
+    Database database = Database.of(settings.address()).with(settings.properties());
+    Credentials login = settings.credentials();
+    return login == null ? database : database.with(login);
+  }
+
+  private static Duration timeout(StoreSettings settings) {
+    Duration timeout = Objects.requireNonNullElse(settings.timeout(), DEFAULT_TIMEOUT);
+    if (timeout.isNegative() || timeout.isZero()) {
+      throw new IllegalArgumentException(
+          "the timeout must be longer than zero, but it is " + Durations.format(timeout));
+    }
+    return timeout;
+  }
+}

@@ -1,0 +1,122 @@
+package io.pacekeeper.postgresql.connection;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.Splitter;
+import io.pacekeeper.store.Credentials;
+import java.net.InetSocketAddress;
+import java.net.URLDecoder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.postgresql.Driver;
+
+/**
+ * A database and the login to it. The URL is kept without its properties, so no message can show a
+ * password. The driver itself would log a URL that it cannot parse.
+ */
+public final class Database {
+  private static final String SERVER = "(?:[\\w.-]+|\\[[\\w:.%]+])(?::\\d{1,5})?";
+  private static final Pattern FORM =
+      Pattern.compile(
+          "jdbc:postgresql:(?://(" + SERVER + "(?:," + SERVER + "){0,31})?/)?[^/@;&=:]*");
+  private static final int DEFAULT_PORT = 5432;
+
+  private final String url;
+  private final List<InetSocketAddress> servers;
+  private final Supplier<Map<String, String>> properties;
+
+  private Database(
+      String url, List<InetSocketAddress> servers, Supplier<Map<String, String>> properties) {
+    this.url = url;
+    this.servers = servers;
+    this.properties = properties;
+  }
+
+  /**
+   * Parses a JDBC URL.
+   *
+   * @throws IllegalArgumentException if it is malformed
+   */
+  public static Database of(String jdbcUrl) {
+    String[] parts = jdbcUrl.strip().split("\\?", 2);
+    Matcher form = FORM.matcher(parts[0]);
+    try {
+      if (form.matches() && Driver.parseURL(parts[0], null) != null) {
+        Map<String, String> given = parts.length == 1 ? Map.of() : parse(parts[1]);
+        return new Database(
+            parts[0], servers(Objects.requireNonNullElse(form.group(1), "localhost")), () -> given);
+      }
+    } catch (IllegalArgumentException ignored) {
+      // Its message may quote a part of the password.
+    }
+    throw new IllegalArgumentException(
+        "the URL of the database is malformed: write jdbc:postgresql://HOST:PORT/DATABASE, with any properties URL-encoded after a ?");
+  }
+
+  private static Map<String, String> parse(String query) {
+    Map<String, String> given = new HashMap<>();
+    for (String pair : Splitter.on('&').omitEmptyStrings().split(query)) {
+      String[] parts = pair.split("=", 2);
+      given.put(parts[0], parts.length == 1 ? "" : URLDecoder.decode(parts[1], UTF_8));
+    }
+    return Map.copyOf(given);
+  }
+
+  private static List<InetSocketAddress> servers(String list) {
+    List<InetSocketAddress> servers = new ArrayList<>();
+    for (String server : Splitter.on(',').split(list)) {
+      String host = server.replaceFirst(":\\d+$", "");
+      int port =
+          host.equals(server)
+              ? DEFAULT_PORT
+              : Integer.parseInt(server.substring(host.length() + 1));
+      servers.add(InetSocketAddress.createUnresolved(host.replaceAll("[\\[\\]]", ""), port));
+    }
+    return List.copyOf(servers);
+  }
+
+  public List<InetSocketAddress> servers() {
+    return servers;
+  }
+
+  /** Returns a copy in which these properties of the driver replace those of the URL. */
+  public Database with(Map<String, String> more) {
+    Map<String, String> copy = Map.copyOf(more);
+    return new Database(url, servers, () -> merged(properties(), copy));
+  }
+
+  public Database with(Credentials login) {
+    return with(Map.of("user", login.user(), "password", new String(login.password())));
+  }
+
+  /** Returns a copy with further properties, which are fetched anew for each connection. */
+  public Database withDefaults(Supplier<Map<String, String>> defaults) {
+    return new Database(url, servers, () -> merged(defaults.get(), properties()));
+  }
+
+  private static Map<String, String> merged(Map<String, String> weak, Map<String, String> strong) {
+    Map<String, String> all = new HashMap<>(weak);
+    all.putAll(strong);
+    return all;
+  }
+
+  /** Returns the URL without any property. */
+  public String url() {
+    return url;
+  }
+
+  public Map<String, String> properties() {
+    return properties.get();
+  }
+
+  @Override
+  public String toString() {
+    return "PostgreSQL at " + url.replaceFirst("^jdbc:postgresql:(//)?", "");
+  }
+}

@@ -1,0 +1,61 @@
+package io.pacekeeper.postgresql.connection;
+
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.sql.SQLException;
+import java.util.Arrays;
+import org.postgresql.util.PSQLException;
+import org.postgresql.util.ServerErrorMessage;
+
+/** Classifies and describes the errors of the server, the driver and the schema's functions. */
+public final class SqlErrors {
+  public static final String DENIED = "PK403";
+  public static final String NOT_FOUND = "PK404";
+  public static final String OUTDATED_TOKEN = "PK409";
+  public static final String TOO_OLD = "PK426";
+  public static final String NO_PRIVILEGE = "42501";
+  public static final String LOCK_TIMEOUT = "55P03";
+
+  private SqlErrors() {}
+
+  /** Returns whether the state of an error begins with one of these codes or classes. */
+  public static boolean is(SQLException e, String... states) {
+    String state = e.getSQLState();
+    return state != null && Arrays.stream(states).anyMatch(state::startsWith);
+  }
+
+  public static boolean isSchemaMissing(SQLException e) {
+    return is(e, "3F000", "42883");
+  }
+
+  /** Returns whether the server has rolled the request back, and would do that again. */
+  public static boolean isRefusal(SQLException e) {
+    return is(e, DENIED, OUTDATED_TOKEN, NO_PRIVILEGE, "22", "54");
+  }
+
+  /** Returns whether the login is wrong, or has no role. */
+  public static boolean isLoginRefused(SQLException e) {
+    // PgBouncer has one state for all its errors.
+    return is(e, "28", "08004", DENIED, NO_PRIVILEGE)
+        || (is(e, "08P01") && describe(e).matches(".*(authentication failed|no such user).*"));
+  }
+
+  /** Returns whether no connection can succeed until somebody changes a setting. */
+  public static boolean needsRepair(SQLException e) {
+    return isLoginRefused(e) || is(e, "3D000", NOT_FOUND, TOO_OLD);
+  }
+
+  /** Returns one clause without the statement, whose documents may hold secrets. */
+  public static String describe(SQLException e) {
+    if (is(e, LOCK_TIMEOUT)) {
+      return "an earlier write does not end: check its disk, its synchronous replica, and locks in the schema pacekeeper";
+    } else if (e.getCause() instanceof SocketTimeoutException) {
+      return "it does not answer";
+    } else if (e.getCause() instanceof UnknownHostException) {
+      return "the name of its host does not resolve";
+    }
+    ServerErrorMessage server = e instanceof PSQLException own ? own.getServerErrorMessage() : null;
+    String text = String.valueOf(server == null ? e.getMessage() : server.getMessage());
+    return text.replaceAll("\\s+", " ").replaceFirst("\\.$", "");
+  }
+}

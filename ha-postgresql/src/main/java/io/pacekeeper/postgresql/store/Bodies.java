@@ -1,0 +1,147 @@
+package io.pacekeeper.postgresql.store;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.pacekeeper.core.document.Document;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.JsonReader;
+import io.pacekeeper.store.json.UnknownFields;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encodes and decodes the bodies of documents. It keeps the last one of each, to write its unknown
+ * fields back, and to parse no body twice. Thread-safe.
+ */
+public final class Bodies {
+  private static final int COMPRESS_ABOVE = 64 << 10;
+  private static final int MAX_BYTES = 256 << 20;
+  private static final byte GZIP = 0x1f;
+
+  private final Map<DocumentKey, Body> last = new ConcurrentHashMap<>();
+  private final int maxBytes;
+  private final Function<byte[], ObjectNode> parser;
+
+  /** A document with its bytes in the store. */
+  @SuppressWarnings("ArrayRecordComponent") // The array is never changed.
+  record Body(byte[] bytes, Document document, UnknownFields extras) {}
+
+  Bodies() {
+    this(MAX_BYTES, DocumentFormat::parse);
+  }
+
+  /** Creates an instance to which a larger document is unreadable. */
+  public Bodies(int maxBytes, Function<byte[], ObjectNode> parser) {
+    this.maxBytes = maxBytes;
+    this.parser = parser;
+  }
+
+  int maxBytes() {
+    return maxBytes;
+  }
+
+  /** Returns the unknown fields of a document as it was last read or written. */
+  public UnknownFields unknownFields(DocumentKey key) {
+    Body body = last.get(key);
+    return body == null ? UnknownFields.NONE : body.extras();
+  }
+
+  static Body encode(DocumentKey key, Document document, UnknownFields extras) {
+    if (DocumentFormat.kindOf(document) != key.kind()) {
+      throw new IllegalArgumentException(
+          "a " + document.getClass().getSimpleName() + " cannot be stored as " + key);
+    }
+    ObjectNode json = DocumentFormat.write(document);
+    extras.addTo(json);
+    byte[] bytes = DocumentFormat.bytes(json);
+    if (bytes.length > MAX_BYTES) {
+      throw new IllegalArgumentException(key + " has more than " + MAX_BYTES + " bytes");
+    }
+    // The server reads the roles.
+    boolean plain = bytes.length <= COMPRESS_ABOVE || key.kind() == Kind.ACCESS;
+    return new Body(plain ? bytes : compress(bytes), document, extras);
+  }
+
+  /**
+   * Returns the document, or throws if it is unreadable.
+   *
+   * @param bytes null if the server has left them out, because they are too many
+   */
+  Document decode(DocumentKey key, byte @Nullable [] bytes) {
+    if (bytes == null) {
+      throw tooLarge();
+    }
+    Body body = known(key, bytes);
+    if (body == null) {
+      last.remove(key);
+      JsonReader fields = JsonReader.of(parser.apply(expand(bytes)));
+      body = new Body(bytes, DocumentFormat.read(key.kind(), fields), fields.extras());
+    }
+    note(key, body);
+    return body.document();
+  }
+
+  private @Nullable Body known(DocumentKey key, byte[] bytes) {
+    // Most nodes declare the same.
+    for (DocumentKey other : key.kind() == Kind.DECLARED ? last.keySet() : Set.of(key)) {
+      Body body = other.kind() == key.kind() ? last.get(other) : null;
+      if (body != null && Arrays.equals(body.bytes(), bytes)) {
+        return body;
+      }
+    }
+    return null;
+  }
+
+  void note(DocumentKey key, Body body) {
+    if (key.kind() == Kind.CHECKPOINTS && body.extras().equals(UnknownFields.NONE)) {
+      last.remove(key); // Nobody watches them, so nothing would ever forget it.
+    } else {
+      last.put(key, body);
+    }
+  }
+
+  /** Forgets the documents of a selection that do not exist. */
+  void retain(Selection selection, Set<DocumentKey> existing) {
+    last.keySet().removeIf(key -> selection.includes(key) && !existing.contains(key));
+  }
+
+  private static byte[] compress(byte[] json) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
+      out.write(json);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toByteArray();
+  }
+
+  private byte[] expand(byte[] bytes) {
+    if (bytes.length == 0 || bytes[0] != GZIP) {
+      return bytes;
+    }
+    try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
+      byte[] json = in.readNBytes(maxBytes);
+      if (in.read() >= 0) {
+        throw tooLarge();
+      }
+      return json;
+    } catch (IOException e) {
+      throw new IllegalArgumentException("it cannot be decompressed: " + e.getMessage(), e);
+    }
+  }
+
+  private IllegalArgumentException tooLarge() {
+    return new IllegalArgumentException("it has more than " + maxBytes + " bytes");
+  }
+}

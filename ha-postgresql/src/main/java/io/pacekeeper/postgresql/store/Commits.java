@@ -1,0 +1,123 @@
+package io.pacekeeper.postgresql.store;
+
+import com.google.common.cache.CacheBuilder;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.engine.RollbackMarking;
+import io.pacekeeper.core.document.CheckpointsDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.postgresql.connection.SqlErrors;
+import io.pacekeeper.runtime.log.BackgroundLog;
+import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.UnknownFields;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Sends the transactions of a layer, and ends the transactions of former activations that are in
+ * their way.
+ */
+final class Commits {
+  private static final BackgroundLog LOG = new BackgroundLog(Commits.class);
+
+  /** After a refusal the node leaves these checkpoints out, and goes on with the others. */
+  private static final Duration MAX_BLOCKED = Duration.ofSeconds(1);
+
+  private final SessionOptions options;
+  private final Bodies bodies;
+
+  /** When each transaction was first in the way. */
+  private final Map<Long, Long> blockedSince =
+      CacheBuilder.newBuilder()
+          .maximumSize(CheckpointsDocument.MAX_DOCUMENTS)
+          .<Long, Long>build()
+          .asMap();
+
+  Commits(SessionOptions options, Bodies bodies) {
+    this.options = options;
+    this.bodies = bodies;
+  }
+
+  /** Answers a commit, unless it throws first. */
+  void send(
+      Effect.Commit commit,
+      Map<DocumentKey, UnknownFields> copied,
+      StoreSession session,
+      ChangeFeed feed,
+      Consumer<Input.FromLayer> answer)
+      throws SQLException {
+    List<SqlStep> steps;
+    try {
+      steps = SqlStep.of(commit.transaction(), bodies, copied);
+    } catch (RuntimeException e) {
+      answer.accept(new Input.Refused(commit.request(), DocumentFormat.problem(e)));
+      return;
+    }
+    StoreSession.Applied applied = session.apply(steps);
+    DocumentKey conflict = applied.conflict();
+    if (conflict == null) {
+      answer.accept(new Input.Committed(commit.request(), applied.written()));
+      feed.committed(steps, applied.written());
+      session.announce(steps);
+    } else if (applied.markers().isEmpty() || evict(session, conflict, applied.markers())) {
+      answer.accept(new Input.Conflicted(commit.request(), conflict));
+    } else {
+      answer.accept(
+          new Input.Refused(
+              commit.request(),
+              "a transaction of an earlier activation holds "
+                  + conflict
+                  + ", and this login cannot end it: find it in pg_stat_activity or pg_prepared_xacts, and end it"));
+    }
+  }
+
+  /** Returns whether another attempt is likely to succeed. */
+  private boolean evict(StoreSession session, DocumentKey key, List<Long> markers)
+      throws SQLException {
+    try {
+      session.evict(markers);
+    } catch (SQLException e) {
+      if (SqlErrors.isRefusal(e)) {
+        return false;
+      }
+      throw e;
+    }
+    long now = System.nanoTime();
+    long longest = 0;
+    for (long marker : markers) {
+      longest = Math.max(longest, now - blockedSince.computeIfAbsent(marker, first -> now));
+    }
+    if (longest == 0) {
+      LOG.info(
+          "cluster={} ends the open transaction of an earlier activation, which holds {}",
+          options.cluster(),
+          key);
+    }
+    return longest < MAX_BLOCKED.toNanos();
+  }
+
+  /** Marks a loss as a node does that notices one. If another node is faster, it throws. */
+  void markLoss(StoreSession session, String loss) throws SQLException {
+    List<Stored> all = session.read(Selection.of(new Effect.Interest("", true))).changed;
+    List<Transaction.Step> mark = RollbackMarking.of(options.node(), all, Instant.now());
+    List<SqlStep> steps = new ArrayList<>(List.of(SqlStep.ACCEPT_LOSS));
+    if (!mark.isEmpty()) {
+      steps.addAll(SqlStep.of(new Transaction(mark), bodies, Map.of()));
+    }
+    if (session.apply(steps).conflict() != null) {
+      throw new SQLException(loss);
+    }
+    LOG.warn(
+        "cluster={} {} may have lost commits, because {}: this counts as a restore",
+        options.cluster(),
+        options.database(),
+        loss);
+  }
+}

@@ -1,0 +1,48 @@
+package io.pacekeeper.postgresql.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.pacekeeper.core.document.CheckpointsDocument;
+import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.JsonWriter;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The checkpoints that transactions have saved, as {@code jsonb}. That type cannot hold every text,
+ * so values are in Base64.
+ */
+final class Overlay {
+  private Overlay() {}
+
+  static ObjectNode write(Map<String, String> values) {
+    ObjectNode json = JsonWriter.empty().node();
+    values.forEach(
+        (key, value) -> json.put(key, Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
+    return json;
+  }
+
+  static Map<String, String> read(String json) {
+    Map<String, String> values = new HashMap<>();
+    for (Map.Entry<String, JsonNode> field :
+        DocumentFormat.parse(json.getBytes(UTF_8)).properties()) {
+      values.put(
+          field.getKey(), new String(Base64.getDecoder().decode(field.getValue().asText()), UTF_8));
+    }
+    return values;
+  }
+
+  static CheckpointsDocument laidOver(CheckpointsDocument stored, String json, Instant savedAt) {
+    Instant before = stored.savedAt();
+    return new CheckpointsDocument(
+        stored.token(),
+        CheckpointsDocument.changed(stored.values(), read(json)),
+        before != null && before.isAfter(savedAt) ? before : savedAt,
+        stored.undeclaredSince(),
+        stored.instances());
+  }
+}

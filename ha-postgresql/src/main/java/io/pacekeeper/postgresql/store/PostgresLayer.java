@@ -1,0 +1,247 @@
+package io.pacekeeper.postgresql.store;
+
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.runtime.ClusterLayer;
+import io.pacekeeper.runtime.operation.SharedTransactions;
+import io.pacekeeper.store.json.JacksonCheck;
+import io.pacekeeper.store.json.UnknownFields;
+import java.net.InetSocketAddress;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The cluster's store in PostgreSQL. It sends each request once, and never retries. */
+public final class PostgresLayer implements ClusterLayer {
+  private final SessionOptions options;
+  private final Predicate<DocumentKey> isWanted;
+  private final Bodies bodies = new Bodies();
+  private final RequestQueue queue = new RequestQueue();
+  private final Watcher watcher;
+  private final Commits commits;
+  private final RequestLoop loop;
+  private final SharedTransactions transactions;
+  private volatile Consumer<? super Input.FromLayer> mailbox = input -> {};
+
+  /** Something that is done on the layer's connection. */
+  @FunctionalInterface
+  public interface Work<T> {
+    T on(StoreSession session) throws SQLException;
+  }
+
+  public PostgresLayer(SessionOptions options) {
+    this(options, key -> true);
+  }
+
+  /** Creates a layer that reports a change only if a filter accepts it. */
+  public PostgresLayer(SessionOptions options, Predicate<DocumentKey> isWanted) {
+    StoreSession session = new StoreSession(options, bodies);
+    this.options = options;
+    this.isWanted = isWanted;
+    this.watcher = new Watcher(options, this::changed, queue::wake);
+    this.commits = new Commits(options, bodies);
+    this.loop =
+        new RequestLoop(options, session, queue, watcher, commits, input -> mailbox.accept(input));
+    this.transactions = new PostgresTransactions(this, session.secret(), options.database());
+  }
+
+  @Override
+  public void start(Consumer<? super Input.FromLayer> receiver) {
+    JacksonCheck.require();
+    mailbox = receiver;
+    loop.start();
+  }
+
+  @Override
+  public void execute(Effect.ToLayer effect) {
+    if (effect instanceof Effect.Commit commit) {
+      commit(commit, Map.of(), mailbox);
+    } else if (effect instanceof Effect.Read read) {
+      read(read);
+    } else if (effect instanceof Effect.Refresh refresh) {
+      var unused = ask(session -> refresh(session, refresh.keys()));
+    } else if (effect instanceof Effect.Watch watch) {
+      watcher.watch(watch.interest());
+    } else {
+      throw new IllegalArgumentException("unhandled effect: " + effect);
+    }
+  }
+
+  /**
+   * Commits a transaction.
+   *
+   * @param copied the unknown fields of documents that come from another store
+   */
+  public void commit(
+      Effect.Commit commit,
+      Map<DocumentKey, UnknownFields> copied,
+      Consumer<? super Input.FromLayer> receiver) {
+    submit(
+        new RequestQueue.Request() {
+          private boolean answered;
+
+          @Override
+          public void run(StoreSession session) throws SQLException {
+            commits.send(commit, copied, session, watcher.feed(), this::answer);
+          }
+
+          @Override
+          public void fail(String reason, boolean refused) {
+            answer(
+                refused
+                    ? new Input.Refused(commit.request(), reason)
+                    : new Input.Uncertain(commit.request()));
+          }
+
+          private void answer(Input.FromLayer input) {
+            if (!answered) {
+              receiver.accept(input);
+              answered = true;
+            }
+          }
+        });
+  }
+
+  private void read(Effect.Read read) {
+    submit(
+        session -> {
+          Listing listing = session.read(Selection.of(read.interest()));
+          watcher.feed().read(listing.changed);
+          return new Input.ReadDone(read.request(), listing.changed, listing.allCheckpoints);
+        },
+        mailbox,
+        reason -> mailbox.accept(new Input.ReadFailed(read.request(), reason)));
+  }
+
+  private Listing refresh(StoreSession session, Set<DocumentKey> keys) throws SQLException {
+    Listing listing = session.read(Selection.of(keys));
+    watcher.feed().read(listing.changed);
+    Map<DocumentKey, Stored> found = listing.byKey();
+    new TreeSet<>(keys).forEach(key -> tell(key, found.get(key)));
+    return listing;
+  }
+
+  private void changed(DocumentKey key, @Nullable Stored stored) {
+    if (isWanted.test(key) || stored == null) {
+      tell(key, stored);
+    }
+  }
+
+  private void tell(DocumentKey key, @Nullable Stored stored) {
+    mailbox.accept(stored == null ? new Input.Removed(key) : new Input.Changed(stored));
+  }
+
+  /** Does something in the order of the requests. The result fails with a {@link HaException}. */
+  public <T> CompletableFuture<T> ask(Work<T> work) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    submit(work, result::complete, reason -> result.completeExceptionally(new HaException(reason)));
+    return result;
+  }
+
+  private <T> void submit(Work<T> work, Consumer<? super T> result, Consumer<String> failure) {
+    submit(
+        new RequestQueue.Request() {
+          private boolean failed;
+
+          @Override
+          public void run(StoreSession session) throws SQLException {
+            result.accept(work.on(session));
+          }
+
+          @Override
+          public void fail(String reason, boolean refused) {
+            if (!failed) {
+              failure.accept(reason);
+              failed = true;
+            }
+          }
+        });
+  }
+
+  private void submit(RequestQueue.Request request) {
+    if (!queue.offer(request)) {
+      request.fail("there is " + loop.noConnection(), false);
+    }
+  }
+
+  public UnknownFields unknownFields(DocumentKey key) {
+    return bodies.unknownFields(key);
+  }
+
+  /** Returns whether the current connection goes through a pooler. */
+  public boolean isPooled() {
+    StoreSession.Attached attached = loop.attached();
+    return attached != null && attached.pooled();
+  }
+
+  /** Returns whether it has no connection because the login is wrong, or has no role. */
+  public boolean isLoginRefused() {
+    return loop.isLoginRefused();
+  }
+
+  @Override
+  public SharedTransactions transactions() {
+    return transactions;
+  }
+
+  @Override
+  public boolean comparesLeases() {
+    return true;
+  }
+
+  @Override
+  public void rehearse(Transaction transaction) {
+    Bodies scratch = new Bodies();
+    for (SqlStep step : SqlStep.of(transaction, scratch, Map.of())) {
+      if (step.body != null) {
+        scratch.decode(step.key, step.body.bytes());
+      }
+    }
+  }
+
+  /** Only the role node can write the answer, and that is the proof. */
+  @Override
+  public void prove(Effect.Prove question, Consumer<? super Input.Proved> receiver) {
+    receiver.accept(new Input.Proved(question.request(), true, "by its right to answer"));
+  }
+
+  @Override
+  public List<InetSocketAddress> servers() {
+    return options.database().servers();
+  }
+
+  @Override
+  public String stack() {
+    return "PostgreSQL";
+  }
+
+  /** Returns why the last connection or attempt has failed, or null if there is a connection. */
+  public @Nullable String cause() {
+    return loop.cause();
+  }
+
+  @Override
+  public @Nullable String whyDisconnected() {
+    return loop.attached() == null ? "it has " + loop.noConnection() : null;
+  }
+
+  @Override
+  public @Nullable String connectionProblem() {
+    return loop.cause() == null ? null : whyDisconnected();
+  }
+
+  @Override
+  public void close() {
+    loop.close();
+  }
+}

@@ -1,0 +1,149 @@
+package io.pacekeeper.postgresql.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.pacekeeper.api.CheckpointRefusedException;
+import io.pacekeeper.api.CheckpointRefusedException.Reason;
+import io.pacekeeper.postgresql.connection.Database;
+import io.pacekeeper.postgresql.connection.SqlErrors;
+import io.pacekeeper.runtime.operation.SharedTransactions;
+import io.pacekeeper.store.json.DocumentFormat;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps checkpoints through connections of the application. */
+final class PostgresTransactions implements SharedTransactions {
+  private static final String SAVE =
+      "select cast(pacekeeper.save(cast(? as uuid), ?, ?, cast(? as jsonb)) as text)";
+  private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
+
+  /** No activation has it, so the server fails the transaction. */
+  private static final long NO_TOKEN = -1;
+
+  private final PostgresLayer layer;
+  private final UUID secret;
+  private final Database database;
+
+  PostgresTransactions(PostgresLayer layer, UUID secret, Database database) {
+    this.layer = layer;
+    this.secret = secret;
+    this.database = database;
+  }
+
+  @Override
+  public Map<String, String> lock(Connection transaction, String instance, long token) {
+    try {
+      if (transaction.getAutoCommit()) {
+        throw refusal(
+            Reason.UNAVAILABLE,
+            instance,
+            "the connection is in no transaction: turn auto-commit off");
+      }
+      String product = transaction.getMetaData().getDatabaseProductName();
+      if (!product.equals("PostgreSQL")) {
+        throw refusal(Reason.UNAVAILABLE, instance, elsewhere("the connection is to " + product));
+      }
+      return Overlay.read(save(transaction, instance, token, null));
+    } catch (SQLException e) {
+      throw refusal(instance, token, e);
+    }
+  }
+
+  @Override
+  public void replace(
+      Connection transaction, String instance, long token, Map<String, String> values) {
+    try {
+      save(
+          transaction,
+          instance,
+          token,
+          new String(DocumentFormat.bytes(Overlay.write(values)), UTF_8));
+    } catch (SQLException e) {
+      throw refusal(instance, token, e);
+    }
+  }
+
+  @Override
+  public void fail(Connection transaction) {
+    try {
+      save(transaction, "", NO_TOKEN, null);
+    } catch (SQLException expected) {
+      // After an error, PostgreSQL answers a commit with a rollback.
+    }
+  }
+
+  private String save(Connection transaction, String instance, long token, @Nullable String overlay)
+      throws SQLException {
+    try (PreparedStatement call = transaction.prepareStatement(SAVE)) {
+      call.setString(1, secret.toString());
+      call.setString(2, instance);
+      call.setLong(3, token);
+      call.setString(4, overlay);
+      try (ResultSet row = call.executeQuery()) {
+        row.next();
+        return row.getString(1);
+      }
+    }
+  }
+
+  private CheckpointRefusedException refusal(String instance, long token, SQLException e) {
+    String why = SqlErrors.describe(e);
+    if (SqlErrors.is(e, SqlErrors.LOCK_TIMEOUT)) {
+      // Its client may have given it up, and then nothing else would end it.
+      var unused = layer.ask(session -> session.settle(instance, token));
+      why = "another transaction has held them for 10 s, and is ended now: try again";
+    } else if (SqlErrors.isSchemaMissing(e) || SqlErrors.is(e, SqlErrors.NOT_FOUND)) {
+      why = elsewhere(why);
+    } else if (SqlErrors.is(e, SqlErrors.NO_PRIVILEGE)) {
+      why += ": grant USAGE on it to the application's login";
+    }
+    CheckpointRefusedException refusal =
+        refusal(
+            SqlErrors.is(e, SqlErrors.OUTDATED_TOKEN) ? Reason.ENDED : Reason.UNAVAILABLE,
+            instance,
+            why);
+    refusal.initCause(e);
+    return refusal;
+  }
+
+  private static CheckpointRefusedException refusal(Reason reason, String instance, String why) {
+    return new CheckpointRefusedException(
+        reason, instance + " cannot use this transaction, because " + why);
+  }
+
+  private String elsewhere(String finding) {
+    return finding
+        + ": exactlyOnce and Checkpoints.in need the cluster's own database, "
+        + database;
+  }
+
+  @Override
+  public Optional<Map<String, String>> settle(String instance, long token, Duration timeout) {
+    long until = System.nanoTime() + timeout.toNanos();
+    for (long left = timeout.toNanos(); left > 0; left = until - System.nanoTime()) {
+      try {
+        Optional<Map<String, String>> committed =
+            Uninterruptibles.getUninterruptibly(
+                layer.ask(session -> session.settle(instance, token)), left, TimeUnit.NANOSECONDS);
+        if (committed.isPresent()) {
+          return committed;
+        }
+      } catch (ExecutionException | TimeoutException ignored) {
+        // The connection may be back in time.
+      }
+      Uninterruptibles.sleepUninterruptibly(LOOK_AGAIN.toNanos(), TimeUnit.NANOSECONDS);
+    }
+    return Optional.empty();
+  }
+}

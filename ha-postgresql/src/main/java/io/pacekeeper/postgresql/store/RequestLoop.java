@@ -1,0 +1,174 @@
+package io.pacekeeper.postgresql.store;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.postgresql.connection.SqlErrors;
+import io.pacekeeper.runtime.log.BackgroundLog;
+import io.pacekeeper.runtime.thread.Backoff;
+import io.pacekeeper.runtime.thread.Persistent;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The thread of a layer: it keeps a connection, and sends one request at a time on it. */
+final class RequestLoop {
+  private static final BackgroundLog LOG = new BackgroundLog(RequestLoop.class);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration AFTER_REFUSAL = Duration.ofSeconds(2);
+
+  private final SessionOptions options;
+  private final StoreSession session;
+  private final RequestQueue queue;
+  private final Watcher watcher;
+  private final Commits commits;
+  private final Consumer<Input.FromLayer> mailbox;
+  private final Backoff retries;
+  private final Backoff warnings = new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(10));
+  private final CountDownLatch ended = new CountDownLatch(1);
+
+  private volatile StoreSession.@Nullable Attached attached;
+  private volatile @Nullable String cause;
+  private volatile boolean loginRefused;
+  private volatile boolean closed;
+  private long warnAtNanos = System.nanoTime();
+
+  RequestLoop(
+      SessionOptions options,
+      StoreSession session,
+      RequestQueue queue,
+      Watcher watcher,
+      Commits commits,
+      Consumer<Input.FromLayer> mailbox) {
+    this.options = options;
+    this.session = session;
+    this.queue = queue;
+    this.watcher = watcher;
+    this.commits = commits;
+    this.mailbox = mailbox;
+    this.retries = new Backoff(Duration.ofMillis(10), options.pollInterval());
+  }
+
+  void start() {
+    options.threads().start("requests", new Persistent(this::run));
+  }
+
+  StoreSession.@Nullable Attached attached() {
+    return attached;
+  }
+
+  /** Returns why the last connection or attempt has failed, or null if there is a connection. */
+  @Nullable String cause() {
+    return attached == null ? cause : null;
+  }
+
+  boolean isLoginRefused() {
+    return attached == null && loginRefused;
+  }
+
+  String noConnection() {
+    String why = cause;
+    return "no connection to " + options.database() + (why == null ? "" : ": " + why);
+  }
+
+  private void run() {
+    disconnect(); // An error may have ended the last run in the middle of a request.
+    while (!closed) {
+      try {
+        serve(connect());
+      } catch (SQLException e) {
+        failed(e);
+      }
+    }
+    session.end();
+    disconnect();
+    ended.countDown();
+  }
+
+  private StoreSession.Attached connect() throws SQLException {
+    StoreSession.Attached found = session.attach();
+    String loss = found.loss();
+    if (loss != null && options.isOfNode()) {
+      commits.markLoss(session, loss);
+    }
+    watcher.look(session, found);
+    attached = found;
+    queue.setOpen(true);
+    mailbox.accept(new Input.Connected(found.session()));
+    return found;
+  }
+
+  private void serve(StoreSession.Attached found) throws SQLException {
+    long begun = System.nanoTime();
+    while (!closed) {
+      RequestQueue.Request request =
+          queue.next(Math.min(watcher.nanosUntilDue(), session.nanosUntilKeepAlive()));
+      watcher.look(session, found);
+      if (request != null) {
+        send(request);
+        queue.done();
+      }
+      session.keepAlive();
+      if (System.nanoTime() - begun > options.timeout().toNanos()) {
+        retries.reset();
+        warnings.reset();
+        warnAtNanos = begun;
+      }
+    }
+  }
+
+  private void send(RequestQueue.Request request) throws SQLException {
+    try {
+      request.run(session);
+    } catch (SQLException e) {
+      if (!SqlErrors.isRefusal(e)) {
+        throw e;
+      }
+      request.fail(SqlErrors.describe(e), true);
+      if (options.isOfNode() && SqlErrors.isLoginRefused(e)) {
+        throw e; // A node that has lost its role must not keep its session, and so look online.
+      }
+    }
+  }
+
+  private void failed(SQLException e) {
+    boolean repeated = attached == null && cause != null;
+    cause = SqlErrors.describe(e);
+    loginRefused = SqlErrors.isLoginRefused(e);
+    disconnect();
+    boolean refused = SqlErrors.needsRepair(e);
+    if (refused) {
+      mailbox.accept(new Input.NotAdmitted(options.database() + " refuses: " + cause));
+    } else if (repeated && options.isOfNode() && !closed && System.nanoTime() - warnAtNanos >= 0) {
+      warnAtNanos = System.nanoTime() + warnings.next().toNanos();
+      LOG.warn("cluster={} node={} it has {}", options.cluster(), options.node(), noConnection());
+    }
+    if (!closed) {
+      queue.next((refused ? AFTER_REFUSAL : retries.next()).toNanos());
+    }
+  }
+
+  private void disconnect() {
+    queue.setOpen(false);
+    session.disconnect();
+    watcher.disconnected();
+    if (attached != null && !closed) {
+      mailbox.accept(new Input.Disconnected());
+    }
+    attached = null;
+    queue.failAll("there is " + noConnection());
+  }
+
+  void close() {
+    boolean waits = !closed && attached != null;
+    closed = true;
+    queue.wake();
+    if (waits) {
+      var unused =
+          Uninterruptibles.awaitUninterruptibly(
+              ended, CLOSE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+    }
+  }
+}

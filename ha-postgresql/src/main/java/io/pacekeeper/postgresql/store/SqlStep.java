@@ -1,0 +1,82 @@
+package io.pacekeeper.postgresql.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.pacekeeper.core.document.CheckpointsDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.JsonWriter;
+import io.pacekeeper.store.json.UnknownFields;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A step of a transaction, encoded for the function {@code apply}. */
+public final class SqlStep {
+  /**
+   * Takes a database that may have lost commits for the cluster's own. It succeeds once for each
+   * loss.
+   */
+  static final SqlStep ACCEPT_LOSS = new SqlStep("accept", DocumentKey.TERM, 0, 0, null);
+
+  final DocumentKey key;
+  final String json;
+  final boolean deletes;
+
+  /** The version that it compares; -1 if it creates. */
+  final int version;
+
+  /** What it writes, or null. */
+  final Bodies.@Nullable Body body;
+
+  private SqlStep(
+      String verb, DocumentKey key, int version, long created, Bodies.@Nullable Body body) {
+    this.key = key;
+    this.deletes = verb.equals("delete");
+    this.version = version;
+    this.body = body;
+    ObjectNode step = JsonWriter.empty().word("kind", key.kind()).node();
+    step.put("do", verb).put("name", key.node()).put("version", version).put("created", created);
+    if (body != null) {
+      step.put("body", Base64.getEncoder().encodeToString(body.bytes()));
+      if (body.document() instanceof CheckpointsDocument saved) {
+        step.put("token", saved.token()).set("values", Overlay.write(saved.values()));
+      }
+    }
+    this.json = new String(DocumentFormat.bytes(step), UTF_8);
+  }
+
+  /**
+   * Encodes a transaction.
+   *
+   * @param bodies has the unknown fields of the documents that it replaces
+   * @param copied the unknown fields of documents that come from another store
+   */
+  public static List<SqlStep> of(
+      Transaction transaction, Bodies bodies, Map<DocumentKey, UnknownFields> copied) {
+    List<SqlStep> steps = new ArrayList<>();
+    transaction
+        .leases()
+        .forEach((key, created) -> steps.add(new SqlStep("rest", key, 0, created, null)));
+    for (Transaction.Step step : transaction.steps()) {
+      DocumentKey key = step.key();
+      if (step instanceof Transaction.Check check) {
+        steps.add(new SqlStep("check", key, check.version(), 0, null));
+      } else if (step instanceof Transaction.Delete delete) {
+        steps.add(new SqlStep("delete", key, delete.version(), 0, null));
+      } else if (step instanceof Transaction.Set set) {
+        UnknownFields extras = copied.getOrDefault(key, bodies.unknownFields(key));
+        steps.add(
+            new SqlStep("set", key, set.version(), 0, Bodies.encode(key, set.document(), extras)));
+      } else if (step instanceof Transaction.Create create) {
+        UnknownFields extras = copied.getOrDefault(key, UnknownFields.NONE);
+        steps.add(new SqlStep("create", key, -1, 0, Bodies.encode(key, create.document(), extras)));
+      }
+    }
+    return steps;
+  }
+}

@@ -1,0 +1,294 @@
+package io.pacekeeper.postgresql.store;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.Ordering;
+import io.pacekeeper.core.document.Document;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.postgresql.connection.Schema;
+import io.pacekeeper.postgresql.connection.Sql;
+import io.pacekeeper.postgresql.connection.SqlConnection;
+import io.pacekeeper.postgresql.connection.SqlErrors;
+import io.pacekeeper.store.json.JsonWriter;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A session, which outlasts its connections. Each method blocks, and one thread at a time calls
+ * them. After any error but a {@linkplain SqlErrors#isRefusal refusal}, call {@link #attach} again:
+ * from then on no earlier request can take effect.
+ */
+public final class StoreSession {
+  /** Longer than the server waits for a lock, so that its error arrives. */
+  private static final Duration MIN_ATTACH_TIMEOUT = Duration.ofSeconds(3);
+
+  private static final int MAX_TRANSACTION_CHARS = 32 << 20;
+
+  private final SessionOptions options;
+  private final Bodies bodies;
+  private final UUID secret = UUID.randomUUID();
+  private @Nullable SqlConnection connection;
+  private long connections;
+  private long id;
+  private long heardNanos;
+
+  /**
+   * What a connection has found.
+   *
+   * @param loss why the database may have lost commits, if no node has marked that yet
+   * @param pooled whether a pooler is in between
+   */
+  public record Attached(long session, @Nullable String loss, boolean pooled) {}
+
+  /**
+   * The result of a transaction.
+   *
+   * @param conflict the document that has kept it from being committed, or null
+   * @param markers those of the transactions of applications that alone were in its way
+   */
+  public record Applied(List<Stored> written, @Nullable DocumentKey conflict, List<Long> markers) {}
+
+  public StoreSession(SessionOptions options, Bodies bodies) {
+    this.options = options;
+    this.bodies = bodies;
+  }
+
+  /** Returns what names this client to the server. Any thread may call it. */
+  UUID secret() {
+    return secret;
+  }
+
+  /** Connects, and continues the session, or begins a new one if it has expired. */
+  public Attached attach() throws SQLException {
+    disconnect();
+    SqlConnection opened = options.connect();
+    connection = opened;
+    try {
+      try {
+        return attachOn(opened);
+      } catch (SQLException e) {
+        if (!options.creating() || !SqlErrors.isSchemaMissing(e)) {
+          throw e;
+        }
+        Schema.create(opened);
+        return attachOn(opened);
+      }
+    } catch (SQLException e) {
+      throw Schema.explained(e, opened);
+    }
+  }
+
+  private Attached attachOn(SqlConnection opened) throws SQLException {
+    heardNanos = System.nanoTime();
+    String role = options.isOfNode() ? "node" : "observer";
+    String sql =
+        Sql.write(
+            "attach",
+            Schema.VERSION,
+            options.cluster(),
+            options.creating(),
+            role,
+            secret,
+            ++connections,
+            options.sessionTimeout().toMillis());
+    Duration timeout = Ordering.natural().max(options.timeout(), MIN_ATTACH_TIMEOUT);
+    Attached attached =
+        opened
+            .query(
+                sql,
+                timeout,
+                row ->
+                    new Attached(row.getLong(1), row.getString(2), opened.isPooled(row.getInt(3))))
+            .get(0);
+    id = attached.session();
+    return attached;
+  }
+
+  public boolean isConnected() {
+    return connection != null;
+  }
+
+  /** Drops the connection, and keeps the session. */
+  public void disconnect() {
+    if (connection != null) {
+      connection.close();
+      connection = null;
+    }
+  }
+
+  /** Ends the session. Without a connection it has to expire. */
+  public void end() {
+    try {
+      query(Sql.write("detach", id, connections), row -> true);
+      send(Hint.ofEndedSession(id));
+    } catch (SQLException ignored) {
+      // It expires.
+    } finally {
+      disconnect();
+    }
+  }
+
+  long nanosUntilKeepAlive() {
+    return heardNanos + options.sessionTimeout().toNanos() / 3 - System.nanoTime();
+  }
+
+  /** Commits nothing, if the session needs that to stay. Reads do not count. */
+  public void keepAlive() throws SQLException {
+    if (nanosUntilKeepAlive() <= 0) {
+      apply(List.of());
+    }
+  }
+
+  public Applied apply(List<SqlStep> steps) throws SQLException {
+    StringJoiner json = new StringJoiner(",", "[", "]");
+    steps.forEach(step -> json.add(step.json));
+    if (json.length() > MAX_TRANSACTION_CHARS) {
+      throw new SQLException(
+          "the transaction has %s bytes, and the limit is %s: split the cluster"
+              .formatted(json.length(), MAX_TRANSACTION_CHARS),
+          "54000");
+    }
+    long sent = System.nanoTime();
+    Applied applied =
+        query(Sql.write("apply", id, connections, json), row -> applied(steps, row)).get(0);
+    heardNanos = sent;
+    return applied;
+  }
+
+  private Applied applied(List<SqlStep> steps, ResultSet row) throws SQLException {
+    int failed = row.getInt("failed");
+    if (failed >= 0) {
+      return new Applied(List.of(), steps.get(failed).key, numbers(row.getString("markers")));
+    }
+    Iterator<Long> made = numbers(row.getString("written")).iterator();
+    List<Stored> written = new ArrayList<>();
+    for (SqlStep step : steps) {
+      if (step.body != null) {
+        long created = made.next();
+        long owner = made.next();
+        bodies.note(step.key, step.body);
+        written.add(
+            new Stored(
+                step.key,
+                step.version + 1,
+                row.getLong("commit_number"),
+                owner,
+                created,
+                step.body.document(),
+                null));
+      }
+    }
+    return new Applied(written, null, List.of());
+  }
+
+  /**
+   * Sends a write that cannot succeed, so that the server and this JVM have prepared their code.
+   */
+  public void rehearse(DocumentKey key, Document document) throws SQLException {
+    apply(SqlStep.of(Transaction.of(new Transaction.Set(key, -1, document)), bodies, Map.of()));
+    announce(List.of());
+  }
+
+  /** The driver would ask the server about the type of an array. */
+  private static List<Long> numbers(String array) {
+    List<Long> numbers = new ArrayList<>();
+    for (String number :
+        Splitter.on(',').omitEmptyStrings().split(array.substring(1, array.length() - 1))) {
+      numbers.add(Long.valueOf(number));
+    }
+    return numbers;
+  }
+
+  /**
+   * Sends the hint for committed steps. Within the commit, a full queue of notifications would fail
+   * it.
+   */
+  public void announce(List<SqlStep> steps) throws SQLException {
+    send(Hint.of(id, steps));
+  }
+
+  private void send(Hint hint) throws SQLException {
+    try {
+      if (hint.kinds() != 0) {
+        query(hint.statement(options.cluster()), row -> true);
+      }
+    } catch (SQLException e) {
+      if (!SqlErrors.isRefusal(e)) {
+        throw e;
+      }
+    }
+  }
+
+  public Listing read(Selection selection) throws SQLException {
+    return readChanges(selection, Long.MIN_VALUE, -1);
+  }
+
+  /**
+   * Reads what was written after a commit.
+   *
+   * @param known how many documents the caller knows that were created until then
+   */
+  Listing readChanges(Selection selection, long since, long known) throws SQLException {
+    Listing listing = new Listing();
+    query(
+        Sql.call(
+            "read",
+            id,
+            connections,
+            words(selection.kinds()),
+            words(selection.namedKinds()),
+            selection.names(),
+            since,
+            known,
+            bodies.maxBytes()),
+        row -> listing.add(row, since, bodies));
+    if (listing.complete) {
+      bodies.retain(selection, listing.created.keySet());
+    }
+    return listing;
+  }
+
+  private static List<String> words(Set<DocumentKey.Kind> kinds) {
+    return kinds.stream().map(JsonWriter::wordOf).toList();
+  }
+
+  /**
+   * Returns what the transactions of an activation have committed. If one is open, it begins to end
+   * it, and returns nothing.
+   */
+  Optional<Map<String, String>> settle(String instance, long token) throws SQLException {
+    record Found(@Nullable String committed, long marker) {}
+    Found found =
+        query(
+                Sql.write("settle", id, connections, instance, token),
+                row -> new Found(row.getString(1), row.getLong(2)))
+            .get(0);
+    if (found.committed() == null) {
+      evict(List.of(found.marker()));
+    }
+    return Optional.ofNullable(found.committed()).map(Overlay::read);
+  }
+
+  /** Begins to end the transactions with these markers. */
+  void evict(List<Long> markers) throws SQLException {
+    query(Sql.call("evict", markers), row -> true);
+  }
+
+  public <T> List<T> query(String sql, SqlConnection.RowReader<T> reader) throws SQLException {
+    if (connection == null) {
+      throw new SQLException("there is no connection");
+    }
+    return connection.query(sql, options.timeout(), reader);
+  }
+}
