@@ -25,6 +25,10 @@
     </dependency>
     <dependency>
       <groupId>io.pacekeeper</groupId>
+      <artifactId>ha-postgresql</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pacekeeper</groupId>
       <artifactId>ha-jobs</artifactId>
     </dependency>
     <dependency>
@@ -106,11 +110,6 @@
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.postgresql</groupId>
-      <artifactId>postgresql</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

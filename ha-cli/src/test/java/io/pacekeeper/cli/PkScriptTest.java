@@ -36,6 +36,7 @@ class PkScriptTest {
           "ha-runtime",
           "ha-store",
           "ha-zookeeper",
+          "ha-postgresql",
           "integrations/ha-jobs",
           "integrations/ha-agents",
           "integrations/ha-pacemaker",

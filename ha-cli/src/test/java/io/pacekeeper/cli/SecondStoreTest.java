@@ -106,7 +106,8 @@ class SecondStoreTest {
   @Test
   void theCommandsForZooKeepersAccessListsAreRefused() {
     assertThat(pk("access", "list").err())
-        .isEqualTo("pk: this command works only with ZooKeeper: use the tools of your store\n");
+        .isEqualTo(
+            "pk: this command works only with ZooKeeper and PostgreSQL: use the tools of your store\n");
   }
 
   @Test
@@ -114,7 +115,7 @@ class SecondStoreTest {
     assertThat(Run.pk(Map.of(), "status", "--store", "etcd://localhost:1").err())
         .isEqualTo(
             "pk: there is no store of the kind 'etcd': for ZooKeeper, write the servers as"
-                + " host:port,host:port\n");
+                + " host:port,host:port; for PostgreSQL, jdbc:postgresql://host:port/database\n");
   }
 
   private static Run pk(String... arguments) {

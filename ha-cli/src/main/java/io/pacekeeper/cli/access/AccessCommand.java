@@ -1,26 +1,13 @@
 package io.pacekeeper.cli.access;
 
-import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandGroup;
-import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.core.document.AccessDocument.Role;
 import io.pacekeeper.core.document.ChangeNote;
-import io.pacekeeper.core.document.DocumentKey.Kind;
-import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.store.ClusterClient;
-import io.pacekeeper.zookeeper.ClusterAccess;
-import io.pacekeeper.zookeeper.HostProofs;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
-import java.io.PrintWriter;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -43,64 +30,7 @@ import picocli.CommandLine.Spec;
       AccessCommand.Protect.class
     })
 public final class AccessCommand extends CommandGroup {
-  /** How long a JVM may take to prove its credentials. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
-
   @ParentCommand private RootCommand pk;
-
-  private static String rewritten(int lists) {
-    return lists == 0
-        ? ""
-        : lists == 1
-            ? "; one access list rewritten"
-            : "; %s access lists rewritten".formatted(lists);
-  }
-
-  /** Connects to the cluster. Roles and proofs are built on ZooKeeper's access lists. */
-  static ZooKeeperClusterClient connect(RootCommand pk) {
-    ClusterClient client = pk.connect();
-    if (client instanceof ZooKeeperClusterClient zooKeeper) {
-      return zooKeeper;
-    }
-    client.close();
-    throw new HaException("this command works only with ZooKeeper: use the tools of your store");
-  }
-
-  /** Throws if a running JVM may depend on the password of this user. */
-  private static void requireUnused(ZooKeeperClusterClient client, String user)
-      throws InterruptedException {
-    String name = user.replaceFirst("^digest:([^:]+).*", "$1");
-    Set<String> ofNodes = client.access().roles().getOrDefault(Role.NODE, new TreeSet<>());
-    // The last identity of the nodes cannot be revoked anyway.
-    if (ofNodes.size() > 1 && ofNodes.contains("digest:" + name)) {
-      List<HostProofs.Result> results = new ArrayList<>();
-      client
-          .hostProofs()
-          .askWithout(name, running(client), CommandAuthor.name(), TIMEOUT, results::add);
-      requireNoneLockedOut(results, "restart them with other credentials, or use --force");
-    }
-  }
-
-  private static List<String> running(ZooKeeperClusterClient client) {
-    return client.documents().stream()
-        .map(Stored::key)
-        .filter(key -> key.kind() == Kind.MEMBER || key.kind() == Kind.HOST)
-        .map(key -> key.node())
-        .toList();
-  }
-
-  private static void requireNoneLockedOut(List<HostProofs.Result> results, String remedy) {
-    List<String> refusals =
-        results.stream()
-            .filter(result -> !result.authorized())
-            .map(result -> result.node() + " (" + result.text() + ")")
-            .toList();
-    if (!refusals.isEmpty()) {
-      throw new HaException(
-          "nothing changed, because these nodes would be locked out: %s; %s"
-              .formatted(String.join(", ", refusals), remedy));
-    }
-  }
 
   /** {@code pk access list}. */
   @Command(name = "list", description = "Shows the role of each user.")
@@ -110,31 +40,8 @@ public final class AccessCommand extends CommandGroup {
 
     @Override
     public Integer call() {
-      try (ZooKeeperClusterClient client = connect(parent.pk)) {
-        PrintWriter out = spec.commandLine().getOut();
-        ClusterAccess access = client.access();
-        if (access.isOpen()) {
-          out.println(
-              "The cluster is open: everybody who can reach ZooKeeper may change it. To protect it,"
-                  + " run pk access protect.");
-          return ExitStatus.DONE;
-        }
-        access
-            .roles()
-            .forEach(
-                (role, names) ->
-                    names.forEach(
-                        name -> out.println("%-8s  %s".formatted(DisplayText.word(role), name))));
-        List<String> differing = access.differing();
-        if (!differing.isEmpty()) {
-          out.println(
-              "Warning: these access lists do not match the roles: %s%s; run pk access protect"
-                  .formatted(
-                      differing.get(0),
-                      differing.size() == 1
-                          ? ""
-                          : " and %s more znodes".formatted(differing.size() - 1)));
-        }
+      try (ClusterClient client = parent.pk.connect()) {
+        StoreAccess.of(client, parent.pk).list(spec.commandLine().getOut());
       }
       return ExitStatus.DONE;
     }
@@ -161,7 +68,7 @@ public final class AccessCommand extends CommandGroup {
         paramLabel = "USER",
         description =
             "A user name with a password, x509:SUBJECT for a certificate, or sasl:NAME for a SASL"
-                + " login.")
+                + " login. In PostgreSQL, a login or a group of the database.")
     private String user;
 
     @Option(
@@ -175,23 +82,17 @@ public final class AccessCommand extends CommandGroup {
     @Override
     public Integer call() throws Exception {
       Role wanted = role(role);
-      try (ZooKeeperClusterClient client = connect(parent.pk)) {
-        // Check the permission first, so that the user does not type a password in vain.
-        client.access().roles();
-        char[] password =
-            user.contains(":")
-                ? null
-                : parent.pk.credentialSource().newPassword(user, passwordFile);
+      try (ClusterClient client = parent.pk.connect()) {
         ChangeNote note = CommandAuthor.note(spec, role + " to " + user);
-        ClusterAccess.Change change =
-            CommandInput.checked(() -> client.access().grant(wanted, user, password, note));
+        StoreAccess.Change change =
+            StoreAccess.of(client, parent.pk).grant(wanted, user, passwordFile, note);
         spec.commandLine()
             .getOut()
             .println(
                 user
                     + (change.changed() ? " is now " : " is already ")
                     + article(wanted)
-                    + rewritten(change.lists()));
+                    + change.remark());
       }
       return ExitStatus.DONE;
     }
@@ -233,19 +134,15 @@ public final class AccessCommand extends CommandGroup {
 
     @Override
     public Integer call() throws Exception {
-      try (ZooKeeperClusterClient client = connect(parent.pk)) {
-        if (!force) {
-          requireUnused(client, user);
-        }
-        ChangeNote note = CommandAuthor.note(spec, user);
-        ClusterAccess.Change change =
-            CommandInput.checked(() -> client.access().revoke(user, note));
+      try (ClusterClient client = parent.pk.connect()) {
+        StoreAccess.Change change =
+            StoreAccess.of(client, parent.pk).revoke(user, force, CommandAuthor.note(spec, user));
         spec.commandLine()
             .getOut()
             .println(
                 user
                     + (change.changed() ? " no longer has a role" : " had no role; nothing changed")
-                    + rewritten(change.lists()));
+                    + change.remark());
       }
       return ExitStatus.DONE;
     }
@@ -274,27 +171,18 @@ public final class AccessCommand extends CommandGroup {
 
     @Override
     public Integer call() throws Exception {
-      try (ZooKeeperClusterClient client = connect(parent.pk)) {
-        boolean open = client.access().isOpen();
-        if (open && !force) {
-          requireProofs(client);
-        }
-        ClusterAccess.Change change = client.access().protect(CommandAuthor.note(spec, "protect"));
+      try (ClusterClient client = parent.pk.connect()) {
+        StoreAccess.Change change =
+            StoreAccess.of(client, parent.pk).protect(force, CommandAuthor.note(spec, "protect"));
         spec.commandLine()
             .getOut()
             .println(
                 "cluster "
                     + client.cluster()
                     + (change.changed() ? " is now protected" : " is protected")
-                    + rewritten(change.lists()));
+                    + change.remark());
       }
       return ExitStatus.DONE;
-    }
-
-    private static void requireProofs(ZooKeeperClusterClient client) throws InterruptedException {
-      List<HostProofs.Result> results = new ArrayList<>();
-      client.hostProofs().ask(running(client), CommandAuthor.name(), TIMEOUT, results::add);
-      requireNoneLockedOut(results, "restart them with the credentials given here");
     }
   }
 }

@@ -1,13 +1,12 @@
 package io.pacekeeper.cli.access;
 
 import io.pacekeeper.cli.agents.HostRun;
-import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.RootCommand;
-import io.pacekeeper.zookeeper.HostProofs;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.HostChallenges;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,16 +56,16 @@ public final class HostCommand extends CommandGroup {
     @Override
     public Integer call() throws InterruptedException {
       Duration limit = CommandInput.duration("--wait", timeout);
-      try (ZooKeeperClusterClient client = AccessCommand.connect(parent.pk)) {
-        List<HostProofs.Result> results = new ArrayList<>();
-        client.hostProofs().ask(nodes, CommandAuthor.name(), limit, results::add);
+      try (ClusterClient client = parent.pk.connect()) {
+        List<HostChallenges.Verdict> results = new ArrayList<>();
+        StoreAccess.of(client, parent.pk).prove(nodes, limit, results::add);
         results.sort(Comparator.comparingInt(result -> nodes.indexOf(result.node())));
         results.forEach(this::show);
       }
       return failures == 0 ? ExitStatus.DONE : ExitStatus.FAILED;
     }
 
-    private void show(HostProofs.Result result) {
+    private void show(HostChallenges.Verdict result) {
       if (result.authorized()) {
         spec.commandLine().getOut().println(result.node() + ": Authorized");
       } else {

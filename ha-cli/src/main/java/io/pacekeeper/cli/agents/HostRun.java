@@ -51,7 +51,7 @@ public final class HostRun implements Callable<Integer> {
       names = "--peer-port",
       paramLabel = "PORT",
       description =
-          "A UDP port on which nodes keep each other's leases while ZooKeeper is away; 0 takes a free one.")
+          "A UDP port on which nodes keep each other's leases while the store is away; 0 takes a free one.")
   private @Nullable Integer peerPort;
 
   @Option(
@@ -64,20 +64,20 @@ public final class HostRun implements Callable<Integer> {
       names = "--peer-address",
       paramLabel = "HOST[:PORT]",
       description =
-          "Where other nodes reach that port. Default: the bind address, or the one from which this host reaches ZooKeeper.")
+          "Where other nodes reach that port. Default: the bind address, or the one from which this host reaches the store.")
   private @Nullable String peerAddress;
 
   @Option(
       names = "--outage-limit",
       paramLabel = "DURATION",
-      description = "How long a node with a peer port may run without ZooKeeper. Default: 15m.")
+      description = "How long a node with a peer port may run without the store. Default: 15m.")
   private @Nullable String outageLimit;
 
   @Option(
       names = "--session-timeout",
       paramLabel = "DURATION",
       defaultValue = "30s",
-      description = "ZooKeeper's session timeout. Default: 30s.")
+      description = "The store's session timeout. Default: 30s.")
   private String sessionTimeout;
 
   @Option(
@@ -117,7 +117,9 @@ public final class HostRun implements Callable<Integer> {
   @Override
   public Integer call() {
     StoreSettings connection = ((RootCommand) spec.root().userObject()).settings();
-    if (connection.credentials() == null && !noCredentials) {
+    if (connection.credentials() == null
+        && !noCredentials
+        && CommandInput.checked(connection::provider).hasOpenClusters()) {
       throw new HaException(
           "without credentials, anyone who reaches ZooKeeper can run programs on this host:"
               + " use --credentials-file, or --no-credentials for a trial");

@@ -6,6 +6,7 @@ import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.Credentials;
 import io.pacekeeper.store.StoreSettings;
 import io.pacekeeper.store.backup.Backup;
 import io.pacekeeper.store.backup.BackupFile;
@@ -14,6 +15,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -53,6 +55,13 @@ final class ClusterRestore implements Callable<Integer> {
   private @Nullable String fromChroot;
 
   @Option(
+      names = "--from-credentials-file",
+      paramLabel = "FILE",
+      description =
+          "The credentials for the old store. Default: those of the new one, if it is of the same kind.")
+  private @Nullable Path fromCredentials;
+
+  @Option(
       names = "--source-is-dead",
       description = "Confirms that no node of the saved cluster runs any more, without asking.")
   private boolean sourceIsDead;
@@ -66,6 +75,9 @@ final class ClusterRestore implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     if (from == null && fromChroot != null) {
       throw new ParameterException(spec.commandLine(), "--from-chroot needs --from");
+    }
+    if (from == null && fromCredentials != null) {
+      throw new ParameterException(spec.commandLine(), "--from-credentials-file needs --from");
     }
     Backup backup = BackupFile.read(file);
     StoreSettings given = parent.pk().settings();
@@ -111,15 +123,32 @@ final class ClusterRestore implements Callable<Integer> {
   }
 
   private @Nullable ClusterClient connectToSource(StoreSettings given, Backup backup) {
-    return from == null
-        ? null
-        : connect(from, fromChroot == null ? given.chroot() : fromChroot, given, backup, false);
+    if (from == null) {
+      return null;
+    }
+    StoreSettings bare = new StoreSettings(from, null, null, null, given.timeout(), Map.of());
+    // The password of a database must not go to ZooKeeper, nor the other way round.
+    StoreSettings old = isDatabase(bare) == isDatabase(given) ? given : bare;
+    Path file = fromCredentials;
+    return connect(
+        from,
+        fromChroot == null ? old.chroot() : fromChroot,
+        file == null ? old : old.with(CommandInput.checked(() -> Credentials.read(file))),
+        backup,
+        false);
+  }
+
+  private static boolean isDatabase(StoreSettings store) {
+    return CommandInput.checked(store::provider).scheme().startsWith("jdbc:");
   }
 
   private ClusterClient connectToTarget(StoreSettings given, Backup backup) {
     boolean needsRoles = backup.wasProtected() && !unprotected;
     // What is created without credentials stays open, also for a second attempt with them.
-    boolean create = !needsRoles || given.credentials() != null;
+    boolean create =
+        !needsRoles
+            || given.credentials() != null
+            || !CommandInput.checked(given::provider).hasOpenClusters();
     String remedy =
         "the saved cluster had roles, so give the credentials of its nodes, or use --unprotected";
     ClusterClient client;

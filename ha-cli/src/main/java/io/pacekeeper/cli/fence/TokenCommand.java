@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
 /** {@code pk token}: raises the base of fencing tokens. */
 @Command(
     name = "token",
-    description = "Raises the base of fencing tokens after ZooKeeper was restored from a backup.",
+    description = "Raises the base of fencing tokens after the store was restored from a backup.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = TokenCommand.Raise.class)
 public final class TokenCommand extends CommandGroup {
@@ -31,7 +31,7 @@ public final class TokenCommand extends CommandGroup {
       name = "raise",
       description = {
         "Makes every new fencing token larger than all earlier ones. Run it after you restored"
-            + " ZooKeeper from a backup, before you start the nodes.",
+            + " the store from a backup, before you start the nodes.",
         "Runs of jobs that were due until now begin only on request.",
         "Active resources keep their token until they are restarted."
       })

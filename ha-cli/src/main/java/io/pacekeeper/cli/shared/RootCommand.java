@@ -5,7 +5,6 @@ import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.StoreSettings;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -23,7 +22,8 @@ public abstract class RootCommand extends CommandGroup {
       names = {"--zookeeper", "--store"},
       paramLabel = "HOST:PORT,...",
       scope = ScopeType.INHERIT,
-      description = "The ZooKeeper servers. Default: $$PACEKEEPER_ZOOKEEPER, or localhost:2181.")
+      description =
+          "The ZooKeeper servers, or the JDBC URL of a PostgreSQL. Default: $$PACEKEEPER_ZOOKEEPER, $$PACEKEEPER_STORE, or localhost:2181.")
   private @Nullable String zooKeeper;
 
   @Option(
@@ -62,7 +62,7 @@ public abstract class RootCommand extends CommandGroup {
       paramLabel = "DURATION",
       scope = ScopeType.INHERIT,
       description =
-          "How long to wait for ZooKeeper, such as 500ms or 20s. Default: 10s. Also limits the"
+          "How long to wait for the store, such as 500ms or 20s. Default: 10s. Also limits the"
               + " wait for nodes to confirm a change, by default a little more than their lease.")
   private @Nullable String timeout;
 
@@ -135,12 +135,26 @@ public abstract class RootCommand extends CommandGroup {
 
   private StoreSettings settings(@Nullable String name) {
     return new StoreSettings(
-        Objects.requireNonNullElse(setting(zooKeeper, "PACEKEEPER_ZOOKEEPER"), DEFAULT_ADDRESS),
+        address(),
         setting(chroot, "PACEKEEPER_CHROOT"),
         name,
         new CredentialSource(environment, prompt).credentials(credentialsFile, askCredentials),
         timeout(),
         Map.of());
+  }
+
+  private String address() {
+    String given = setting(zooKeeper, "PACEKEEPER_ZOOKEEPER");
+    // In the container of a Spring application this variable is pacekeeper.store.
+    String store = environment.getOrDefault("PACEKEEPER_STORE", "");
+    if (given != null) {
+      return given;
+    } else if (store.equalsIgnoreCase("datasource")) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "PACEKEEPER_STORE is datasource, which pk cannot see: give its JDBC URL with --store");
+    }
+    return store.isBlank() || store.equalsIgnoreCase("zookeeper") ? DEFAULT_ADDRESS : store;
   }
 
   /** Returns the value of {@code --timeout}, or null if there is none. */

@@ -40,6 +40,7 @@ public final class VerifyCommand implements Callable<Integer> {
     try (ClusterClient client = CommandInput.checked(settings::connect)) {
       cluster = client.cluster();
       checks = new ClusterChecks(client.view());
+      findings.addAll(PostgresChecks.ask(client, checks.members().size()));
       findings.addAll(checks.findings(ZooKeeperChecks.credentials(client, settings)));
       findings.addAll(ZooKeeperChecks.accessLists(client));
     }

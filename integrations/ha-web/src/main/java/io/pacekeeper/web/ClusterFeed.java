@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 final class ClusterFeed {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterFeed.class);
 
-  /** ZooKeeper says nothing when it takes a right away, so the follower has to ask. */
+  /** The store says nothing when it takes a right away, so the follower has to ask. */
   private static final Duration CHECK_EVERY = Duration.ofSeconds(1);
 
   /**
@@ -91,7 +91,7 @@ final class ClusterFeed {
         session.check(CHECK_EVERY);
       }
     } catch (RuntimeException e) {
-      LOG.debug("the page could not ask ZooKeeper about a login", e);
+      LOG.debug("the page could not ask the store about a login", e);
     }
   }
 

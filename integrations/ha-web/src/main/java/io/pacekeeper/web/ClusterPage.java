@@ -15,8 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The page of a cluster. It has no rights of its own: people log in with their ZooKeeper
- * credentials. By default it changes nothing, and answers only to this machine.
+ * The page of a cluster. It has no rights of its own: people log in with their own credentials. By
+ * default it changes nothing, and answers only to this machine.
  *
  * <pre>{@code
  * ClusterPage page = ClusterPage.builder("zk1:2181").cluster("shop").build();
@@ -34,7 +34,7 @@ public final class ClusterPage implements AutoCloseable {
     this.settings = settings;
   }
 
-  /** Returns a builder of a page of a cluster on these ZooKeeper servers. */
+  /** Returns a builder of a page of a cluster on these ZooKeeper servers, or at this JDBC URL. */
   public static Builder builder(String servers) {
     return new Builder(servers);
   }
@@ -48,7 +48,7 @@ public final class ClusterPage implements AutoCloseable {
     return settings;
   }
 
-  /** Ends all sessions, and the connections to ZooKeeper. */
+  /** Ends all sessions, and the connections to the store. */
   @Override
   public void close() {
     servlet.destroy();
@@ -84,13 +84,13 @@ public final class ClusterPage implements AutoCloseable {
       return this;
     }
 
-    /** Sets how long ZooKeeper may take to answer. Default 10 seconds. */
+    /** Sets how long the store may take to answer. Default 10 seconds. */
     public Builder timeout(Duration timeout) {
       this.timeout = Objects.requireNonNull(timeout, "timeout");
       return this;
     }
 
-    /** Sets a property of ZooKeeper's client, such as one for TLS. */
+    /** Sets a property of the store's client, such as one for TLS. */
     public Builder property(String name, String value) {
       properties.put(name, value);
       return this;

@@ -43,7 +43,7 @@ record EventStream(ClusterFeed feed, Session session, PageSettings settings) {
         sent = next;
       }
     } catch (IOException | HaException e) {
-      // The viewer is gone, or ZooKeeper cannot confirm the login. The page connects again.
+      // The viewer is gone, or the store cannot confirm the login. The page connects again.
     }
   }
 

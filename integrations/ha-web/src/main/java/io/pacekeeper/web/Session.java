@@ -4,7 +4,7 @@ import io.pacekeeper.store.ClusterClient;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** A login, with its own connection to ZooKeeper. Thread-safe. */
+/** A login, with its own connection to the store. Thread-safe. */
 final class Session {
   /**
    * The user, or null for all who look from this machine at a cluster that asks for no password.
@@ -40,7 +40,7 @@ final class Session {
   }
 
   /**
-   * Ends the session if ZooKeeper refuses it, unless ZooKeeper was asked less than this time ago.
+   * Ends the session if the store refuses it, unless the store was asked less than this time ago.
    */
   void check(Duration age) {
     if (!ended && isPast(checkedNanos, age)) {

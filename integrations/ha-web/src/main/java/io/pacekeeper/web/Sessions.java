@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** Who is logged in. ZooKeeper alone decides who may read. Thread-safe. */
+/** Who is logged in. The store alone decides who may read. Thread-safe. */
 final class Sessions {
   private static final String ANONYMOUS = "";
   private static final int TOO_MANY_REQUESTS = 429;
@@ -41,7 +41,7 @@ final class Sessions {
     this.settings = settings;
   }
 
-  /** Returns the session of a request, after ZooKeeper has confirmed that it may read. */
+  /** Returns the session of a request, after the store has confirmed that it may read. */
   Session require(@Nullable String token, boolean local) {
     Session session = token == null || token.equals(ANONYMOUS) ? null : sessions.get(token);
     if (session == null && local) {
@@ -119,7 +119,10 @@ final class Sessions {
   }
 
   private @Nullable Session open(@Nullable String user, StoreSettings store) {
-    ClusterClient client = store.connect();
+    ClusterClient client = store.provider().logIn(store);
+    if (client == null) {
+      return null;
+    }
     Session session = null;
     try {
       if (client.mayRead()) {
