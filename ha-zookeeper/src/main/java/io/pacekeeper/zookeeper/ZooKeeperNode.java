@@ -188,6 +188,14 @@ public final class ZooKeeperNode {
       return this;
     }
 
+    ZooKeeperOptions connection() {
+      return options;
+    }
+
+    @Nullable Path logFolder() {
+      return companionLog;
+    }
+
     @Override
     public Builder peerPort(int port) {
       if (standalone != null) {

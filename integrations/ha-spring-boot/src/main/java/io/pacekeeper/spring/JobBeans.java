@@ -28,12 +28,14 @@ import org.springframework.beans.factory.support.ScopeNotActiveException;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.config.TaskManagementConfigUtils;
+import org.springframework.util.ClassUtils;
 
 /** Gives the node a job for each method of a bean that has {@link HaJob}. */
 final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
   private static final Logger LOG = LoggerFactory.getLogger(JobBeans.class);
 
   private final ConfigurableListableBeanFactory factory;
+  private final boolean ofATest;
   private final Map<Class<?>, List<JobMethod>> methods = new ConcurrentHashMap<>();
 
   /** The classes with jobs of which Spring has made a bean. A wrapper can hide them afterwards. */
@@ -44,7 +46,8 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
 
   private volatile boolean collected;
 
-  JobBeans(ConfigurableListableBeanFactory factory) {
+  JobBeans(ConfigurableListableBeanFactory factory, boolean ofATest) {
+    this.ofATest = ofATest;
     this.factory = factory;
   }
 
@@ -127,16 +130,37 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
               HaJob.class, job.method(), List.of(job.method().getParameterTypes()), void.class);
       job.resource(
               text -> Objects.requireNonNullElse(texts.resolveStringValue(text), ""),
-              arguments -> call(fixed ? bean : fetch(name), job, method, arguments))
+              arguments -> call(fixed ? bean : fetch(name), job, method, arguments),
+              declared ->
+                  ofATest && job.isExactlyOnce()
+                      ? declared.exactlyOnce(false).repeatInterrupted(true)
+                      : declared)
           .ifPresent(
               resource -> {
                 check(bean, type, method);
+                if (job.isExactlyOnce()) {
+                  checkTransaction(job, type);
+                }
                 factory.getBean(HaNode.class).add(resource);
               });
     }
   }
 
-  private static void call(
+  private void checkTransaction(JobMethod job, Class<?> type) {
+    if (!ClassUtils.isPresent(
+        "org.springframework.jdbc.datasource.ConnectionHolder", getClass().getClassLoader())) {
+      throw new IllegalArgumentException(
+          job + " has exactlyOnce, which needs transactions: add spring-boot-starter-jdbc");
+    }
+    JobCompletion.check(job, type, factory, ofATest);
+    if (ofATest) {
+      LOG.info(
+          "{} has exactlyOnce, but the node of a test stores its runs outside of its transactions",
+          job);
+    }
+  }
+
+  private void call(
       AdvisedBean bean, JobMethod job, AnnotatedMethod method, @Nullable Object[] arguments)
       throws Throwable {
     JobRun run = CurrentRun.get();
@@ -154,7 +178,14 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
           }
           return null;
         };
-    ProvenCall.run(bean, method, arguments, real, false);
+    ProvenCall.run(
+        bean,
+        method,
+        arguments,
+        job.isExactlyOnce()
+            ? JobCompletion.around(real, job, Objects.requireNonNull(run), !ofATest)
+            : real,
+        false);
   }
 
   /** Refuses what would let the method run beside a run of the job. */

@@ -6,7 +6,9 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.micrometer.PacekeeperMetrics;
 import io.pacekeeper.spring.adapter.AdaptedResources;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
+import java.util.Optional;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -38,7 +40,9 @@ class PacekeeperAutoConfiguration {
   HaNode pacekeeperNode(
       PacekeeperProperties properties,
       Environment environment,
-      ObjectProvider<NodeCustomizer> customizers) {
+      ObjectProvider<NodeCustomizer> customizers,
+      BeanFactory beans) {
+    Optional<DatabaseStore> database = DatabaseStore.of(properties, beans);
     IgnoredProperties.in(environment)
         .forEach(LoggerFactory.getLogger(PacekeeperAutoConfiguration.class)::warn);
     ZooKeeperNode.Builder builder =
@@ -47,7 +51,7 @@ class PacekeeperAutoConfiguration {
             // Spring has one, which closes the context and so the node.
             .shutdownHook(false);
     customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
-    return builder.build();
+    return database.map(store -> store.build(builder)).orElseGet(builder::build);
   }
 
   @Bean(AdaptedResources.BEAN)
@@ -82,8 +86,9 @@ class PacekeeperAutoConfiguration {
   }
 
   @Bean
-  static JobBeans pacekeeperJobBeans(ConfigurableListableBeanFactory factory) {
-    return new JobBeans(factory);
+  static JobBeans pacekeeperJobBeans(
+      ConfigurableListableBeanFactory factory, Environment environment) {
+    return new JobBeans(factory, PacekeeperProperties.isOfATest(environment));
   }
 
   @Bean

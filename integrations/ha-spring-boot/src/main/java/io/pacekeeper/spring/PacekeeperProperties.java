@@ -20,6 +20,7 @@ import org.springframework.util.StringUtils;
  * ZooKeeperNode.Builder}.
  *
  * @param enabled whether the application has a node
+ * @param store {@code zookeeper}, {@code datasource}, or the JDBC URL of a PostgreSQL
  * @param servers the ZooKeeper servers, as {@code host:port,host:port}
  * @param standaloneFolder the folder of a node that is a cluster by itself, in place of servers
  * @param cluster the name of the cluster; by default that of the application
@@ -31,27 +32,28 @@ import org.springframework.util.StringUtils;
  * @param peerPort the UDP port on which nodes keep each other's leases
  * @param peerBindAddress the local address of that port
  * @param peerAddress where other nodes reach that port
- * @param outageLimit how long a node with that port may run without ZooKeeper
+ * @param outageLimit how long a node with that port may run without the store
  * @param companion whether the node has a companion
  * @param companionLog the folder in which the companion logs
  * @param drainTimeout how long a leaving node waits until the cluster has moved its services
- * @param readTimeout how long a status waits for ZooKeeper
+ * @param readTimeout how long a status waits for the store
  * @param startupDelay how long the first node waits for others before it starts anything
  * @param awaitSetup whether the node waits until an administrator has set up the cluster
  * @param warmup whether the node rehearses failovers in memory after it has joined
  * @param chroot the path in ZooKeeper below which clusters are
- * @param sessionTimeout how long ZooKeeper keeps the session of a silent node
+ * @param sessionTimeout how long the store keeps the session of a silent node
  * @param user the name by which the node authenticates
  * @param password its password
  * @param credentialsFile a file that has both, as {@code user:password}
  * @param attributes the node's attributes, by name
  * @param capacity the node's capacity, by name
- * @param client properties of this node's ZooKeeper client, by name
+ * @param client properties of this node's ZooKeeper client or JDBC driver, by name
  * @param clusterProperties the properties of the cluster that the application declares, by name
  */
 @ConfigurationProperties("pacekeeper")
 record PacekeeperProperties(
     @DefaultValue("true") boolean enabled,
+    @Nullable String store,
     @Nullable String servers,
     @Nullable String standaloneFolder,
     @Nullable String cluster,
@@ -102,13 +104,15 @@ record PacekeeperProperties(
     return Path.of(standaloneFolder);
   }
 
-  /** Returns the address of the cluster's store. */
+  /** Returns the address of the cluster's store, unless that is a {@link DatabaseStore}. */
   String address() {
     Path folder = folder();
     if (folder != null) {
       return "standalone://" + folder;
     }
-    return servers == null ? "localhost:2181" : servers;
+    return servers == null || (servers.isBlank() && StringUtils.hasText(store))
+        ? "localhost:2181"
+        : servers;
   }
 
   /** Returns a builder of a node with these properties. */

@@ -2,6 +2,7 @@ package io.pacekeeper.spring;
 
 import io.pacekeeper.web.ClusterPage;
 import jakarta.servlet.Servlet;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.web.WebEndpointProperties;
 import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -26,10 +27,12 @@ class PageConfiguration {
 
   @Bean
   @ConditionalOnMissingBean
-  ClusterPage pacekeeperPage(Environment environment) {
+  ClusterPage pacekeeperPage(Environment environment, BeanFactory beans) {
     Binder settings = Binder.get(environment);
     PacekeeperProperties node = settings.bindOrCreate("pacekeeper", PacekeeperProperties.class);
-    ClusterPage.Builder builder = ClusterPage.builder(node.address());
+    ClusterPage.Builder builder =
+        ClusterPage.builder(
+            DatabaseStore.of(node, beans).map(DatabaseStore::address).orElseGet(node::address));
     settings
         .bind(
             node.cluster() == null ? "spring.application.name" : "pacekeeper.cluster", String.class)

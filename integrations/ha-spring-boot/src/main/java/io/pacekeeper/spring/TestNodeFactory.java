@@ -49,6 +49,7 @@ final class TestNodeFactory implements ContextCustomizerFactory {
               "pacekeeper.enabled", "true",
               "pacekeeper.standalone-folder", folder.toString(),
               "pacekeeper.servers", "",
+              "pacekeeper.store", "",
               "pacekeeper.companion", "OFF",
               "pacekeeper.await-setup", "false",
               "pacekeeper.startup-delay", "0s");

@@ -1,0 +1,98 @@
+package io.pacekeeper.spring;
+
+import io.pacekeeper.jobs.JobMethod;
+import io.pacekeeper.jobs.JobRun;
+import java.sql.Connection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionManager;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** Completes the runs of a job with {@code exactlyOnce} in the transaction of its method. */
+final class JobCompletion {
+  private static final Set<Integer> BEGINNING =
+      Set.of(
+          TransactionDefinition.PROPAGATION_REQUIRED,
+          TransactionDefinition.PROPAGATION_REQUIRES_NEW,
+          TransactionDefinition.PROPAGATION_NESTED);
+
+  private JobCompletion() {}
+
+  /** Refuses a method that will have no transaction to write in. */
+  static void check(JobMethod job, Class<?> type, ListableBeanFactory beans, boolean ofATest) {
+    TransactionAttribute rules =
+        beans.getBeanProvider(TransactionAspectSupport.class).stream()
+            .map(TransactionAspectSupport::getTransactionAttributeSource)
+            .filter(Objects::nonNull)
+            .map(source -> source.getTransactionAttribute(job.method(), type))
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(null);
+    if (rules == null
+        || rules.isReadOnly()
+        || !BEGINNING.contains(rules.getPropagationBehavior())) {
+      throw new IllegalArgumentException(
+          job
+              + " has exactlyOnce, but begins no transaction that can write: give it a plain @Transactional");
+    }
+    String name = rules.getQualifier();
+    TransactionManager manager =
+        name == null || name.isEmpty()
+            ? beans.getBeanProvider(TransactionManager.class).getIfUnique()
+            : BeanFactoryAnnotationUtils.qualifiedBeanOfType(beans, TransactionManager.class, name);
+    Optional<String> other =
+        Optional.ofNullable(manager)
+            .flatMap(one -> DataSourceLogin.read(one, "dataSource"))
+            .flatMap(source -> new DataSourceLogin(source).url())
+            .flatMap(DatabaseStore::otherKind);
+    if (other.isPresent() && !ofATest) {
+      throw new IllegalArgumentException(
+          "%s has exactlyOnce, but its transactions are in %s: use the PostgreSQL that holds the cluster, or leave the option out"
+              .formatted(job, other.get()));
+    }
+  }
+
+  /**
+   * Returns the body of the method with the completion before it.
+   *
+   * @param completes false for the node of a test, whose store is not the database
+   */
+  static AdvisedBean.Body around(
+      AdvisedBean.Body body, JobMethod job, JobRun run, boolean completes) {
+    return arguments -> {
+      Connection connection = connection(job);
+      try {
+        if (completes) {
+          run.complete(connection);
+        }
+        return body.run(arguments);
+      } catch (Throwable e) {
+        // Spring would commit a part of the work on a checked exception, with the completion.
+        TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
+        throw e;
+      }
+    };
+  }
+
+  private static Connection connection(JobMethod job) {
+    List<ConnectionHolder> holders =
+        TransactionSynchronizationManager.getResourceMap().values().stream()
+            .filter(ConnectionHolder.class::isInstance)
+            .map(ConnectionHolder.class::cast)
+            .toList();
+    if (!TransactionSynchronizationManager.isActualTransactionActive() || holders.size() != 1) {
+      throw new IllegalStateException(
+          job
+              + " has exactlyOnce, but runs in no transaction with one JDBC connection: make it public, and use a transaction manager for JDBC or Hibernate");
+    }
+    return holders.get(0).getConnection();
+  }
+}
