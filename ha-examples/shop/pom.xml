@@ -38,6 +38,10 @@
     </dependency>
     <dependency>
       <groupId>io.pacekeeper</groupId>
+      <artifactId>ha-postgresql</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pacekeeper</groupId>
       <artifactId>ha-jdbc</artifactId>
     </dependency>
     <dependency>
@@ -63,11 +67,6 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.postgresql</groupId>
-      <artifactId>postgresql</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>

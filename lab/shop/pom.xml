@@ -51,6 +51,10 @@
     </dependency>
     <dependency>
       <groupId>io.pacekeeper</groupId>
+      <artifactId>ha-postgresql</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pacekeeper</groupId>
       <artifactId>ha-jdbc</artifactId>
     </dependency>
     <dependency>
@@ -76,11 +80,6 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.postgresql</groupId>
-      <artifactId>postgresql</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>

@@ -17,8 +17,11 @@ record Instance(String name, int port, Path log, Process process) {
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
+  static final String IN_THE_DATABASE = "--pacekeeper.store=datasource";
+
+  /** Starts an instance, whose {@code store} is the argument that says where its cluster is. */
   static Instance start(
-      String name, int port, Path folder, String zooKeeper, String database, String... options)
+      String name, int port, Path folder, String store, String database, String... options)
       throws IOException {
     List<String> command =
         new ArrayList<>(
@@ -31,7 +34,7 @@ record Instance(String name, int port, Path log, Process process) {
                 "--server.address=127.0.0.1",
                 "--server.port=" + port,
                 "--pacekeeper.node=" + name,
-                "--pacekeeper.servers=" + zooKeeper));
+                store));
     command.addAll(List.of(options));
     Path log = folder.resolve(name + ".log");
     ProcessBuilder jvm =

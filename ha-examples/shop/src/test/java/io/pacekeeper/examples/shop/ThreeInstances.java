@@ -19,9 +19,12 @@ import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.datasource.init.ScriptUtils;
 
-/** Runs three instances on this host, with ZooKeeper and a database. It is not part of the jar. */
+/**
+ * Runs three instances on this host, with ZooKeeper and H2, or with PostgreSQL alone. It is not
+ * part of the jar.
+ */
 public final class ThreeInstances {
-  /** The tokens in the database come from this ZooKeeper, so both keep their data. */
+  /** The tokens in H2 come from this ZooKeeper, so both keep their data. */
   private static final Path FOLDER =
       Path.of(System.getenv().getOrDefault("SHOP_FOLDER", ".shop")).toAbsolutePath();
 
@@ -49,7 +52,11 @@ public final class ThreeInstances {
       ScriptUtils.executeSqlScript(connection, new ClassPathResource("schema.sql"));
     }
     EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(FOLDER.resolve("zookeeper"));
-    zooKeeper.start();
+    String store = Instance.IN_THE_DATABASE;
+    if (given == null) {
+      zooKeeper.start();
+      store = "--pacekeeper.servers=" + zooKeeper.connectString();
+    }
 
     List<Instance> instances = new CopyOnWriteArrayList<>();
     Runtime.getRuntime()
@@ -61,15 +68,16 @@ public final class ThreeInstances {
                 }));
     System.out.println("Three instances start, with their logs in " + FOLDER);
     for (int port : ports) {
-      instances.add(
-          Instance.start(
-              "shop" + (instances.size() + 1), port, FOLDER, zooKeeper.connectString(), database));
+      instances.add(Instance.start("shop" + (instances.size() + 1), port, FOLDER, store, database));
     }
     for (Instance one : instances) {
       one.awaitJoined();
       System.out.println(one.name() + ": " + one.url() + ", process " + one.process().pid());
     }
-    System.out.println("ZooKeeper: " + zooKeeper.connectString());
+    System.out.println(
+        given == null
+            ? "ZooKeeper: " + zooKeeper.connectString()
+            : "The cluster is in PostgreSQL.");
     System.out.println("The page: " + instances.get(0).url() + "/actuator/pacekeeper-page/");
     System.out.println("The shop is open. Ctrl-C ends it.");
     for (Instance one : instances) {

@@ -28,9 +28,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The example on PostgreSQL and real JVMs, while clients keep ordering. */
 @Tag("thorough")
@@ -48,20 +49,25 @@ class ShopDeploymentTest {
 
   private record Ownership(String node, Instant from, Instant until) {}
 
-  @Test
-  void noConfirmedOrderIsLostAndNoTenantHasTwoOwners() throws Exception {
+  @ParameterizedTest(name = "with ZooKeeper: {0}")
+  @ValueSource(booleans = {false, true})
+  void noConfirmedOrderIsLostAndNoTenantHasTwoOwners(boolean withZooKeeper) throws Exception {
     assumeTrue(PostgresServer.installed(), "PostgreSQL is not installed");
     System.out.println("the logs are in " + folder);
     try (PostgresServer database = new PostgresServer();
         EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"));
         AutoCloseable jvms = () -> all.forEach(Instance::stop)) {
-      zooKeeper.start();
-      start(1, zooKeeper, database);
+      String store = Instance.IN_THE_DATABASE;
+      if (withZooKeeper) {
+        zooKeeper.start();
+        store = "--pacekeeper.servers=" + zooKeeper.connectString();
+      }
+      start(1, store, database);
       try (Customers customers = new Customers(serving)) {
         awaitEvenService("one instance", customers);
 
-        start(1, zooKeeper, database);
-        start(1, zooKeeper, database);
+        start(1, store, database);
+        start(1, store, database);
         awaitEvenService("three instances", customers);
 
         stop(serving.get(1));
@@ -73,10 +79,10 @@ class ShopDeploymentTest {
         first.process().destroyForcibly();
         stop(first);
         awaitEvenService("a kill", customers);
-        start(1, zooKeeper, database);
+        start(1, store, database);
 
         for (Instance old : List.copyOf(serving)) {
-          start(2, zooKeeper, database);
+          start(2, store, database);
           stop(old);
         }
         awaitEvenService("a rollout", customers);
@@ -92,14 +98,14 @@ class ShopDeploymentTest {
     }
   }
 
-  private void start(int version, EmbeddedZooKeeper zooKeeper, PostgresServer database)
+  private void start(int version, String store, PostgresServer database)
       throws IOException, InterruptedException {
     Instance next =
         Instance.start(
             "shop" + (all.size() + 1),
             ThreeInstances.free(0),
             folder,
-            zooKeeper.connectString(),
+            store,
             database.url(),
             "--pacekeeper.application-version=" + version,
             "--pacekeeper.warmup=false",
