@@ -506,6 +506,8 @@ declare
 begin
   perform pacekeeper.require(v_cluster, pacekeeper.rank(v_cluster, session_user), 'node', 'use');
   perform pacekeeper.make_durable();
+  -- This lock is a write. So a transaction that only waits for a replica is done before the caller ends it.
+  perform from pacekeeper.session where id = p_session for key share;
   perform from pacekeeper.saved where cluster = v_cluster and name = p_name and token = p_token;
   if not found then
     raise sqlstate 'PK409' using message = 'the activation has ended';

@@ -99,7 +99,15 @@ public final class SqlConnection implements AutoCloseable {
           "it has version %s: upgrade it to %s or newer".formatted(version, OLDEST_VERSION),
           SqlErrors.TOO_OLD);
     }
-    return new SqlConnection(connection, work -> threads.start("io", work));
+    return new SqlConnection(connection, work -> runAside(threads, work));
+  }
+
+  private static void runAside(StoreThreads threads, Runnable work) {
+    try {
+      threads.start("io", work);
+    } catch (OutOfMemoryError noThread) {
+      work.run();
+    }
   }
 
   private static int millis(Duration timeout) {
@@ -180,11 +188,7 @@ public final class SqlConnection implements AutoCloseable {
   @Override
   public void close() {
     try {
-      try {
-        connection.abort(threads);
-      } catch (OutOfMemoryError noThread) {
-        connection.abort(Runnable::run);
-      }
+      connection.abort(threads);
     } catch (SQLException ignored) {
       // It is broken already.
     }

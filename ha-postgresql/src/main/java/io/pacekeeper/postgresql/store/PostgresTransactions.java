@@ -28,6 +28,8 @@ final class PostgresTransactions implements SharedTransactions {
       "select cast(pacekeeper.save(cast(? as uuid), ?, ?, cast(? as jsonb)) as text)";
   private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
 
+  private static final Duration EVICTION = Duration.ofSeconds(1);
+
   /** No activation has it, so the server fails the transaction. */
   private static final long NO_TOKEN = -1;
 
@@ -101,7 +103,7 @@ final class PostgresTransactions implements SharedTransactions {
     String why = SqlErrors.describe(e);
     if (SqlErrors.is(e, SqlErrors.LOCK_TIMEOUT)) {
       // Its client may have given it up, and then nothing else would end it.
-      var unused = layer.ask(session -> session.settle(instance, token));
+      var unused = settle(instance, token, EVICTION);
       why = "another transaction has held them for 10 s, and is ended now: try again";
     } else if (SqlErrors.isSchemaMissing(e) || SqlErrors.is(e, SqlErrors.NOT_FOUND)) {
       why = elsewhere(why);
