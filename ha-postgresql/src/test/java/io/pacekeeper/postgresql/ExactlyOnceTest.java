@@ -1,0 +1,218 @@
+package io.pacekeeper.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.api.Checkpoints;
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.admin.ClusterAdmin;
+import io.pacekeeper.jobs.Job;
+import io.pacekeeper.jobs.JobRun;
+import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.jobs.status.JobStatus.Result;
+import io.pacekeeper.programs.TcpProxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The database decides whether a run with {@code exactlyOnce} has succeeded. */
+class ExactlyOnceTest extends OnPostgres {
+  private final AtomicInteger calls = new AtomicInteger();
+
+  /** What a run does after its work, in place of a plain commit. */
+  private interface Ending {
+    void of(JobRun run, Connection transaction) throws Exception;
+  }
+
+  @BeforeEach
+  void createTable() throws SQLException {
+    calls.set(0);
+    sql("create table charge (attempt integer)");
+  }
+
+  /** Returns a job whose first call ends in this way, and whose later ones commit. */
+  private Job billing(Ending first) {
+    return Job.fixedRate(
+            "billing",
+            Duration.ofDays(1),
+            run -> {
+              boolean isFirst = calls.incrementAndGet() == 1;
+              Connection transaction = closing(transaction(url));
+              run.complete(transaction);
+              transaction
+                  .createStatement()
+                  .execute("insert into charge values (" + run.attempt() + ")");
+              Checkpoints own = run.activation().checkpoints();
+              own.save("count", own.get("count").orElse("") + "I");
+              if (isFirst) {
+                first.of(run, transaction);
+              } else {
+                transaction.commit();
+              }
+            })
+        .exactlyOnce(true)
+        .retryDelay(Duration.ZERO);
+  }
+
+  private HaNode join(Job job) {
+    return closing(node(url, "a").resource(job.build()).join());
+  }
+
+  private JobStatus.Run awaitResult(Result result) {
+    ClusterAdmin admin = closing(PostgresCluster.connect(url, "shop")).admin();
+    return soon()
+        .ignoreExceptions()
+        .until(
+            () -> JobStatus.of(admin.checkpoints("billing").get(0).values()).orElseThrow().last(),
+            last -> last.result() == result);
+  }
+
+  private void assertChargedBy(String attempt, HaNode node) throws SQLException {
+    awaitResult(Result.SUCCEEDED);
+    assertThat(sql("select attempt from charge")).containsExactly(attempt);
+    assertThat(node.admin().checkpoints("billing").get(0).values()).containsEntry("count", "I");
+  }
+
+  @Test
+  void aRunThatThrowsAfterItsCommitHasSucceeded() throws SQLException {
+    HaNode node =
+        join(
+            billing(
+                    (run, transaction) -> {
+                      transaction.commit();
+                      throw new SQLException("the answer was lost");
+                    })
+                .retries(3));
+
+    assertChargedBy("1", node);
+    assertThat(calls).hasValue(1);
+    node.admin().trigger("billing").apply();
+    soon()
+        .until(() -> "II".equals(node.admin().checkpoints("billing").get(0).values().get("count")));
+  }
+
+  @Test
+  void aRunThatReturnsAfterARollbackHasFailed() {
+    join(billing((run, transaction) -> transaction.rollback()));
+
+    assertThat(awaitResult(Result.FAILED).failure()).contains("was not committed");
+  }
+
+  @Test
+  void aRunThatNeverCompletesHasFailed() {
+    join(Job.fixedRate("billing", Duration.ofDays(1), run -> {}).exactlyOnce(true));
+
+    assertThat(awaitResult(Result.FAILED).failure()).contains("run.complete(connection)");
+  }
+
+  @Test
+  void aTransactionThatIsLeftOpenIsEndedBeforeTheRetry() throws SQLException {
+    assertChargedBy("2", join(billing((run, transaction) -> {}).retries(1)));
+  }
+
+  @Test
+  void aRunThatLosesItsConnectionIsRepeatedWithoutRetries() throws SQLException {
+    assertChargedBy(
+        "2",
+        join(
+            billing(
+                (run, transaction) ->
+                    transaction
+                        .createStatement()
+                        .execute("select pg_terminate_backend(pg_backend_pid())"))));
+  }
+
+  @Test
+  void theRepetitionOfARunWhoseCommitTheNodeCouldNotSeeCommitsNothing() throws SQLException {
+    TcpProxy network = closing(new TcpProxy(server.address()));
+    AtomicBoolean ended = new AtomicBoolean();
+    Job job =
+        billing(
+            (run, transaction) -> {
+              transaction.commit();
+              network.refuse();
+              run.activation().onRevoked(() -> ended.set(true));
+            });
+    HaNode node = closing(node(through(network.connectString()), "a").resource(job.build()).join());
+
+    soon().untilTrue(ended);
+    network.heal();
+
+    assertChargedBy("1", node);
+    assertThat(calls).hasValue(2);
+  }
+
+  /**
+   * Runs a job on a node that is cut off when this statement returns a row, and then starts
+   * another.
+   */
+  private HaNode takeOver(Job former, String begun, Job next) {
+    TcpProxy network = closing(new TcpProxy(server.address()));
+    HaNode lost =
+        closing(
+            node(through(network.connectString()), "lost")
+                .lease(Duration.ofSeconds(5))
+                .resource(former.build())
+                .join());
+    soon().until(() -> !sql(begun).isEmpty());
+    network.refuse();
+    closing(network::heal);
+    HaNode node = join(next);
+    soon().until(() -> node.isActive("billing"));
+    assertThat(lost.isActive("billing")).isFalse();
+    return node;
+  }
+
+  @Test
+  void aSuccessorDoesNotRepeatARunThatHasCommittedEvenWithoutTheOption() throws SQLException {
+    Job former =
+        billing(
+            (run, transaction) -> {
+              transaction.commit();
+              new CountDownLatch(1).await();
+            });
+    Job next =
+        Job.fixedRate("billing", Duration.ofDays(1), run -> calls.incrementAndGet())
+            .repeatInterrupted(true);
+
+    assertChargedBy("1", takeOver(former, "select 1 from charge", next));
+    assertThat(calls).hasValue(1);
+  }
+
+  @Test
+  void aSuccessorRepeatsARunWhoseTransactionHangs() throws SQLException {
+    Job job =
+        billing(
+            (run, transaction) -> {
+              transaction.createStatement().execute("lock table charge");
+              new CountDownLatch(1).await();
+            });
+
+    assertChargedBy(
+        "2", takeOver(job, "select 1 from pg_stat_activity where query like 'lock%'", job));
+  }
+
+  @Test
+  void aReleaseThatAddsTheOptionDoesNotRepeatARunThatHadNone() throws SQLException {
+    Job former =
+        Job.fixedRate(
+            "billing",
+            Duration.ofDays(1),
+            run -> {
+              sql("insert into charge values (0)");
+              new CountDownLatch(1).await();
+            });
+
+    HaNode node =
+        takeOver(
+            former, "select 1 from charge", billing((run, transaction) -> transaction.commit()));
+
+    awaitResult(Result.INTERRUPTED);
+    assertThat(node.admin().checkpoints("billing").get(0).values()).doesNotContainKey("job.retry");
+    assertThat(sql("select attempt from charge")).containsExactly("0");
+  }
+}

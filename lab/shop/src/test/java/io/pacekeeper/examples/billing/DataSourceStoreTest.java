@@ -1,0 +1,179 @@
+package io.pacekeeper.examples.billing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.jobs.HaJob;
+import io.pacekeeper.jobs.JobRun;
+import io.pacekeeper.programs.PostgresServer;
+import io.pacekeeper.spring.NodeCustomizer;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.transaction.annotation.Transactional;
+
+/** {@code pacekeeper.store} and {@code exactlyOnce} in a Spring application. */
+@Tag("slow")
+class DataSourceStoreTest {
+  private static final Duration WAIT = Duration.ofSeconds(30);
+  private static final String H2 = "spring.datasource.url=jdbc:h2:mem:other";
+  private static PostgresServer server;
+
+  private String name;
+
+  /** Its first two attempts end in ways that Spring would commit, or take for a success. */
+  @EnableAutoConfiguration
+  static class Stumbling {
+    private final JdbcTemplate db;
+
+    Stumbling(JdbcTemplate db) {
+      this.db = db;
+    }
+
+    @Transactional
+    @HaJob(value = "billing", fixedRate = "24h", exactlyOnce = true, retries = 2, retryDelay = "0s")
+    public void bill(JobRun run) throws IOException {
+      db.update("insert into charge values (?)", run.attempt());
+      run.activation().checkpoints().save("attempt" + run.attempt(), "saved");
+      if (run.attempt() == 1) {
+        throw new IOException("checked");
+      } else if (run.attempt() == 2) {
+        assertThatThrownBy(() -> db.execute("select 1 / 0")).isNotNull();
+      }
+    }
+  }
+
+  @EnableAutoConfiguration
+  static class WithoutTransaction {
+    @HaJob(value = "billing", fixedRate = "24h", exactlyOnce = true)
+    public void bill() {}
+  }
+
+  @EnableAutoConfiguration
+  static class Customized {
+    final HikariDataSource pool = new HikariDataSource();
+
+    @Bean
+    DataSource dataSource(Environment settings) {
+      pool.setJdbcUrl(settings.getProperty("spring.datasource.url"));
+      pool.setUsername(settings.getProperty("spring.datasource.username"));
+      pool.setPassword(PostgresServer.PASSWORD);
+      return new LazyConnectionDataSourceProxy(pool);
+    }
+
+    @Bean
+    NodeCustomizer customizer() {
+      return builder -> builder.node("customized").sessionTimeout(Duration.ofSeconds(7));
+    }
+  }
+
+  @BeforeAll
+  static void startServer() throws Exception {
+    assumeTrue(PostgresServer.installed(), "PostgreSQL is not installed");
+    server = new PostgresServer();
+  }
+
+  @AfterAll
+  static void stopServer() throws IOException {
+    if (server != null) {
+      server.close();
+    }
+  }
+
+  @BeforeEach
+  void createDatabase() throws SQLException {
+    name = server.newDatabase();
+    sql("create table charge (attempt integer)");
+  }
+
+  private List<String> sql(String statement) throws SQLException {
+    return PostgresServer.query(server.url(name, name), statement);
+  }
+
+  private ConfigurableApplicationContext run(Class<?> application, String... more) {
+    return new SpringApplicationBuilder(application)
+        .properties(
+            "spring.config.name=billing",
+            "spring.application.name=billing",
+            "spring.main.web-application-type=none",
+            "spring.main.banner-mode=off",
+            "spring.datasource.url=jdbc:postgresql://" + server.address() + "/" + name,
+            "spring.datasource.username=" + name,
+            "spring.datasource.password=" + PostgresServer.PASSWORD,
+            "pacekeeper.store=datasource",
+            "pacekeeper.companion=off",
+            "pacekeeper.warmup=false",
+            "pacekeeper.startup-delay=0s")
+        .properties(more)
+        .run();
+  }
+
+  @Test
+  void onlyTheAttemptThatSucceedsLeavesItsWorkAndItsCheckpoints() throws SQLException {
+    try (ConfigurableApplicationContext context = run(Stumbling.class)) {
+      await().atMost(WAIT).until(() -> !sql("table charge").isEmpty());
+
+      assertThat(sql("table charge")).containsExactly("3");
+      assertThat(context.getBean(HaNode.class).admin().checkpoints("billing").get(0).values())
+          .containsKey("attempt3")
+          .doesNotContainKeys("attempt1", "attempt2");
+    }
+  }
+
+  @Test
+  void theNodeTakesItsCustomizerAndTheCurrentPasswordButNotThePool() throws SQLException {
+    try (ConfigurableApplicationContext context = run(Customized.class)) {
+      HaNode node = context.getBean(HaNode.class);
+      HikariDataSource pool = context.getBean(Customized.class).pool;
+      pool.close();
+      node.join();
+      assertThat(node.name()).isEqualTo("customized");
+      assertThat(sql("select timeout from pacekeeper.session")).contains("00:00:07");
+
+      sql("alter role current_user password 'rotated'");
+      pool.setPassword("rotated");
+
+      assertThat(node.admin().standby("customized").apply().changed()).isTrue();
+    }
+  }
+
+  @Test
+  void whatCannotWorkIsRefusedAtTheStart() {
+    assertRefused(
+        "billing has exactlyOnce",
+        Stumbling.class,
+        "pacekeeper.store=zookeeper",
+        "pacekeeper.servers=" + server.address());
+    assertRefused(
+        "has exactlyOnce, but its transactions are in jdbc:h2",
+        Stumbling.class,
+        H2,
+        "pacekeeper.store=" + server.url());
+    assertRefused("give it a plain @Transactional", WithoutTransaction.class);
+    assertRefused("the DataSource is for jdbc:h2", Stumbling.class, H2);
+    assertRefused("are both set", Stumbling.class, "pacekeeper.servers=" + server.address());
+    assertRefused("PostgreSQL has no chroot", Stumbling.class, "pacekeeper.chroot=/other");
+  }
+
+  private void assertRefused(String text, Class<?> application, String... properties) {
+    assertThatThrownBy(() -> run(application, properties).close()).hasStackTraceContaining(text);
+  }
+}
