@@ -15,6 +15,8 @@ class LeaseKeepingTest {
   private static final List<String> KEEPERS =
       List.of(
           "core.controller.",
+          "postgresql.connection.",
+          "postgresql.store.",
           "runtime.ClusterReader",
           "runtime.DecisionThread",
           "runtime.NodeLoop",

@@ -72,6 +72,7 @@ class ThreadsTest {
       ServerSearch         ha-zookeeper-search     ServerSearchTest         aSearchWithoutThreads
       ConnectionTrial      ha-zookeeper-trial      OutageReportTest         aTrialWhoseThreadHasDied
       ZooKeeperLayer       ha-zookeeper-proof      ThreadFailureTest        aProofWithoutAThread
+      StoreThreads         ha-postgresql-          SessionTest              aLayerSurvivesAnErrorAndNeedsNoFurtherThread
       StandaloneStore      ha-standalone           StandaloneTest           aServerThatCannotStart
       AwakeClock           ha-standalone-clock     AwakeClockTest           itsThreadSurvivesAnError
       -                    SendThread              DeadClientTest           aStandbyStillTakesOver
@@ -117,6 +118,7 @@ class ThreadsTest {
                 "io.pacekeeper.api..",
                 "io.pacekeeper.runtime..",
                 "io.pacekeeper.zookeeper..",
+                "io.pacekeeper.postgresql..",
                 "io.pacekeeper.agents..",
                 "io.pacekeeper.micrometer..",
                 "io.pacekeeper.spring.."))) {
@@ -164,6 +166,7 @@ class ThreadsTest {
         List.of(
             "ha-runtime",
             "ha-zookeeper",
+            "ha-postgresql",
             "integrations/ha-agents",
             "integrations/ha-spring-boot-starter")) {
       try (var files = Files.walk(ROOT.resolve(module).resolve("src/test/java"))) {

@@ -177,6 +177,20 @@ class ManualTest {
   }
 
   @Test
+  void theExamplesOnThePageAboutExactlyOnceRun() throws IOException {
+    String sources =
+        Files.readString(ROOT.resolve(BILLING).resolveSibling("BillingOnce.java"))
+            + Files.readString(
+                ROOT.resolve(
+                    "ha-postgresql/src/test/java/io/pacekeeper/postgresql/SharedCheckpointsTest.java"));
+
+    assertThat(matches(JAVA_BLOCK, Files.readString(DOCS.resolve("exactly-once.md"))))
+        .hasSize(2)
+        .map(ManualTest::withoutSpace)
+        .allMatch(withoutSpace(sources)::contains);
+  }
+
+  @Test
   void theFirstJobIsOneThatRuns() throws IOException {
     for (Path page : List.of(ROOT.resolve("README.md"), DOCS.resolve("first-job.md"))) {
       String job = matches(JAVA_BLOCK, Files.readString(page)).get(0);
