@@ -46,8 +46,9 @@ public final class PostgresDeathReporter implements DeathReporter {
 
   private final SessionOptions options;
   private final Bodies bodies = new Bodies(SmallDocuments.MAX_BYTES, SmallDocuments::parse);
-  private final Function<Transaction, List<SqlStep>> encoder =
-      steps -> SqlStep.of(steps, bodies, Map.of());
+
+  /** Created in advance, because linking a lambda takes time. */
+  private final Function<Transaction, List<SqlStep>> encoder;
 
   /** Guards the session and the fields after it. */
   private final ReentrantLock inUse = new ReentrantLock();
@@ -64,6 +65,7 @@ public final class PostgresDeathReporter implements DeathReporter {
   public PostgresDeathReporter(SessionOptions options) {
     this.options = options;
     this.session = new StoreSession(options, bodies);
+    this.encoder = steps -> SqlStep.of(steps, bodies, Map.of());
     this.prepared = PreparedDeath.of(options.node(), encoder);
   }
 
