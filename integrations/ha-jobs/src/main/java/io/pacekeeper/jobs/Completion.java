@@ -2,27 +2,21 @@ package io.pacekeeper.jobs;
 
 import io.pacekeeper.jobs.status.JobStatus;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
  * The record that a run commits with its work. The job's status follows later, and a crash can lose
  * that. So this record decides whether the run has succeeded.
  */
-record Completion(Instant dueTime, Instant at) {
+record Completion(Instant dueTime) {
   private static final String DONE = "job.done";
 
   /** Is set while a run is under way that will commit such a record. */
   private static final String PROMISED = "job.once";
 
-  /** Returns the completion of this due time, if it is among the checkpoints. */
-  static Optional<Completion> of(Instant dueTime, Map<String, String> checkpoints) {
-    String start = dueTime + " ";
-    return Optional.ofNullable(checkpoints.get(DONE))
-        .filter(text -> text.startsWith(start))
-        .map(text -> new Completion(dueTime, Instant.parse(text.substring(start.length()))));
+  boolean isIn(Map<String, String> checkpoints) {
+    return dueTime.toString().equals(checkpoints.get(DONE));
   }
 
   /** Returns whether a run without a completion has certainly committed nothing. */
@@ -31,7 +25,7 @@ record Completion(Instant dueTime, Instant at) {
   }
 
   Map<String, String> toCheckpoints() {
-    return Map.of(DONE, dueTime + " " + at.truncatedTo(ChronoUnit.MILLIS));
+    return Map.of(DONE, dueTime.toString());
   }
 
   /**

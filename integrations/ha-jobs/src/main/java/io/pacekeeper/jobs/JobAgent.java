@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
@@ -107,17 +106,17 @@ final class JobAgent implements ResourceAgent {
       this.rules = (exactlyOnce ? declared.repeating() : declared).following(stored);
       this.machine = new JobMachine(rules, stored, timer.now());
       Map<String, String> found = activation.checkpoints().all();
-      Optional<Completion> unreported =
-          Optional.ofNullable(stored)
-              .map(JobStatus::last)
-              .filter(last -> last.result() != JobStatus.Result.SUCCEEDED)
-              .flatMap(last -> Completion.of(last.dueTime(), found));
-      this.predecessorCommitted = unreported.isPresent();
-      if (unreported.isPresent()) {
-        machine.predecessorCommitted(unreported.get().at(), timer.now());
-      } else if (exactlyOnce && !Completion.wasPromised(found)) {
-        // A release without the option may have committed its work, and has left no record.
-        machine.predecessorRanBy(declared.following(stored), timer.now());
+      Run last = stored == null ? null : stored.last();
+      this.predecessorCommitted =
+          last != null
+              && last.result() != JobStatus.Result.SUCCEEDED
+              && new Completion(last.dueTime()).isIn(found);
+      if (predecessorCommitted) {
+        machine.predecessorCommitted(timer.now());
+      } else if (Completion.wasPromised(found)) {
+        machine.predecessorRolledBack(timer.now());
+      } else if (exactlyOnce && !declared.repeatInterrupted()) {
+        machine.predecessorLeftNoRecord();
       }
     }
 
@@ -302,7 +301,12 @@ final class JobAgent implements ResourceAgent {
           }
         }
         case ROLLED_BACK -> threw(run, Cause.THREW, failure, observed);
-        case CUT_OFF -> threw(run, Cause.CRASHED, failure, observed);
+        case CUT_OFF ->
+            threw(
+                run,
+                run.attempt() <= rules.retries() ? Cause.THREW : Cause.CRASHED,
+                failure,
+                observed);
         // If it has committed, the repetition cannot, and then counts as the success.
         case UNKNOWN -> threw(run, Cause.GAVE_UP, failure, observed);
       }
@@ -317,9 +321,9 @@ final class JobAgent implements ResourceAgent {
     }
 
     private void threw(
-        RunActivation run, Cause unlessAsked, Throwable thrown, NodeObserver.Running observed) {
-      Cause cause = run.givesUpWith(thrown) ? Cause.GAVE_UP : unlessAsked;
-      boolean gaveUp = cause != Cause.THREW && !hasTimedOut();
+        RunActivation run, Cause own, Throwable thrown, NodeObserver.Running observed) {
+      Cause cause = cause(run, own, thrown);
+      boolean gaveUp = cause == Cause.GAVE_UP || cause == Cause.CRASHED;
       String failure = describe(thrown);
       try {
         end(run, () -> machine.ended(cause, failure, timer.now(), timer.nanoTime()));
@@ -336,8 +340,12 @@ final class JobAgent implements ResourceAgent {
       }
     }
 
-    private synchronized boolean hasTimedOut() {
-      return machine.hasTimedOut();
+    /** Under the lock, because a timeout also asks the run to end. */
+    private synchronized Cause cause(RunActivation run, Cause own, Throwable thrown) {
+      if (own != Cause.GAVE_UP && machine.hasTimedOut()) {
+        return Cause.TIMED_OUT;
+      }
+      return run.givesUpWith(thrown) ? Cause.GAVE_UP : own;
     }
 
     private void end(RunActivation run, Runnable result) {

@@ -42,15 +42,21 @@ final class RunTransaction {
   void complete(Connection transaction) {
     Checkpoints shared = job.checkpoints().in(transaction);
     // The read takes the lock. Look afterwards: an end from then on waits for this transaction.
-    boolean done = !over && Completion.of(dueTime, shared.all()).isPresent();
+    boolean done = !over && new Completion(dueTime).isIn(shared.all());
     if (done || over) {
       fail(transaction);
       throw new CheckpointRefusedException(
           CheckpointRefusedException.Reason.ENDED,
-          "the run of %s for %s %s, so this transaction cannot commit"
-              .formatted(job.resource(), dueTime, done ? "is complete already" : "has ended"));
+          "the run of %s for %s %s, so this transaction cannot commit%s"
+              .formatted(
+                  job.resource(),
+                  dueTime,
+                  done ? "is complete already" : "has ended",
+                  done && connection != null
+                      ? ": complete a run once, which in Spring the starter does"
+                      : ""));
     }
-    shared.save(new Completion(dueTime, job.timer().now()).toCheckpoints());
+    shared.save(new Completion(dueTime).toCheckpoints());
     connection = transaction;
   }
 
@@ -82,7 +88,7 @@ final class RunTransaction {
             .settle(left.compareTo(SETTLE_TIMEOUT) < 0 ? left : SETTLE_TIMEOUT);
     if (committed.isEmpty()) {
       return Result.UNKNOWN;
-    } else if (Completion.of(dueTime, committed.get()).isPresent()) {
+    } else if (new Completion(dueTime).isIn(committed.get())) {
       return Result.COMMITTED;
     }
     return isLossOfConnection(thrown) ? Result.CUT_OFF : Result.ROLLED_BACK;
@@ -92,7 +98,7 @@ final class RunTransaction {
     Throwable cause = thrown;
     for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++, cause = cause.getCause()) {
       if (cause instanceof SQLException failure
-          && String.valueOf(failure.getSQLState()).matches("08...|57P0[123]")) {
+          && String.valueOf(failure.getSQLState()).matches("08...|57P0[1235]|25P0[34]")) {
         return true;
       }
     }

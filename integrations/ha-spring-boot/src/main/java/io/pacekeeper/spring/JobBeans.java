@@ -178,14 +178,11 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
           }
           return null;
         };
-    ProvenCall.run(
-        bean,
-        method,
-        arguments,
-        job.isExactlyOnce()
-            ? JobCompletion.around(real, job, Objects.requireNonNull(run), !ofATest)
-            : real,
-        false);
+    if (job.isExactlyOnce()) {
+      JobCompletion.call(bean, method, arguments, real, !ofATest);
+    } else {
+      ProvenCall.run(bean, method, arguments, real, false);
+    }
   }
 
   /** Refuses what would let the method run beside a run of the job. */

@@ -1,12 +1,16 @@
 package io.pacekeeper.spring;
 
+import io.pacekeeper.jobs.CurrentRun;
 import io.pacekeeper.jobs.JobMethod;
 import io.pacekeeper.jobs.JobRun;
+import io.pacekeeper.runtime.annotation.AnnotatedMethod;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.jdbc.datasource.ConnectionHolder;
@@ -61,28 +65,44 @@ final class JobCompletion {
   }
 
   /**
-   * Returns the body of the method with the completion before it.
+   * Calls the method, with the completion before its body.
    *
    * @param completes false for the node of a test, whose store is not the database
    */
-  static AdvisedBean.Body around(
-      AdvisedBean.Body body, JobMethod job, JobRun run, boolean completes) {
-    return arguments -> {
-      Connection connection = connection(job);
-      try {
-        if (completes) {
-          run.complete(connection);
-        }
-        return body.run(arguments);
-      } catch (Throwable e) {
-        // Spring would commit a part of the work on a checked exception, with the completion.
-        TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
-        throw e;
-      }
-    };
+  static void call(
+      AdvisedBean bean,
+      AnnotatedMethod method,
+      @Nullable Object[] arguments,
+      AdvisedBean.Body body,
+      boolean completes)
+      throws Throwable {
+    JobRun run = Objects.requireNonNull(CurrentRun.get());
+    AtomicReference<@Nullable Throwable> thrown = new AtomicReference<>();
+    AdvisedBean.Body completing =
+        given -> {
+          thrown.set(null);
+          Connection connection = connection(method);
+          try {
+            if (completes) {
+              run.complete(connection);
+            }
+            return body.run(given);
+          } catch (Throwable e) {
+            thrown.set(e);
+            // Spring would commit a part of the work on a checked exception, with the completion.
+            TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
+            throw e;
+          }
+        };
+    try {
+      ProvenCall.run(bean, method, arguments, completing, false);
+    } catch (RuntimeException e) {
+      // Without a connection the rollback fails, too, and Spring throws only that.
+      throw Objects.requireNonNullElse(thrown.get(), e);
+    }
   }
 
-  private static Connection connection(JobMethod job) {
+  private static Connection connection(AnnotatedMethod job) {
     List<ConnectionHolder> holders =
         TransactionSynchronizationManager.getResourceMap().values().stream()
             .filter(ConnectionHolder.class::isInstance)
@@ -91,7 +111,7 @@ final class JobCompletion {
     if (!TransactionSynchronizationManager.isActualTransactionActive() || holders.size() != 1) {
       throw new IllegalStateException(
           job
-              + " has exactlyOnce, but runs in no transaction with one JDBC connection: make it public, and use a transaction manager for JDBC or Hibernate");
+              + " with exactlyOnce, but runs in no transaction with one JDBC connection: make it public, and use a transaction manager for JDBC or Hibernate");
     }
     return holders.get(0).getConnection();
   }

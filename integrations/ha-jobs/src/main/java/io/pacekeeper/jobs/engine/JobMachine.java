@@ -130,17 +130,28 @@ public final class JobMachine {
     this.unclaimed = status;
   }
 
-  /**
-   * Before the first step: the last stored run has committed at this time, whatever its status
-   * says.
-   */
-  public void predecessorCommitted(Instant at, Instant now) {
-    resume(rules, rules.succeeded(Objects.requireNonNull(confirmed), at), now);
+  /** Before the first step: the last stored run has committed, whatever its status says. */
+  public void predecessorCommitted(Instant now) {
+    resume(
+        rules,
+        rules.succeeded(Objects.requireNonNull(confirmed), now.truncatedTo(ChronoUnit.MILLIS)),
+        now);
   }
 
-  /** Before the first step: these rules decide what becomes of the last stored run. */
-  public void predecessorRanBy(JobRules former, Instant now) {
-    resume(former, confirmed, now);
+  /**
+   * Before the first step: a run that is stored as running has had no effect, and is to be
+   * repeated.
+   */
+  public void predecessorRolledBack(Instant now) {
+    resume(rules.repeating(), confirmed, now);
+  }
+
+  /** Before the first step: such a run may have committed, so it begins again only on request. */
+  public void predecessorLeftNoRecord() {
+    if (confirmed != null && confirmed.isRunning()) {
+      status = JobRules.withholdingLast(status);
+      unclaimed = status;
+    }
   }
 
   private void resume(JobRules by, @Nullable JobStatus stored, Instant now) {
@@ -232,18 +243,17 @@ public final class JobMachine {
 
   /** The run has thrown, perhaps because it was asked to end. */
   public void threw(boolean asked, String failure, Instant now, long nanos) {
-    ended(asked ? Cause.GAVE_UP : Cause.THREW, failure, now, nanos);
+    ended(timedOut ? Cause.TIMED_OUT : asked ? Cause.GAVE_UP : Cause.THREW, failure, now, nanos);
   }
 
-  /** The run has ended without a success, for this cause unless it has timed out. */
-  public void ended(Cause unlessTimedOut, String failure, Instant now, long nanos) {
+  /** The run has ended without a success. */
+  public void ended(Cause cause, String failure, Instant now, long nanos) {
     if (isRunning()) {
-      Cause cause = timedOut ? Cause.TIMED_OUT : unlessTimedOut;
       status =
           rules.ended(
               status,
               cause,
-              timedOut ? "it timed out: " + failure : failure,
+              cause == Cause.TIMED_OUT ? "it timed out: " + failure : failure,
               now.truncatedTo(ChronoUnit.MILLIS));
       endUnsaved = true;
       phase = Phase.IDLE;

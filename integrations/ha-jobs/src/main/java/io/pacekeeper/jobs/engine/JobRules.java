@@ -244,6 +244,20 @@ public record JobRules(
         status.setbacks().withholding(times));
   }
 
+  /** Returns the status in which the last due time is withheld, and not repeated. */
+  static JobStatus withholdingLast(JobStatus status) {
+    Instant due = Objects.requireNonNull(status.last()).dueTime();
+    Setbacks so = status.setbacks();
+    return new JobStatus(
+        status.schedule(),
+        status.nextDue(),
+        null,
+        status.last(),
+        status.lastSuccess(),
+        status.failures(),
+        so.withholding(including(so.withheld(), due, due)));
+  }
+
   private static Withheld including(@Nullable Withheld times, Instant first, Instant last) {
     return times == null
         ? new Withheld(first, last)
@@ -396,7 +410,7 @@ public record JobRules(
     Count inARow = status.setbacks().inARow();
     List<String> all = new ArrayList<>();
     if (inARow.crashed() >= SUSPECT_CRASHES) {
-      all.add("is delayed because its JVM or lease ended in several runs");
+      all.add("is delayed because its JVM, lease or connection ended in several runs");
     }
     if (inARow.thrown() >= (moveAfter == 0 ? SEVERAL : Math.min(moveAfter, SEVERAL))) {
       all.add("keeps failing");
@@ -405,7 +419,7 @@ public record JobRules(
       all.add("has used up the attempts of a due time");
     }
     if (status.setbacks().withheld() != null) {
-      all.add("withholds due times that may have run before the store was restored");
+      all.add("withholds due times that may have run already");
     }
     return all;
   }

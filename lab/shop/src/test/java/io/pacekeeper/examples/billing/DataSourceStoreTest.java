@@ -173,6 +173,39 @@ class DataSourceStoreTest {
     assertRefused("PostgreSQL has no chroot", Stumbling.class, "pacekeeper.chroot=/other");
   }
 
+  @EnableAutoConfiguration
+  static class CutOff {
+    private final JdbcTemplate db;
+
+    CutOff(JdbcTemplate db) {
+      this.db = db;
+    }
+
+    @Transactional
+    @HaJob(value = "billing", fixedRate = "24h", exactlyOnce = true)
+    public void bill(JobRun run) {
+      db.update("insert into charge values (?)", run.attempt());
+      if (run.attempt() == 1) {
+        db.execute("select pg_terminate_backend(pg_backend_pid())");
+      }
+    }
+  }
+
+  @Test
+  void aRunThatLosesItsConnectionInItsWorkIsRepeated() throws SQLException {
+    try (ConfigurableApplicationContext context = run(CutOff.class)) {
+      HaNode node = context.getBean(HaNode.class);
+      var saved =
+          await()
+              .atMost(WAIT)
+              .ignoreExceptions()
+              .until(
+                  () -> node.admin().checkpoints("billing").get(0).values(),
+                  values -> values.get("job.result").matches("FAILED|SUCCEEDED"));
+      assertThat(sql("table charge")).as("%s", saved).containsExactly("2");
+    }
+  }
+
   private void assertRefused(String text, Class<?> application, String... properties) {
     assertThatThrownBy(() -> run(application, properties).close()).hasStackTraceContaining(text);
   }
