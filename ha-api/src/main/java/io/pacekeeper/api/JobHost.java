@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 @ToolApi
 public interface JobHost {
-  /** How the checkpoints begin that a job keeps for itself. */
-  String RESERVED = "job.";
 
   /** An activation of a node. */
   interface Source {

@@ -188,13 +188,24 @@ class PostgresStoreTest {
   void verifyNamesUnsafeSettings() throws SQLException {
     assertThat(pk(url(login), "verify").out())
         .contains("with fsync off")
-        .doesNotContain("declared lossless", "may change the tables", "ZooKeeper");
+        .doesNotContain(
+            "declared lossless", "may change the tables", "ZooKeeper", "pg_signal_backend");
 
     sql(
         "update pacekeeper.settings set lossless_failover = true; grant update on pacekeeper.document to public");
+    nodes.add(
+        PostgresNode.builder(url(owner))
+            .cluster("shop")
+            .node("node2")
+            .companion(Companion.OFF)
+            .warmup(false)
+            .join());
 
     assertThat(pk(url(login), "verify").out())
-        .contains("commits wait for no replica", "PUBLIC may change the tables");
+        .contains(
+            "commits wait for no replica",
+            "PUBLIC may change the tables",
+            "GRANT pg_signal_backend");
   }
 
   @Test

@@ -50,7 +50,7 @@ create table if not exists pacekeeper.saved (
   overlay jsonb not null default '{}', -- values in Base64; an empty one removes its key
   saved_at timestamptz,
   primary key (cluster, name)
-);
+) with (fillfactor = 50, vacuum_truncate = false);
 
 create table if not exists pacekeeper.role (
   cluster text,
@@ -405,7 +405,9 @@ begin
         raise sqlstate 'PK409';
       end if;
       written := written || v_made;
-      if v_kind = 'access' and v_do in ('set', 'create') then
+      if v_do = 'accept' then
+        update pacekeeper.saved set token = 0 where cluster = v_cluster;
+      elsif v_kind = 'access' and v_do in ('set', 'create') then
         perform pacekeeper.set_roles(v_cluster, convert_from(decode(v_step ->> 'body', 'base64'), 'UTF8')::jsonb);
       elsif v_kind = 'checkpoints' and v_do in ('set', 'create', 'delete') then
         v_marker := pacekeeper.take_over(v_cluster, v_step);
@@ -465,13 +467,18 @@ end $$;
 -- For the transaction of an application: locks the row of an activation, replaces its overlay
 -- unless that is null, and returns it. The secret shows that the caller is in the node's JVM.
 create or replace function pacekeeper.save(p_secret uuid, p_name text, p_token bigint, p_overlay jsonb)
-returns jsonb language plpgsql security definer set search_path = pg_catalog, pg_temp set lock_timeout = '10s' as $$
+returns jsonb language plpgsql security definer set search_path = pg_catalog, pg_temp set lock_timeout = '10s'
+-- A scan would make the serializable transactions of all resources conflict.
+set enable_seqscan = off set jit = off as $$
 declare
   v_session pacekeeper.session;
   v_overlay jsonb;
 begin
   select * into v_session from pacekeeper.session where secret = p_secret;
-  if not found or pacekeeper.rank(v_session.cluster, v_session.login) < 4 then
+  if not found and exists (select from pacekeeper.saved where name = p_name and token = p_token) then
+    raise sqlstate 'PK410' using message = format(
+      'the node has lost its session in the database %s, or its cluster is in another one', current_database());
+  elsif not found or pacekeeper.rank(v_session.cluster, v_session.login) < 4 then
     raise sqlstate 'PK404' using message = format('the node has no session in the database %s', current_database());
   end if;
   if v_session.login <> session_user and not exists (
@@ -482,6 +489,10 @@ begin
     raise sqlstate 'PK403' using message = format(
       'nodes could not end this transaction if it hangs: use a login that is no superuser, and run GRANT %I TO %I',
       session_user, v_session.login);
+  end if;
+  -- The beginning of this run may be lost, and a successor would not look for its completion.
+  if exists (select from pacekeeper.head h where h.cluster = v_session.cluster and pacekeeper.loss(h) is not null) then
+    raise sqlstate 'PK409' using message = 'the database may have lost commits, which ends every activation';
   end if;
   perform pg_try_advisory_xact_lock_shared(pacekeeper.marker(v_session.cluster, p_name, p_token));
   select overlay into v_overlay from pacekeeper.saved
@@ -536,9 +547,16 @@ language sql stable security definer set search_path = pg_catalog, pg_temp as $$
         union select current_user, 4) r;
 $$;
 
-create or replace function pacekeeper.failovers(p_cluster text, out lossless boolean, out loss text)
+-- "powerless" are the logins of nodes that could not end a transaction with the login of another node.
+create or replace function pacekeeper.failovers(p_cluster text, out lossless boolean, out loss text, out powerless text)
 language sql security definer set search_path = pg_catalog, pg_temp as $$
-  select exists (select from pacekeeper.settings where lossless_failover), pacekeeper.loss(h)
+  with node as (
+    select distinct r.oid from pacekeeper.document d
+    join pacekeeper.session s on s.id = d.owner join pg_roles r on r.rolname = s.login
+    where d.cluster = p_cluster and d.kind = 'member')
+  select exists (select from pacekeeper.settings where lossless_failover), pacekeeper.loss(h), (
+    select coalesce(string_agg(distinct one.oid::regrole::text, ', '), '') from node one, node other
+    where not pg_has_role(one.oid, other.oid, 'usage') and not pg_has_role(one.oid, 'pg_signal_backend', 'usage'))
   from pacekeeper.head h where h.cluster = p_cluster
 $$;
 

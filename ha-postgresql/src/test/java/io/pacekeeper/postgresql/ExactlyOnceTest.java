@@ -13,10 +13,12 @@ import io.pacekeeper.programs.TcpProxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The database decides whether a run with {@code exactlyOnce} has succeeded. */
@@ -197,7 +199,7 @@ class ExactlyOnceTest extends OnPostgres {
   }
 
   @Test
-  void aReleaseThatAddsTheOptionDoesNotRepeatARunThatHadNone() throws SQLException {
+  void aReleaseThatAddsTheOptionRepeatsARunThatHadNoneOnlyOnRequest() throws SQLException {
     Job former =
         Job.fixedRate(
             "billing",
@@ -214,5 +216,102 @@ class ExactlyOnceTest extends OnPostgres {
     awaitResult(Result.INTERRUPTED);
     assertThat(node.admin().checkpoints("billing").get(0).values()).doesNotContainKey("job.retry");
     assertThat(sql("select attempt from charge")).containsExactly("0");
+    soon().until(() -> node.status().warnings().toString().contains("withholds"));
+    node.admin().trigger("billing").apply();
+    assertThat(awaitResult(Result.SUCCEEDED).attempt()).isEqualTo(2);
+  }
+
+  private static JobStatus status(HaNode node) {
+    return JobStatus.of(node.admin().checkpoints("billing").get(0).values()).orElseThrow();
+  }
+
+  private static JobStatus settled(HaNode node) {
+    return soon()
+        .ignoreExceptions()
+        .until(
+            () -> status(node),
+            now -> now.last() != null && !now.isRunning() && now.retryAt() == null);
+  }
+
+  @Test
+  @Tag("thorough")
+  void aRunThatBeganWithTheOptionIsRepeatedByAReleaseWithoutIt() {
+    Job former = billing((run, transaction) -> new CountDownLatch(1).await());
+    HaNode node =
+        takeOver(
+            former,
+            "select 1 from pg_locks where locktype = 'advisory'",
+            Job.fixedRate("billing", Duration.ofDays(1), run -> {}));
+    assertThat(settled(node).last().result()).isEqualTo(Result.SUCCEEDED);
+  }
+
+  @Test
+  void aRunWhoseNodeLosesItsSessionIsRepeated() {
+    TcpProxy network = closing(new TcpProxy(server.address()));
+    Job job =
+        billing(
+            (run, transaction) -> {
+              var other = attached(url);
+              network.refuse();
+              soon()
+                  .until(
+                      () -> {
+                        other.apply(List.of());
+                        return sql("select 1 from pacekeeper.session where timeout = '2s'")
+                            .isEmpty();
+                      });
+              try {
+                run.activation().checkpoints().save("offset", "1");
+                transaction.commit();
+              } finally {
+                network.heal();
+              }
+            });
+    HaNode node =
+        closing(
+            node(through(network.connectString()), "a")
+                .sessionTimeout(Duration.ofSeconds(2))
+                .resource(job.build())
+                .join());
+    assertThat(settled(node).last().result()).as("%s", status(node)).isEqualTo(Result.SUCCEEDED);
+  }
+
+  @Test
+  void anotherDatabaseThatIsDownUsesTheRetries() {
+    HaNode node =
+        join(
+            Job.fixedRate(
+                    "billing",
+                    Duration.ofDays(1),
+                    run -> {
+                      try (Connection own = transaction(url)) {
+                        run.complete(own);
+                        throw new SQLException("the warehouse refuses connections", "08001");
+                      }
+                    })
+                .exactlyOnce(true)
+                .retries(100)
+                .retryDelay(Duration.ofMillis(100)));
+    soon().until(() -> node.status().warnings().toString().contains("job billing"));
+    assertThat(node.status().warnings()).anyMatch(text -> text.contains("keeps failing"));
+  }
+
+  @Test
+  void aCommittedRunWhoseTimeoutPassesInAnOutageHasSucceeded() throws SQLException {
+    TcpProxy network = closing(new TcpProxy(server.address()));
+    AtomicBoolean committed = new AtomicBoolean();
+    Job job =
+        billing(
+                (run, transaction) -> {
+                  transaction.commit();
+                  network.refuse();
+                  committed.set(true);
+                })
+            .timeout(Duration.ofSeconds(2));
+    HaNode node = closing(node(through(network.connectString()), "a").resource(job.build()).join());
+    soon().during(Duration.ofSeconds(4)).untilTrue(committed);
+    network.heal();
+    assertThat(sql("table charge")).containsExactly("1");
+    assertThat(settled(node).last().result()).as("%s", status(node)).isEqualTo(Result.SUCCEEDED);
   }
 }

@@ -98,12 +98,12 @@ class SharedCheckpointsTest extends OnPostgres {
 
     assertThatThrownBy(() -> checkpoints.get("offset"))
         .hasMessageContaining("checkpoints.in(connection)");
-    assertThatThrownBy(() -> checkpoints.save("offset", "2"))
+    assertThatThrownBy(() -> checkpoints.save("job.id", "2"))
         .hasMessageContaining("checkpoints.in(connection)");
   }
 
   @Test
-  void aTransactionThatHangsHoldsUpNoNeighbourAndItsSuccessorEndsIt() throws SQLException {
+  void aTransactionThatHangsHoldsUpNoNeighbourAndEndsWithItsActivation() throws SQLException {
     Connection healthy = closing(transaction(url));
     checkpoints.in(work).save("offset", "1");
     nth(0, neighbours).checkpoints().save("offset", "1");
@@ -187,6 +187,23 @@ class SharedCheckpointsTest extends OnPostgres {
         .hasMessageContaining(reason);
     work.createStatement().execute("commit");
     assertThat(sql("select 1 from pg_tables where tablename = 'effect'")).isEmpty();
+  }
+
+  @Test
+  void serializableTransactionsOfTwoResourcesDoNotConflict() throws SQLException {
+    Checkpoints neighbour = nth(0, neighbours).checkpoints();
+    Connection other = closing(transaction(url));
+    sql("analyze");
+    work.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
+    other.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
+    for (int round = 1; round <= 100; round++) {
+      checkpoints.in(work).save("offset", "" + round);
+      neighbour.in(other).save("offset", "" + round);
+      work.commit();
+      other.commit();
+    }
+
+    assertThat(neighbour.in(other).get("offset")).contains("100");
   }
 
   @Test

@@ -29,6 +29,7 @@ record PostgresChecks(ServerFacts server, int nodes) {
         connections(),
         notifications(),
         tables(),
+        transactions(),
         logins(),
         tls());
   }
@@ -121,6 +122,16 @@ record PostgresChecks(ServerFacts server, int nodes) {
             "table-rights",
             server.tableUsers() + " may change the tables without a role",
             "run REVOKE ALL ON ALL TABLES IN SCHEMA pacekeeper FROM " + server.tableUsers());
+  }
+
+  private Finding transactions() {
+    return server.powerless().isEmpty()
+        ? ok("transactions", "the nodes may end each other's transactions")
+        : manual(
+            "transactions",
+            "the nodes have different logins, so a transaction that hangs can keep its resource from failing over",
+            "if you use exactlyOnce or Checkpoints.in, run GRANT pg_signal_backend TO "
+                + server.powerless());
   }
 
   private Finding logins() {

@@ -12,6 +12,7 @@ public final class SqlErrors {
   public static final String DENIED = "PK403";
   public static final String NOT_FOUND = "PK404";
   public static final String OUTDATED_TOKEN = "PK409";
+  public static final String NO_SESSION = "PK410";
   public static final String TOO_OLD = "PK426";
   public static final String NO_PRIVILEGE = "42501";
   public static final String LOCK_TIMEOUT = "55P03";

@@ -74,7 +74,7 @@ final class Commits {
               commit.request(),
               "a transaction of an earlier activation holds "
                   + conflict
-                  + ", and this login cannot end it: find it in pg_stat_activity or pg_prepared_xacts, and end it"));
+                  + ", and this login cannot end it: grant pg_signal_backend to the nodes, or find it in pg_stat_activity or pg_prepared_xacts and end it"));
     }
   }
 

@@ -115,7 +115,9 @@ final class PostgresTransactions implements SharedTransactions {
             SqlErrors.is(e, SqlErrors.OUTDATED_TOKEN) ? Reason.ENDED : Reason.UNAVAILABLE,
             instance,
             why);
-    refusal.initCause(e);
+    // To a job, the loss of the session is that of a connection.
+    refusal.initCause(
+        SqlErrors.is(e, SqlErrors.NO_SESSION) ? new SQLException(why, "08003", e) : e);
     return refusal;
   }
 
@@ -128,6 +130,11 @@ final class PostgresTransactions implements SharedTransactions {
     return finding
         + ": exactlyOnce and Checkpoints.in need the cluster's own database, "
         + database;
+  }
+
+  @Override
+  public void end(String instance, long token) {
+    var unused = layer.ask(session -> session.settle(instance, token));
   }
 
   @Override

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param replicas how many clients stream the log, also logical ones
  * @param lossless whether failovers are declared lossless
  * @param loss why commits may be missing, if no node has marked that yet
+ * @param powerless the logins of nodes that may not end the transactions of other nodes' logins
  * @param tableUsers the roles beside the owner that were granted the right to change the tables
  * @param heldBack how many transactions ago the oldest snapshot was taken
  * @param asksPassword whether this login needs a password
@@ -25,6 +26,7 @@ public record ServerFacts(
     int replicas,
     boolean lossless,
     @Nullable String loss,
+    String powerless,
     String tableUsers,
     int freeConnections,
     long heldBack,
@@ -62,6 +64,7 @@ public record ServerFacts(
         row.getInt("replicas"),
         row.getBoolean("lossless"),
         row.getString("loss"),
+        row.getString("powerless"),
         row.getString("table_users"),
         row.getInt("free"),
         row.getLong("held_back"),

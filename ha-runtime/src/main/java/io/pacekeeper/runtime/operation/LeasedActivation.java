@@ -254,6 +254,13 @@ final class LeasedActivation implements Activation, JobHost.Source {
     return job;
   }
 
+  /** Its stop or demotion has returned. */
+  void ended() {
+    if (checkpoints != null && checkpoints.transactions != null) {
+      checkpoints.transactions.endIfOver();
+    }
+  }
+
   boolean isRevoked() {
     return revoked.get();
   }

@@ -5,7 +5,6 @@ import io.pacekeeper.api.CheckpointRefusedException.Reason;
 import io.pacekeeper.api.CheckpointUncertainException;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.Names;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.controller.Effect;
@@ -29,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 public final class NodeCheckpoints {
   /** How many saves of an activation may wait, so that it cannot fill the controller's mailbox. */
   private static final int MAX_WAITING = 100;
+
+  /** Marks the status that a job saves for itself, beside the transactions of its runs. */
+  private static final String OF_A_JOB = "job.schedule";
 
   /**
    * A save that waits.
@@ -209,8 +211,7 @@ public final class NodeCheckpoints {
     }
 
     private CompletableFuture<Void> send(Map<String, String> changes, boolean shared) {
-      if (transactions != null
-          && !changes.keySet().stream().allMatch(key -> key.startsWith(JobHost.RESERVED))) {
+      if (transactions != null && !changes.containsKey(OF_A_JOB)) {
         transactions.requireUnused();
       }
       Input.Save save =

@@ -30,4 +30,7 @@ public interface SharedTransactions {
    * are not known in time.
    */
   Optional<Map<String, String>> settle(String instance, long token, Duration timeout);
+
+  /** Tries once to end a transaction that still has the lock. Does not block. */
+  void end(String instance, long token);
 }

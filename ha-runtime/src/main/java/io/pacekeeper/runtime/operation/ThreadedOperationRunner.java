@@ -405,6 +405,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
         agent.stop();
       }
       active.remove(id, stopping);
+      Objects.requireNonNullElse(promotion, stopping.activation).ended();
     }
     return new Input.OperationReturned(operation.id(), null);
   }
@@ -449,6 +450,9 @@ public final class ThreadedOperationRunner implements OperationRunner {
       }
       agent.demote();
       demoted.promotion = null;
+      if (promotion != null) {
+        promotion.ended();
+      }
     }
     return new Input.OperationReturned(operation.id(), null);
   }

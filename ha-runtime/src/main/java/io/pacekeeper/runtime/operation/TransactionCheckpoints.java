@@ -24,6 +24,7 @@ final class TransactionCheckpoints implements JobHost.Transactions {
   private final Supplier<Map<String, String>> confirmed;
   private final BooleanSupplier isActive;
   private volatile boolean used;
+  private volatile boolean mayBeOpen;
 
   /**
    * Creates them.
@@ -60,7 +61,22 @@ final class TransactionCheckpoints implements JobHost.Transactions {
 
   @Override
   public Optional<Map<String, String>> settle(Duration timeout) {
-    return store.settle(instance, token, timeout);
+    mayBeOpen = false;
+    Optional<Map<String, String>> committed = store.settle(instance, token, timeout);
+    if (committed.isEmpty()) {
+      mayBeOpen = true;
+    }
+    return committed;
+  }
+
+  /**
+   * Ends what the activation has left open, if it is over. There may be no successor to do that.
+   */
+  void endIfOver() {
+    if (mayBeOpen && !isActive.getAsBoolean()) {
+      mayBeOpen = false;
+      store.end(instance, token);
+    }
   }
 
   Checkpoints in(Connection transaction) {
@@ -97,6 +113,7 @@ final class TransactionCheckpoints implements JobHost.Transactions {
     if (!isActive.getAsBoolean()) {
       throw refusal(transaction, Reason.ENDED, "the activation has ended");
     }
+    mayBeOpen = true;
     return store.lock(transaction, instance, token);
   }
 

@@ -1,0 +1,135 @@
+package io.pacekeeper.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ResourceAgent;
+import io.pacekeeper.programs.TcpProxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+
+/** Open transactions in groups and clones, and without a successor. */
+class HangingTransactionTest extends OnPostgres {
+  private HaNode group(String address, String node, List<Activation> ledgers) {
+    return closing(
+        node(address, node)
+            .lease(Duration.ofSeconds(5))
+            .resource(
+                Resource.of(
+                        "prepare",
+                        () ->
+                            new ResourceAgent() {
+                              @Override
+                              public void start(Activation one) throws SQLException {
+                                sql("update state set n = 0");
+                              }
+
+                              @Override
+                              public void stop() {}
+                            })
+                    .group("books", 1)
+                    .build())
+            .resource(
+                Resource.of(
+                        "ledger",
+                        () ->
+                            new ResourceAgent() {
+                              @Override
+                              public void start(Activation one) {
+                                ledgers.add(one);
+                              }
+
+                              @Override
+                              public void stop() {}
+                            })
+                    .group("books", 2)
+                    .checkpoints()
+                    .build())
+            .join());
+  }
+
+  @Test
+  void itDoesNotHoldUpAnEarlierMemberOfItsGroup() throws SQLException {
+    sql("create table state as select 0 n");
+    List<Activation> ledgers = new CopyOnWriteArrayList<>();
+    TcpProxy network = closing(new TcpProxy(server.address()));
+    group(through(network.connectString()), "a", ledgers);
+    try (Connection hanging = transaction(url)) {
+      nth(0, ledgers).checkpoints().in(hanging).save("offset", "1");
+      hanging.createStatement().execute("update state set n = 1");
+      network.refuse();
+      String sibling = server.newLogin();
+      server.query("grant pg_signal_backend to " + sibling);
+      sql(
+          "grant usage on schema pacekeeper to %1$s; insert into pacekeeper.role values ('shop', '%1$s', 4)"
+              .formatted(sibling));
+      group(server.url(name, sibling), "b", ledgers);
+      closing(network::heal);
+      soon()
+          .until(
+              () ->
+                  ledgers.size() > 1
+                      || !sql("select 1 from pg_stat_activity where wait_event_type = 'Lock' and query like 'update state%' and query_start < now() - interval '12s'")
+                          .isEmpty());
+      assertThat(ledgers).hasSize(2);
+    }
+  }
+
+  @Test
+  void itEndsWhenItsResourceIsDisabled() throws SQLException {
+    List<Activation> ledgers = new CopyOnWriteArrayList<>();
+    HaNode node = closing(node(url, "a").resource(service("ledger", ledgers)).join());
+    nth(0, ledgers).checkpoints().in(closing(transaction(url))).save("offset", "1");
+    node.admin().disable("ledger").applyAndWait(WAIT);
+    soon()
+        .atMost(Duration.ofSeconds(12))
+        .until(() -> sql("select 1 from pg_locks where locktype = 'advisory'").isEmpty());
+  }
+
+  @Test
+  void aPromotedCloneSavesInItsDemotionAndItsSuccessorEndsWhatIsOpen() throws SQLException {
+    List<Activation> promotions = new CopyOnWriteArrayList<>();
+    Connection work = closing(transaction(url));
+    Resource clone =
+        Resource.of(
+                "ledger",
+                () ->
+                    new ResourceAgent() {
+                      @Override
+                      public void start(Activation one) {
+                        one.promotionScore(10);
+                      }
+
+                      @Override
+                      public void stop() {}
+
+                      @Override
+                      public void promote(Activation one) {
+                        promotions.add(one);
+                      }
+
+                      @Override
+                      public void demote() throws SQLException {
+                        if (promotions.size() == 1) {
+                          promotions.get(0).checkpoints().in(work).save("offset", "1");
+                          work.commit();
+                          promotions.get(0).checkpoints().in(work).save("offset", "open");
+                        }
+                      }
+                    })
+            .promotable(policy -> {})
+            .checkpoints()
+            .build();
+    HaNode a = closing(node(url, "a").resource(clone).join());
+    nth(0, promotions);
+    closing(node(url, "b").resource(clone).join());
+    a.admin().standby("a").apply();
+    assertThat(nth(1, promotions).checkpoints().get("offset")).contains("1");
+  }
+}
