@@ -8,7 +8,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.lab.evidence.EvidenceFile;
 import io.pacekeeper.lab.evidence.EvidenceLine.Event;
-import io.pacekeeper.zookeeper.ZooKeeperNode;
+import io.pacekeeper.runtime.NodeBuilder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
@@ -50,11 +50,10 @@ public final class EvidenceNode {
   }
 
   private static void run(EvidenceOptions options, EvidenceFile evidence) {
-    ZooKeeperNode.Builder builder =
-        ZooKeeperNode.builder(options.zooKeeper())
+    NodeBuilder<?> builder =
+        NodeBuilders.of(options.store(), options.sessionTimeout())
             .cluster(options.cluster())
             .node(options.name())
-            .sessionTimeout(options.sessionTimeout())
             .lease(options.lease())
             .companion(options.companion())
             .shutdownHook(false);

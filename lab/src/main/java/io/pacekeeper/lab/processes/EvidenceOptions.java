@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  * The command line options of an {@link EvidenceNode}, as {@code --name value}; durations are
  * written {@code 500ms}, {@code 20s} or {@code 1m}.
  *
- * @param zooKeeper {@code --zookeeper}: the servers, as {@code host:port,host:port}
+ * @param store {@code --store}: the servers, as {@code host:port,host:port}, or a JDBC URL
  * @param cluster {@code --cluster}: the cluster's name
  * @param name {@code --name}: the node's name
  * @param resources {@code --resources}: how many resources there are, {@code r0}, {@code r1} and so
  *     on
  * @param shards {@code --shards}: how many numbered instances one more resource has, {@code
  *     shard:0} and so on; by default none
- * @param sessionTimeout {@code --session-timeout}: ZooKeeper's
+ * @param sessionTimeout {@code --session-timeout}: the store's
  * @param lease {@code --lease}: how long the lease lasts
  * @param evidence {@code --evidence}: the file to which evidence is appended
  * @param stickiness {@code --stickiness}: how much a resource prefers to stay; by default 0, so
@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  *     minutes
  */
 record EvidenceOptions(
-    String zooKeeper,
+    String store,
     String cluster,
     String name,
     int resources,
@@ -68,7 +68,7 @@ record EvidenceOptions(
 
   private static final Set<String> REQUIRED =
       Set.of(
-          "--zookeeper",
+          "--store",
           "--cluster",
           "--name",
           "--resources",
@@ -108,7 +108,7 @@ record EvidenceOptions(
       values.put(args[i], args[i + 1]);
     }
     return new EvidenceOptions(
-        text(values, "--zookeeper"),
+        text(values, "--store"),
         text(values, "--cluster"),
         text(values, "--name"),
         number(values, "--resources", null),

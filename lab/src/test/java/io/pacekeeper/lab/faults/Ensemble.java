@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /** The lab's three ZooKeeper servers, {@code z1} to {@code z3}, a JVM and a disk each. */
-final class Ensemble {
+final class Ensemble implements Store {
   static final int SERVERS = 3;
 
   private static final String SETTINGS =
@@ -35,11 +35,13 @@ final class Ensemble {
     this.shell = shell;
   }
 
-  static List<String> hosts() {
+  @Override
+  public List<String> hosts() {
     return List.of("z1", "z2", "z3");
   }
 
-  static String connectString() {
+  @Override
+  public String address() {
     return "10.213.0.11:2181,10.213.0.12:2181,10.213.0.13:2181";
   }
 
@@ -49,6 +51,11 @@ final class Ensemble {
 
   Path log(String host) {
     return options.folder().resolve(host + ".log");
+  }
+
+  @Override
+  public void start() {
+    hosts().forEach(this::start);
   }
 
   void start(String host) {
@@ -101,8 +108,8 @@ final class Ensemble {
         .orElse("none");
   }
 
-  /** Returns every server's mode, as one line. */
-  String modes() {
+  @Override
+  public String modes() {
     List<String> modes = new ArrayList<>();
     hosts().forEach(host -> modes.add(host + " " + mode(host)));
     return String.join(", ", modes);
@@ -116,12 +123,19 @@ final class Ensemble {
         .orElse(otherwise);
   }
 
-  boolean isWhole() {
+  @Override
+  public boolean isWhole() {
     List<String> modes = hosts().stream().map(this::mode).sorted().toList();
     return modes.equals(List.of("follower", "follower", "leader"));
   }
 
-  void end() {
+  @Override
+  public Injected inject(Schedule.Fault fault, Nodes nodes) {
+    return new EnsembleFaults(shell, nodes, this).inject(fault);
+  }
+
+  @Override
+  public void end() {
     servers.keySet().forEach(this::kill);
   }
 }

@@ -19,7 +19,7 @@ final class EnsembleFaults {
   }
 
   Injected inject(Schedule.Fault fault) {
-    String target = Ensemble.hosts().get(fault.target());
+    String target = ensemble.hosts().get(fault.target());
     String leader = ensemble.leader(target);
     return switch (fault.kind()) {
       case LEADER_KILLED -> kill(leader);
@@ -124,7 +124,7 @@ final class EnsembleFaults {
     from.forEach(a -> to.forEach(b -> what.accept(a, b)));
   }
 
-  private static List<String> others(String server) {
-    return Ensemble.hosts().stream().filter(each -> !each.equals(server)).toList();
+  private List<String> others(String server) {
+    return ensemble.hosts().stream().filter(each -> !each.equals(server)).toList();
   }
 }

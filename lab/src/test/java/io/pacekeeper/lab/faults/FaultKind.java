@@ -19,10 +19,10 @@ enum FaultKind {
   FROZEN_TOGETHER(Domain.NODE, 1.5, 2.2, Death.EXPECTED),
   /** A node's host without its cable. */
   HOST_CUT(Domain.NODE, 0.3, 2.2, Death.UNEXPECTED),
-  /** What a node's host sends to ZooKeeper is lost. */
-  CUT_TO_ZOOKEEPER(Domain.NODE, 0.3, 2.2, Death.UNEXPECTED),
-  /** What ZooKeeper sends to a node's host is lost. */
-  CUT_FROM_ZOOKEEPER(Domain.NODE, 0.3, 2.2, Death.UNEXPECTED),
+  /** What a node's host sends to the store is lost. */
+  CUT_TO_STORE(Domain.NODE, 0.3, 2.2, Death.UNEXPECTED),
+  /** What the store sends to a node's host is lost. */
+  CUT_FROM_STORE(Domain.NODE, 0.3, 2.2, Death.UNEXPECTED),
   /** The wall clock of a node jumps, and jumps back. */
   CLOCK_JUMP(Domain.NODE, 0.4, 1.0, Death.UNEXPECTED),
   /** SIGKILL of the ZooKeeper leader. */
@@ -35,9 +35,21 @@ enum FaultKind {
   LEADER_MUTE(Domain.ENSEMBLE, 0.5, 1.5, Death.UNEXPECTED),
   /** The disk of one ZooKeeper server is full. */
   DISK_FULL(Domain.ENSEMBLE, 1.0, 2.0, Death.UNEXPECTED),
-  /** No node reaches ZooKeeper, for several leases. */
+  /** A clean shutdown of PostgreSQL's primary, and its start. */
+  DATABASE_RESTARTED(Domain.DATABASE, 0.1, 1.8, Death.UNEXPECTED),
+  /** The primary ends at once, and has to recover when it starts. */
+  DATABASE_CRASHED(Domain.DATABASE, 0.1, 1.8, Death.UNEXPECTED),
+  /** SIGSTOP of all processes of the primary. */
+  DATABASE_FROZEN(Domain.DATABASE, 0.3, 2.2, Death.UNEXPECTED),
+  /** The primary's host without its cable. */
+  DATABASE_CUT(Domain.DATABASE, 0.3, 2.2, Death.UNEXPECTED),
+  /** The primary dies, and a replica is promoted that has missed the failover of a killed node. */
+  PROMOTION_LOSSY(Domain.DATABASE, 0.3, 1.5, Death.EXPECTED),
+  /** The primary dies, and a synchronous replica is promoted. That is declared lossless. */
+  PROMOTION_LOSSLESS(Domain.DATABASE, 0.3, 1.5, Death.UNEXPECTED),
+  /** No node reaches the store, for several leases. */
   OUTAGE_FOR_ALL(Domain.OUTAGE, 1.5, 7, Death.UNEXPECTED),
-  /** Some nodes do not reach ZooKeeper, for several leases. The others could revoke them. */
+  /** Some nodes do not reach the store, for several leases. The others could revoke them. */
   OUTAGE_FOR_SOME(Domain.OUTAGE, 1.5, 7, Death.UNEXPECTED),
   /** A share of the messages between peers is lost. */
   PEER_LOSS(Domain.PEERS, 2, 4, Death.UNEXPECTED),
@@ -52,6 +64,7 @@ enum FaultKind {
   enum Domain {
     NODE,
     ENSEMBLE,
+    DATABASE,
     OUTAGE,
     PEERS
   }

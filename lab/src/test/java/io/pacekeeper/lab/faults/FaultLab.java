@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * The fault lab: breaks a cluster of real JVMs and real ZooKeeper servers, heals it, and looks at
- * what the resources wrote meanwhile. {@code lab/run} makes the network for it, and clears up.
+ * The fault lab: breaks a cluster of real JVMs and real servers of its store, heals it, and looks
+ * at what the resources wrote meanwhile. {@code lab/run} makes the network for it, and clears up.
  */
 public final class FaultLab {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -23,16 +23,16 @@ public final class FaultLab {
   private final LabOptions options;
   private final Journal journal = new Journal();
   private final Shell shell;
-  private final Ensemble ensemble;
+  private final Store store;
   private final Nodes nodes;
   private final Faults faults;
 
   private FaultLab(LabOptions options) {
     this.options = options;
     this.shell = new Shell(options);
-    this.ensemble = new Ensemble(options, shell);
-    this.nodes = new Nodes(options, shell);
-    this.faults = new Faults(options, shell, nodes, ensemble, journal);
+    this.store = options.store().create(options, shell);
+    this.nodes = new Nodes(options, shell, store.address());
+    this.faults = new Faults(options, shell, nodes, store, journal);
   }
 
   /** Takes {@link LabOptions}; ends with 0 if nothing was violated. */
@@ -78,19 +78,21 @@ public final class FaultLab {
       }
       // What could still go wrong has the time of a lease to do so.
       Shell.pass(options.lease());
+      store.violationsAfter(List.of()).forEach(words -> journal.violated("at the end: " + words));
     } finally {
       nodes.close();
-      ensemble.end();
+      store.end();
     }
     return report();
   }
 
   private void begin() {
-    Ensemble.hosts().forEach(ensemble::start);
-    await("the ensemble", ensemble::isWhole);
-    journal.say("ZooKeeper: %s", ensemble.modes());
+    store.start();
+    await("the store", store::isWhole);
+    journal.say("the store: %s", store.modes());
     nodes.names().forEach(nodes::start);
     await("the nodes", this::isWhole);
+    store.configureCluster();
     journal.say("active: %s", nodes.active());
     nodes.stallSeconds();
   }
@@ -98,7 +100,7 @@ public final class FaultLab {
   private boolean isWhole() {
     return nodes.names().stream().allMatch(name -> nodes.life(name).isWhole())
         && nodes.isEverythingActiveOnce()
-        && ensemble.isWhole();
+        && store.isWhole();
   }
 
   private void await(String what, BooleanSupplier condition) {
@@ -108,7 +110,7 @@ public final class FaultLab {
       if (System.nanoTime() - until > 0) {
         throw new IllegalStateException(
             "not in order after %s: %s; %s, active %s"
-                .formatted(timeout, what, ensemble.modes(), nodes.active()));
+                .formatted(timeout, what, store.modes(), nodes.active()));
       }
       Shell.pass(POLL);
     }
@@ -162,7 +164,9 @@ public final class FaultLab {
       journal.say(
           "  %s, %s: %s",
           done.kind().label(), proof.shown() ? "in effect" : "NOT SHOWN", proof.words());
-      if (!proof.shown()) {
+      if (proof.shown()) {
+        journal.shown(done.kind(), proof.words());
+      } else {
         notShown.add(done.kind().label() + ": " + proof.words());
       }
       done.heal().run();
@@ -181,6 +185,9 @@ public final class FaultLab {
       long healed = System.nanoTime();
       double activeAfter = recover(healed);
       Shell.pass(step.rest());
+      store
+          .violationsAfter(injected.stream().map(Injected::kind).toList())
+          .forEach(words -> journal.violated("step " + step.number() + ": " + words));
       if (options.hasPeers()) {
         journal.ranOnPromises(step, nodes.timesOnPromises() - onPromises);
       }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import com.google.common.collect.Lists;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A minute of the fault lab, where the machine can make network namespaces. */
+/** A few faults on each store, where the machine can make network namespaces. */
 @EnabledOnOs(OS.LINUX)
 @Tag("thorough")
 @Isolated
@@ -26,18 +27,21 @@ class FaultLabTest {
 
   @Test
   void nothingIsActiveTwiceWhenRealProcessesBreakInARealNetwork() throws Exception {
+    run("--minutes 1 --steps 3 --seed 28 --faults paused-long,frozen-together,cut-to-store");
+  }
+
+  @Test
+  void nothingIsActiveTwiceWhenPostgresqlBreaksOrIsReplaced() throws Exception {
+    run(
+        "--store postgresql --minutes 3 --steps 7 --seed 28 --faults paused-long,database-restarted,"
+            + "database-crashed,database-frozen,database-cut,promotion-lossy,promotion-lossless");
+  }
+
+  private void run(String options) throws Exception {
     Path output = folder.resolve("output");
+    String script = Path.of("..", "lab", "run").toAbsolutePath().normalize().toString();
     ProcessBuilder builder =
-        new ProcessBuilder(
-                Path.of("..", "lab", "run").toAbsolutePath().normalize().toString(),
-                "--minutes",
-                "1",
-                "--steps",
-                "3",
-                "--seed",
-                "28",
-                "--faults",
-                "paused-long,frozen-together,cut-to-zookeeper")
+        new ProcessBuilder(Lists.asList(script, options.split(" ")))
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
     builder.environment().put("LAB_CLASSPATH", System.getProperty("java.class.path"));

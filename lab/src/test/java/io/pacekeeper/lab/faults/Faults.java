@@ -16,7 +16,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * Breaks what a schedule says: nodes here, ZooKeeper in {@link EnsembleFaults}, promises in {@link
+ * Breaks what a schedule says: nodes here, servers in their {@link Store}, promises in {@link
  * PeerFaults}.
  */
 final class Faults {
@@ -28,27 +28,28 @@ final class Faults {
   private final Shell shell;
   private final Nodes nodes;
   private final Journal journal;
-  private final EnsembleFaults ensembleFaults;
+  private final Store store;
   private final PeerFaults peerFaults;
   private int freezes;
 
-  Faults(LabOptions options, Shell shell, Nodes nodes, Ensemble ensemble, Journal journal) {
+  Faults(LabOptions options, Shell shell, Nodes nodes, Store store, Journal journal) {
     this.options = options;
     this.shell = shell;
     this.nodes = nodes;
     this.journal = journal;
-    this.ensembleFaults = new EnsembleFaults(shell, nodes, ensemble);
-    this.peerFaults = new PeerFaults(options, shell, nodes.names());
+    this.store = store;
+    this.peerFaults = new PeerFaults(options, shell, nodes.names(), store.hosts());
   }
 
   Injected inject(Schedule.Fault fault) {
-    if (fault.kind().domain() == FaultKind.Domain.ENSEMBLE) {
-      return ensembleFaults.inject(fault);
+    if (fault.kind().domain() == FaultKind.Domain.ENSEMBLE
+        || fault.kind().domain() == FaultKind.Domain.DATABASE) {
+      return store.inject(fault, nodes);
     }
     if (fault.kind().needsPeers()) {
       return peerFaults.inject(fault);
     }
-    NodeLife victim = nodes.life(busy(fault.target()));
+    NodeLife victim = nodes.life(nodes.busy(fault.target()));
     return switch (fault.kind()) {
       case NODE_KILLED -> kill(victim);
       case NODE_AND_COMPANION_KILLED -> killBoth(victim);
@@ -56,23 +57,10 @@ final class Faults {
       case PAUSED_SHORT, PAUSED_LONG -> pause(fault.kind(), victim);
       case FROZEN_TOGETHER -> freeze(victim);
       case HOST_CUT -> cut(victim);
-      case CUT_TO_ZOOKEEPER, CUT_FROM_ZOOKEEPER -> cutOneWay(fault.kind(), victim);
+      case CUT_TO_STORE, CUT_FROM_STORE -> cutOneWay(fault.kind(), victim);
       case CLOCK_JUMP -> jump(fault.draw(), victim);
       default -> throw new IllegalArgumentException(fault.toString());
     };
-  }
-
-  /** Returns the first node from the target on that lives and on which something is active. */
-  private String busy(int target) {
-    List<String> names = nodes.names();
-    for (int i = 0; i < names.size(); i++) {
-      String name = names.get((target + i) % names.size());
-      boolean active = nodes.active().values().stream().anyMatch(each -> each.contains(name));
-      if (active && nodes.life(name).isAlive()) {
-        return name;
-      }
-    }
-    return names.get(target);
   }
 
   private Injected kill(NodeLife victim) {
@@ -222,24 +210,25 @@ final class Faults {
         FaultKind.HOST_CUT,
         host,
         "the host of " + host + " without its cable",
-        () -> Reach.of(shell, List.of(host), Ensemble.hosts()).proof(false, false),
+        () -> Reach.of(shell, List.of(host), store.hosts()).proof(false, false),
         () -> shell.net("join", host));
   }
 
   private Injected cutOneWay(FaultKind kind, NodeLife victim) {
     String host = victim.name();
-    boolean to = kind == FaultKind.CUT_TO_ZOOKEEPER;
-    for (String server : Ensemble.hosts()) {
+    boolean to = kind == FaultKind.CUT_TO_STORE;
+    for (String server : store.hosts()) {
       shell.mute(to ? host : server, to ? server : host);
     }
     return new Injected(
         kind,
         host,
-        to ? "what " + host + " sends to z1-z3 is lost" : "what z1-z3 send to " + host + " is lost",
-        () -> Reach.of(shell, List.of(host), Ensemble.hosts()).proof(!to, to),
+        to
+            ? "what " + host + " sends to the store is lost"
+            : "what the store sends to " + host + " is lost",
+        () -> Reach.of(shell, List.of(host), store.hosts()).proof(!to, to),
         () ->
-            Ensemble.hosts()
-                .forEach(server -> shell.unmute(to ? host : server, to ? server : host)));
+            store.hosts().forEach(server -> shell.unmute(to ? host : server, to ? server : host)));
   }
 
   private Injected jump(int draw, NodeLife victim) {

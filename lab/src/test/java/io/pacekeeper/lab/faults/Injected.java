@@ -6,7 +6,7 @@ import java.util.function.Supplier;
  * A fault that was injected.
  *
  * @param kind which
- * @param victim the node that it is for, empty if it is for ZooKeeper
+ * @param victim the node that it is for, empty if it is for the store
  * @param words what was done to whom
  * @param proof looks whether it is in effect, at the end of its time
  * @param heal takes it away

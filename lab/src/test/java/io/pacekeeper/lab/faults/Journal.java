@@ -16,6 +16,8 @@ final class Journal {
   private final Map<FaultKind, List<Double>> killedAfter = new TreeMap<>();
   private final Map<Integer, Long> onPromises = new TreeMap<>();
   private final List<String> unexplained = new ArrayList<>();
+  private final List<String> violations = new ArrayList<>();
+  private final Map<FaultKind, List<String>> proofs = new TreeMap<>();
 
   /**
    * A step that is over.
@@ -94,6 +96,24 @@ final class Journal {
 
   List<String> unexplained() {
     return unexplained;
+  }
+
+  void violated(String words) {
+    violations.add(words);
+    say("  VIOLATED: %s", words);
+  }
+
+  List<String> violations() {
+    return violations;
+  }
+
+  /** Notes that a fault was seen in effect, and by what. */
+  void shown(FaultKind kind, String proof) {
+    proofs.computeIfAbsent(kind, k -> new ArrayList<>()).add(proof);
+  }
+
+  List<String> proofs(FaultKind kind) {
+    return proofs.getOrDefault(kind, List.of());
   }
 
   /** Notes how often a node began to run on promises during a step. */

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -18,6 +19,7 @@ import java.util.Map;
  * @param freezer what freezes processes here: v1, v2 or none
  */
 record LabOptions(
+    StoreKind store,
     long seed,
     int minutes,
     int nodes,
@@ -44,6 +46,8 @@ record LabOptions(
     }
     Duration limit =
         Duration.ofSeconds(Integer.parseInt(values.getOrDefault("--outage-limit", "0")));
+    StoreKind store =
+        StoreKind.valueOf(values.getOrDefault("--store", "zookeeper").toUpperCase(Locale.ROOT));
     String faults = values.get("--faults");
     // Only if a clock is to jump.
     String faketime = values.get("--faketime");
@@ -58,6 +62,7 @@ record LabOptions(
       boolean jumps = !faketime.isEmpty();
       kinds =
           Arrays.stream(FaultKind.values())
+              .filter(store::has)
               .filter(kind -> kind != FaultKind.CLOCK_JUMP || jumps)
               .filter(kind -> !kind.needsPeers() || !limit.isZero())
               .toList();
@@ -67,12 +72,17 @@ record LabOptions(
           "the fault clock-jump needs libfaketime: install it, or set LAB_FAKETIME to its library");
     }
     for (FaultKind kind : kinds) {
+      if (!store.has(kind)) {
+        throw new IllegalArgumentException(
+            "the fault " + kind.label() + " is for the other store: change --store");
+      }
       if (kind.needsPeers() && limit.isZero()) {
         throw new IllegalArgumentException(
             "the fault " + kind.label() + " needs peers: add --outage-limit");
       }
     }
     return new LabOptions(
+        store,
         Long.parseLong(values.get("--seed")),
         Integer.parseInt(values.get("--minutes")),
         Integer.parseInt(values.get("--nodes")),

@@ -31,6 +31,9 @@ record LabReport(List<String> violations, String text) {
    */
   private static final double STALLED_SECONDS = 0.5;
 
+  /** A run of this length fails unless it has shown each fault of the database. */
+  private static final int COMPLETE_MINUTES = 20;
+
   LabReport {
     violations = List.copyOf(violations);
   }
@@ -43,6 +46,7 @@ record LabReport(List<String> violations, String text) {
       Collection<Death> deaths,
       Collection<EvidenceLine> evidence) {
     List<String> violations = new ArrayList<>(proven.violations());
+    violations.addAll(journal.violations());
     for (Happened step : journal.steps()) {
       boolean judged = step.stallSeconds() < STALLED_SECONDS;
       if (judged && step.activeAfterSeconds() > Schedule.seconds(options.bound())) {
@@ -79,6 +83,7 @@ record LabReport(List<String> violations, String text) {
     head(options, journal, proven, text);
     table(journal, without, text);
     rest(options, journal, text);
+    databaseFaults(options, journal, text, violations);
     undecided(proven, possible, text);
     thaws(journal, evidence, text);
     text.append(violations.isEmpty() ? "\nPASSED: no violation.\n" : "\nFAILED:\n");
@@ -135,7 +140,7 @@ record LabReport(List<String> violations, String text) {
     text.append(
         format(
             "### Seed %d\n\n%.1f minutes, commit %s, %d nodes, %d resources, lease %d s, session"
-                + " timeout %d s, ZooKeeper's tick 500 ms and syncLimit 4. Freezer: %s; wall clock"
+                + " timeout %d s, %s. Freezer: %s; wall clock"
                 + " jumps: %s.\n\n",
             options.seed(),
             journal.minutes(),
@@ -144,6 +149,7 @@ record LabReport(List<String> violations, String text) {
             LabOptions.RESOURCES,
             options.lease().toSeconds(),
             LabOptions.SESSION_TIMEOUT.toSeconds(),
+            options.store().description,
             options.freezer(),
             options.faketime().isEmpty() ? "skipped, there is no libfaketime" : "libfaketime"));
     text.append(
@@ -186,6 +192,29 @@ record LabReport(List<String> violations, String text) {
                   steps.stream().mapToDouble(Happened::activeAfterSeconds).max().orElse(0),
                   steps.stream().mapToLong(journal::timesOnPromises).sum()));
         });
+  }
+
+  /** Counts those in pairs, too, which the table does not name. */
+  private static void databaseFaults(
+      LabOptions options, Journal journal, StringBuilder text, List<String> violations) {
+    boolean complete =
+        options.minutes() >= COMPLETE_MINUTES && options.steps() >= options.kinds().size();
+    for (FaultKind kind : options.kinds()) {
+      if (kind.domain() != FaultKind.Domain.DATABASE) {
+        continue;
+      }
+      List<String> proofs = journal.proofs(kind);
+      text.append(
+          format(
+              "* %s, in effect alone or with another fault: %d.\n", kind.label(), proofs.size()));
+      if (kind == FaultKind.PROMOTION_LOSSY || kind == FaultKind.PROMOTION_LOSSLESS) {
+        proofs.forEach(each -> text.append("  * ").append(each).append('\n'));
+      }
+      if (complete && proofs.isEmpty()) {
+        violations.add(
+            kind.label() + " was never seen in effect: give more minutes, or a shorter lease");
+      }
+    }
   }
 
   private static void undecided(EvidenceCheck proven, EvidenceCheck possible, StringBuilder text) {

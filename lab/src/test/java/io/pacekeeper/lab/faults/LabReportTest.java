@@ -14,11 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LabReportTest {
-  private static final LabOptions OPTIONS =
-      LabOptions.parse(
-          ("--seed 1 --minutes 1 --nodes 3 --steps 9 --lease 6 --prefix p --scripts lab --dir d"
-                  + " --freezer v1 --commit c --report r --faults host-cut --faketime none")
-              .split(" "));
+  private LabOptions options = options("--minutes 1 --faults host-cut");
 
   private final Journal journal = new Journal();
 
@@ -150,6 +146,35 @@ class LabReportTest {
         .containsExactly("n1 lives on, although it was frozen past its lease");
   }
 
+  @Test
+  void twentyMinutesFailUnlessEachFaultOfTheDatabaseWasInEffect() {
+    options = options("--minutes 20 --store postgresql --faults database-cut,promotion-lossy");
+    journal.shown(FaultKind.DATABASE_CUT, "z1>n1 no");
+
+    LabReport report = report(List.of());
+
+    assertThat(report.violations())
+        .singleElement()
+        .asString()
+        .startsWith("promotion-lossy was never seen");
+    assertThat(report.text()).contains("database-cut, in effect alone or with another fault: 1.");
+  }
+
+  @Test
+  void aViolationThatTheStoreShowsFails() {
+    journal.violated("a restore was marked");
+
+    assertThat(report(List.of()).violations()).containsExactly("a restore was marked");
+  }
+
+  private static LabOptions options(String more) {
+    return LabOptions.parse(
+        ("--seed 1 --nodes 3 --steps 9 --lease 6 --prefix p --scripts lab --dir d"
+                + " --freezer v1 --commit c --report r --faketime none "
+                + more)
+            .split(" "));
+  }
+
   private void happened(
       FaultKind kind, long from, long to, double activeAfter, String... notShown) {
     Schedule.Fault fault = new Schedule.Fault(kind, 0, 0, Duration.ZERO, Duration.ofSeconds(1));
@@ -163,7 +188,7 @@ class LabReportTest {
     List<EvidenceLine> evidence = new ArrayList<>();
     Stream.of(lines).map(EvidenceLine::parse).map(LabReportTest::inSeconds).forEach(evidence::add);
     EvidenceCheck check = EvidenceCheck.of(evidence, deaths);
-    return LabReport.of(OPTIONS, journal, check, check, deaths, evidence);
+    return LabReport.of(options, journal, check, check, deaths, evidence);
   }
 
   private static EvidenceLine inSeconds(EvidenceLine line) {

@@ -80,7 +80,7 @@ final class NodeLife {
   /** Looks whether it is alive. */
   void look() {
     long now = System.nanoTime();
-    char state = state(Path.of("/proc", Long.toString(process.pid()), "stat"));
+    char state = state(process.toHandle());
     if (!isGone && state != 'Z' && state != 'X' && state != '?') {
       aliveNanos = now;
     }
@@ -126,6 +126,11 @@ final class NodeLife {
     } catch (IOException e) {
       return false;
     }
+  }
+
+  /** Returns the letter that {@code ps} shows for a process. */
+  static char state(ProcessHandle process) {
+    return state(Path.of("/proc", Long.toString(process.pid()), "stat"));
   }
 
   private static char state(Path stat) {

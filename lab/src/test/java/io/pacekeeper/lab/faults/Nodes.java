@@ -26,6 +26,7 @@ final class Nodes implements AutoCloseable {
 
   private final LabOptions options;
   private final Shell shell;
+  private final String store;
   private final Map<String, NodeLife> now = new TreeMap<>();
   private final List<NodeLife> lives = new CopyOnWriteArrayList<>();
   private final List<Death> frozen = new CopyOnWriteArrayList<>();
@@ -33,9 +34,10 @@ final class Nodes implements AutoCloseable {
   private final AtomicLong stall = new AtomicLong();
   private volatile boolean closed;
 
-  Nodes(LabOptions options, Shell shell) {
+  Nodes(LabOptions options, Shell shell, String store) {
     this.options = options;
     this.shell = shell;
+    this.store = store;
     watch.setDaemon(true);
     watch.start();
   }
@@ -82,8 +84,8 @@ final class Nodes implements AutoCloseable {
     List<String> java =
         List.of(
             EvidenceNode.class.getName(),
-            "--zookeeper",
-            Ensemble.connectString(),
+            "--store",
+            store,
             "--cluster",
             "lab",
             "--name",
@@ -143,6 +145,19 @@ final class Nodes implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Returns the first node from the target on that lives and on which something is active. */
+  String busy(int target) {
+    List<String> names = names();
+    for (int i = 0; i < names.size(); i++) {
+      String name = names.get((target + i) % names.size());
+      boolean active = active().values().stream().anyMatch(each -> each.contains(name));
+      if (active && life(name).isAlive()) {
+        return name;
+      }
+    }
+    return names.get(target);
   }
 
   NodeLife life(String name) {

@@ -19,13 +19,15 @@ final class PeerFaults {
   private final LabOptions options;
   private final Shell shell;
   private final List<String> nodes;
+  private final List<String> servers;
   private final Map<String, Process> relays = new TreeMap<>();
 
   /** Starts a {@link Relay} for each node with peers. They end with this JVM. */
-  PeerFaults(LabOptions options, Shell shell, List<String> nodes) {
+  PeerFaults(LabOptions options, Shell shell, List<String> nodes, List<String> servers) {
     this.options = options;
     this.shell = shell;
     this.nodes = nodes;
+    this.servers = servers;
     if (options.hasPeers()) {
       for (String node : nodes) {
         relays.put(
@@ -45,8 +47,8 @@ final class PeerFaults {
     int lease = (int) options.lease().toMillis();
     FaultKind kind = fault.kind();
     return switch (kind) {
-      case OUTAGE_FOR_ALL -> mute(kind, nodes, Ensemble.hosts());
-      case OUTAGE_FOR_SOME -> mute(kind, some, Ensemble.hosts());
+      case OUTAGE_FOR_ALL -> mute(kind, nodes, servers);
+      case OUTAGE_FOR_SOME -> mute(kind, some, servers);
       case PEER_ONE_WAY -> mute(kind, drawn.subList(0, 1), drawn.subList(1, 2));
       case PEER_LOSS -> disturb(kind, receivers, 10 + random.nextInt(60), "% of the datagrams");
       case PEER_DELAY -> disturb(kind, receivers, (2 * lease) >> random.nextInt(7), " ms at most");

@@ -95,7 +95,9 @@ record Schedule(List<Step> steps) {
             others.stream().filter(other -> other.domain() == FaultKind.Domain.OUTAGE).toList();
         pair = true;
       }
-      if (pair && !others.isEmpty()) {
+      // A second fault could keep it from taking effect, and a run has to show each of these.
+      boolean alone = kind.domain() == FaultKind.Domain.DATABASE && steps.size() < kinds.size();
+      if (pair && !alone && !others.isEmpty()) {
         Duration after = Duration.ofMillis(random.nextInt((int) lease.toMillis()));
         FaultKind other = others.get(random.nextInt(others.size()));
         faults.add(fault(other, after, nodes, lease, random));

@@ -10,14 +10,17 @@ import org.junit.jupiter.api.Test;
 
 class ScheduleTest {
   private static final List<FaultKind> ALL =
-      Stream.of(FaultKind.values()).filter(kind -> !kind.needsPeers()).toList();
+      Stream.of(FaultKind.values())
+          .filter(StoreKind.ZOOKEEPER::has)
+          .filter(kind -> !kind.needsPeers())
+          .toList();
 
   private static final Duration LEASE = Duration.ofSeconds(6);
 
   @Test
   void oneSeedGivesOneSchedule() {
     assertThat(of(7)).isEqualTo(of(7)).isNotEqualTo(of(8));
-    assertThat(of(7).toString()).startsWith("  1  cut-from-zookeeper #1 for 11.5 s, rest 0.8 s\n");
+    assertThat(of(7).toString()).startsWith("  1  cut-from-store #1 for 11.5 s, rest 0.8 s\n");
   }
 
   @Test
@@ -69,11 +72,31 @@ class ScheduleTest {
   @Test
   void eachFaultBetweenPeersMeetsBothOutages() {
     Schedule schedule =
-        Schedule.of(7, Duration.ofHours(2), 3, LEASE, List.of(FaultKind.values()), 1000);
+        Schedule.of(7, Duration.ofHours(2), 3, LEASE, kindsOf(StoreKind.ZOOKEEPER), 1000);
 
     assertThat(schedule.steps().stream().map(Schedule.Step::label).distinct())
         .filteredOn(label -> label.matches("outage-.* peer-.*"))
         .hasSize(8);
+  }
+
+  @Test
+  void eachFaultOfTheDatabaseComesAloneInTheFirstFifteenMinutes() {
+    List<FaultKind> kinds = kindsOf(StoreKind.POSTGRESQL);
+    for (int seed = 0; seed < 200; seed++) {
+      assertThat(Schedule.of(seed, Duration.ofMinutes(15), 3, LEASE, kinds, 1000).steps())
+          .extracting(Schedule.Step::label)
+          .contains(
+              "database-restarted",
+              "database-crashed",
+              "database-frozen",
+              "database-cut",
+              "promotion-lossy",
+              "promotion-lossless");
+    }
+  }
+
+  private static List<FaultKind> kindsOf(StoreKind store) {
+    return Stream.of(FaultKind.values()).filter(store::has).toList();
   }
 
   private static Schedule of(long seed) {

@@ -190,7 +190,7 @@ final class EvidenceCluster implements AutoCloseable {
 
   private String[] arguments(String name, String... options) {
     String[] all = {
-      "--zookeeper",
+      "--store",
       zooKeeper.connectString(),
       "--cluster",
       NAME,

@@ -89,7 +89,7 @@ class EvidenceNodeTest {
         ChildJvm.start(
             folder.resolve(name + ".log"),
             EvidenceNode.class,
-            "--zookeeper",
+            "--store",
             zooKeeper.connectString(),
             "--cluster",
             "evidence",

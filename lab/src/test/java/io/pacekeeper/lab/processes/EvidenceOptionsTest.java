@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class EvidenceOptionsTest {
   private static final String REQUIRED =
-      "--zookeeper a:1 --cluster c --name n --resources 3 --session-timeout 4s --lease 500ms"
+      "--store a:1 --cluster c --name n --resources 3 --session-timeout 4s --lease 500ms"
           + " --evidence file";
 
   @Test
@@ -66,7 +66,7 @@ class EvidenceOptionsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--cluster c | the option --zookeeper is missing",
+        "--cluster c | the option --store is missing",
         "--lese 3s | there is no option --lese",
         "--cluster | the option --cluster needs a value",
       })
