@@ -7,7 +7,9 @@ import java.util.Locale;
 enum Contender {
   /** A node of Pacekeeper in each JVM, a resource for each service. */
   PACEKEEPER("Pacekeeper"),
-  /** The same with the meters of ha-micrometer, which are read every second. */
+  /** The same with its cluster in PostgreSQL. All others use ZooKeeper. */
+  POSTGRESQL("Pacekeeper on PostgreSQL"),
+  /** Pacekeeper with the meters of ha-micrometer, which are read every second. */
   METERED("Pacekeeper with meters"),
   /** Pacekeeper with {@code warmup(false)}. */
   COLD("Pacekeeper without warm-up"),
@@ -54,7 +56,12 @@ enum Contender {
   }
 
   boolean isPacekeeper() {
-    return this == PACEKEEPER || this == METERED || this == COLD;
+    return this == PACEKEEPER || this == POSTGRESQL || this == METERED || this == COLD;
+  }
+
+  /** Returns its store, to be closed: these ZooKeeper servers, or a new PostgreSQL server. */
+  Store openStore(String zooKeeper) throws Exception {
+    return this == POSTGRESQL ? PostgresStore.start() : new ZooKeeperStore(zooKeeper);
   }
 
   List<Step> steps() {
@@ -70,7 +77,7 @@ enum Contender {
       }
     }
     throw new IllegalArgumentException(
-        "the contenders are pacekeeper, metered, cold, latch, helix and floor, but one is called '"
+        "the contenders are pacekeeper, postgresql, metered, cold, latch, helix and floor, but one is called '"
             + word
             + "'");
   }

@@ -44,11 +44,13 @@ final class CrashSeries {
       for (int resources : options.resources()) {
         for (Contender contender : options.contenders()) {
           Path folder = options.folder().resolve(contender + "-" + resources);
-          Series series = new Series(ensemble, contender, resources, folder);
-          if (contender.isPacekeeper()) {
-            series.kill();
-          } else {
-            series.killFresh();
+          try (Store store = contender.openStore(ensemble.connectString())) {
+            Series series = new Series(store, contender, resources, folder);
+            if (contender.isPacekeeper()) {
+              series.kill();
+            } else {
+              series.killFresh();
+            }
           }
           machine.sample();
         }
@@ -74,13 +76,13 @@ final class CrashSeries {
     private final List<Double> ofOthers = new ArrayList<>();
     private final List<Double> untilGone = new ArrayList<>();
 
-    Series(Ensemble ensemble, Contender contender, int resources, Path folder) throws IOException {
+    Series(Store store, Contender contender, int resources, Path folder) throws IOException {
       this.contender = contender;
       this.resources = resources;
       this.folder = folder;
       this.evidence = Files.createDirectories(folder).resolve("evidence");
       this.tail = new EvidenceTail(evidence);
-      this.store = new Store(ensemble.connectString());
+      this.store = store;
       this.jvms = new Participants(this::optionsOf, folder, options.flags());
       Files.writeString(evidence, "");
     }

@@ -16,7 +16,8 @@ import java.util.Locale;
  * three JVMs that take part. The contenders take turns within each repetition, each time with fresh
  * JVMs; a first trial is thrown away. All times are {@link System#nanoTime} of the process in which
  * something happens, which is one clock for all processes of a host. Transactions are counted by
- * the server itself.
+ * the server itself. Pacekeeper on PostgreSQL gets one {@link PostgresStore server}, also beside an
+ * ensemble, and lacks the figures that ZooKeeper's server notes.
  *
  * <p>Options, each with a value:
  *
@@ -24,11 +25,11 @@ import java.util.Locale;
  *   <li>{@code --resources}: how many services there are, several numbers with commas in between
  *       (1,100,1000)
  *   <li>{@code --repetitions}: how many are counted (5)
- *   <li>{@code --contenders}: out of pacekeeper, metered, cold, latch, helix and floor (all but
- *       metered and cold)
+ *   <li>{@code --contenders}: out of pacekeeper, postgresql, metered, cold, latch, helix and floor
+ *       (all but metered and cold)
  *   <li>{@code --steps}: out of deploy, crash, crash_dc and leave (all)
  *   <li>{@code --lease}: Pacekeeper's lease (2s)
- *   <li>{@code --session-timeout}: ZooKeeper's (2s)
+ *   <li>{@code --session-timeout}: the store's (2s)
  *   <li>{@code --idle}: for how long the cluster at rest is watched, in the first repetition,
  *       before its threads and its heap are counted; longer than an idle thread is kept (35s), or
  *       0s for not at all
@@ -57,6 +58,9 @@ public final class FailoverBenchmark {
     Options options;
     try {
       options = Options.parse(args);
+      if (options.starts() == 0 && options.contenders().contains(Contender.POSTGRESQL)) {
+        PostgresStore.requireComparable(options.folder());
+      }
     } catch (IllegalArgumentException e) {
       System.err.println("FailoverBenchmark: " + e.getMessage());
       System.exit(2);

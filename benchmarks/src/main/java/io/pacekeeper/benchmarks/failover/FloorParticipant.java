@@ -54,13 +54,13 @@ final class FloorParticipant implements Participant {
         };
     this.zooKeeper =
         new ZooKeeper(
-            options.zooKeeper(), Math.toIntExact(options.sessionTimeout().toMillis()), watcher);
+            options.store(), Math.toIntExact(options.sessionTimeout().toMillis()), watcher);
   }
 
   @Override
   public void begin(int phase) throws Exception {
     if (!connected.await(CONNECT_SECONDS, TimeUnit.SECONDS)) {
-      throw new IllegalStateException("no connection to " + options.zooKeeper());
+      throw new IllegalStateException("no connection to " + options.store());
     }
     if (phase == 0 && isPlanner()) {
       create(ROOT, CreateMode.PERSISTENT, new byte[0]);

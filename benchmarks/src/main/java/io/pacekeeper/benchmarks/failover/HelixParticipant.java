@@ -62,7 +62,7 @@ final class HelixParticipant implements Participant {
   }
 
   private void createCluster() {
-    HelixAdmin admin = new ZKHelixAdmin.Builder().setZkAddress(options.zooKeeper()).build();
+    HelixAdmin admin = new ZKHelixAdmin.Builder().setZkAddress(options.store()).build();
     admin.addCluster(CLUSTER);
     admin.addStateModelDef(CLUSTER, OnlineOfflineSMD.name, OnlineOfflineSMD.build());
     for (int index = 0; index < options.count(); index++) {
@@ -73,7 +73,7 @@ final class HelixParticipant implements Participant {
 
   private HelixManager manager(String name, InstanceType type) {
     HelixManager manager =
-        HelixManagerFactory.getZKHelixManager(CLUSTER, name, type, options.zooKeeper());
+        HelixManagerFactory.getZKHelixManager(CLUSTER, name, type, options.store());
     managers.add(manager);
     return manager;
   }

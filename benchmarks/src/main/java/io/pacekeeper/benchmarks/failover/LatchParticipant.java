@@ -28,7 +28,7 @@ final class LatchParticipant implements Participant {
     this.options = options;
     this.client =
         CuratorFrameworkFactory.builder()
-            .connectString(options.zooKeeper())
+            .connectString(options.store())
             .sessionTimeoutMs(Math.toIntExact(options.sessionTimeout().toMillis()))
             .retryPolicy(new ExponentialBackoffRetry(100, 5))
             .build();
@@ -46,7 +46,7 @@ final class LatchParticipant implements Participant {
   public void connect() throws InterruptedException {
     client.start();
     if (!client.blockUntilConnected(CONNECT_SECONDS, TimeUnit.SECONDS)) {
-      throw new IllegalStateException("no connection to " + options.zooKeeper());
+      throw new IllegalStateException("no connection to " + options.store());
     }
   }
 

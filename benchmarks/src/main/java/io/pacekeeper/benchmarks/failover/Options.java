@@ -38,7 +38,7 @@ record Options(
       Map.ofEntries(
           Map.entry("--resources", "1,100,1000"),
           Map.entry("--repetitions", "5"),
-          Map.entry("--contenders", "pacekeeper,latch,helix,floor"),
+          Map.entry("--contenders", "pacekeeper,postgresql,latch,helix,floor"),
           Map.entry("--steps", "deploy,crash,crash_dc,leave"),
           Map.entry("--lease", "2s"),
           Map.entry("--session-timeout", "2s"),

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class Outcome {
   private record Row(Contender contender, int resources, Step step) {}
 
+  /** How many times as long as on ZooKeeper a crash may take on PostgreSQL. */
+  private static final double POSTGRESQL_TARGET = 2;
+
   private static final String NOTHING = "-";
 
   private final Map<Row, Map<Metric, List<Double>>> rows = new LinkedHashMap<>();
@@ -41,7 +44,33 @@ final class Outcome {
       leaves(resources, options, lines);
       footprints(resources, options, lines);
     }
+    stores(options, lines);
     return lines;
+  }
+
+  private void stores(Options options, List<String> lines) {
+    List<String> compared = new ArrayList<>();
+    for (int resources : options.resources()) {
+      for (Step step : List.of(Step.CRASH, Step.CRASH_DC)) {
+        Summary postgres = summary(new Row(Contender.POSTGRESQL, resources, step), Metric.TOTAL);
+        Summary zooKeeper = summary(new Row(Contender.PACEKEEPER, resources, step), Metric.TOTAL);
+        if (postgres != null && zooKeeper != null) {
+          compared.add(
+              new Comparison(
+                      title(resources, step.title()),
+                      postgres,
+                      "ZooKeeper",
+                      zooKeeper,
+                      POSTGRESQL_TARGET)
+                  .row());
+        }
+      }
+    }
+    if (!compared.isEmpty()) {
+      lines.addAll(
+          List.of("", "Pacekeeper on PostgreSQL, kill to all active", "", Comparison.HEADER));
+      lines.addAll(compared);
+    }
   }
 
   private void deploys(int resources, Options options, List<String> lines) {

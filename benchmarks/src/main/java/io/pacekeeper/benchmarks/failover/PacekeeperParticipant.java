@@ -8,8 +8,9 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.lab.evidence.EvidenceFile;
 import io.pacekeeper.lab.evidence.EvidenceLine.Event;
+import io.pacekeeper.lab.processes.NodeBuilders;
 import io.pacekeeper.micrometer.PacekeeperMetrics;
-import io.pacekeeper.zookeeper.ZooKeeperNode;
+import io.pacekeeper.runtime.NodeBuilder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,11 +28,10 @@ final class PacekeeperParticipant implements Participant {
   private final List<Resource> later = new ArrayList<>();
 
   PacekeeperParticipant(ParticipantOptions options, EvidenceFile evidence) {
-    ZooKeeperNode.Builder builder =
-        ZooKeeperNode.builder(options.zooKeeper())
+    NodeBuilder<?> builder =
+        NodeBuilders.of(options.store(), options.sessionTimeout())
             .cluster(ParticipantOptions.CLUSTER)
             .node(options.name())
-            .sessionTimeout(options.sessionTimeout())
             .lease(options.lease())
             .companion(options.companion())
             .warmup(options.contender() != Contender.COLD)

@@ -84,7 +84,7 @@ final class ParticipantJvm {
   private static Participant participant(ParticipantOptions options, EvidenceFile evidence)
       throws Exception {
     return switch (options.contender()) {
-      case PACEKEEPER, METERED, COLD -> new PacekeeperParticipant(options, evidence);
+      case PACEKEEPER, POSTGRESQL, METERED, COLD -> new PacekeeperParticipant(options, evidence);
       case LATCH -> new LatchParticipant(options, evidence);
       case HELIX -> new HelixParticipant(options, evidence);
       case FLOOR -> new FloorParticipant(options, evidence);

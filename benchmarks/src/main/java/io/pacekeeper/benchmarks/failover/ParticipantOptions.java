@@ -9,7 +9,7 @@ import java.util.List;
  * What a participant's JVM is told on its command line.
  *
  * @param contender what it takes part in
- * @param zooKeeper where the server is
+ * @param store where the server is
  * @param index which JVM it is, from 0
  * @param count how many there are
  * @param resources how many services there are
@@ -23,7 +23,7 @@ import java.util.List;
  */
 record ParticipantOptions(
     Contender contender,
-    String zooKeeper,
+    String store,
     int index,
     int count,
     int resources,
@@ -70,7 +70,7 @@ record ParticipantOptions(
   List<String> toArguments() {
     return List.of(
         contender.name(),
-        zooKeeper,
+        store,
         Integer.toString(index),
         Integer.toString(count),
         Integer.toString(resources),

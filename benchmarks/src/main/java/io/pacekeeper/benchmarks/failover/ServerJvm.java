@@ -35,7 +35,7 @@ final class ServerJvm implements AutoCloseable {
   }
 
   Store store() {
-    return new Store("127.0.0.1:" + port);
+    return new ZooKeeperStore("127.0.0.1:" + port);
   }
 
   /** Returns everything that the server has noted since {@link #forget}. */

@@ -57,16 +57,18 @@ final class Trial implements AutoCloseable {
 
   private final Plan plan;
   private final ServerJvm server;
+  private final Store store;
   private final Path evidence;
   private final Participants jvms;
   private final Map<Metric, Double> figures = new EnumMap<>(Metric.class);
   private final List<EvidenceCheck.Death> deaths = new ArrayList<>();
 
-  Trial(Plan plan, ServerJvm server, Path folder) throws IOException {
+  Trial(Plan plan, ServerJvm server, Path folder) throws Exception {
     this.plan = plan;
     this.server = server;
     this.evidence = Files.createDirectories(folder).resolve("evidence");
     this.jvms = new Participants(this::optionsOf, folder);
+    this.store = plan.contender().openStore(server.store().connectString());
   }
 
   /** Runs it, and returns what came out. */
@@ -86,7 +88,9 @@ final class Trial implements AutoCloseable {
       // Only now are the threads gone that were needed for the beginning.
       measureParticipants();
     }
-    measureStore(empty);
+    if (isOnZooKeeper()) {
+      measureStore(empty);
+    }
     measureCompanions();
     long begun = System.nanoTime();
     if (plan.step() == Step.LEAVE) {
@@ -95,6 +99,9 @@ final class Trial implements AutoCloseable {
       crash(begun);
     }
     checkEvidence();
+    if (!isOnZooKeeper()) {
+      return new Result(figures, List.of());
+    }
     // On a busy machine a companion may get ready only now, which it tries by a lone check.
     List<ServerNote> transactions =
         count(Kind.TRANSACTION, begun).stream()
@@ -131,16 +138,16 @@ final class Trial implements AutoCloseable {
   private void start() throws Exception {
     Files.writeString(evidence, "");
     jvms.start();
-    if (plan.contender().isPacekeeper() && !server.store().dc().equals(nameOf(0))) {
+    if (plan.contender().isPacekeeper() && !store.dc().equals(nameOf(0))) {
       throw new IllegalStateException(
-          "the DC is " + server.store().dc() + ", and not the first that joined");
+          "the DC is " + store.dc() + ", and not the first that joined");
     }
   }
 
   private ParticipantOptions optionsOf(int index) {
     return new ParticipantOptions(
         plan.contender(),
-        server.store().connectString(),
+        store.connectString(),
         index,
         Participants.COUNT,
         plan.resources(),
@@ -159,7 +166,15 @@ final class Trial implements AutoCloseable {
         () -> activity().isSettled(plan.resources(), Participants.COUNT) && isQuiet(REST));
   }
 
-  private boolean isQuiet(Duration length) throws InterruptedException {
+  /** Only that server notes what it sees. */
+  private boolean isOnZooKeeper() {
+    return store instanceof ZooKeeperStore;
+  }
+
+  private boolean isQuiet(Duration length) throws Exception {
+    if (store instanceof PostgresStore database) {
+      return database.staysQuiet(length);
+    }
     long since = System.nanoTime() - length.toNanos();
     return server.notes().stream()
         .filter(note -> note.kind() == Kind.TRANSACTION || note.kind() == Kind.CLOSING)
@@ -209,9 +224,11 @@ final class Trial implements AutoCloseable {
     long begun = System.nanoTime();
     long end = begun + plan.idle().toNanos();
     Waits.await("the time at rest", () -> System.nanoTime() - end >= 0);
-    double seconds = plan.idle().toMillis() / 1000.0;
-    figures.put(Metric.IDLE_RENEWALS, count(Kind.RENEWAL, begun).size() / seconds);
-    figures.put(Metric.IDLE_WRITES, count(Kind.TRANSACTION, begun).size() / seconds);
+    if (isOnZooKeeper()) {
+      double seconds = plan.idle().toMillis() / 1000.0;
+      figures.put(Metric.IDLE_RENEWALS, count(Kind.RENEWAL, begun).size() / seconds);
+      figures.put(Metric.IDLE_WRITES, count(Kind.TRANSACTION, begun).size() / seconds);
+    }
   }
 
   private void crash(long killed) throws Exception {
@@ -221,8 +238,11 @@ final class Trial implements AutoCloseable {
     deaths.add(new EvidenceCheck.Death(victim, System.nanoTime()));
     long active = awaitActive(held, victim, killed);
     List<ServerNote> notes = aftermath();
-    double confirmed = confirmation(notes, victim, killed).nanos();
     figures.put(Metric.TOTAL, millis(active - killed));
+    if (!isOnZooKeeper()) {
+      return;
+    }
+    double confirmed = confirmation(notes, victim, killed).nanos();
     figures.put(Metric.DETECTION, (confirmed - killed) / 1e6);
     figures.put(Metric.REACTION, (active - confirmed) / 1e6);
     if (plan.contender().isPacekeeper() && plan.companion() == Companion.OFF) {
@@ -319,8 +339,11 @@ final class Trial implements AutoCloseable {
   /** Ends the JVMs, and leaves the server as it was before. */
   @Override
   public void close() throws Exception {
-    jvms.close();
-    Waits.await("the sessions to end", () -> number(server.figures(), "zk_ephemerals_count") == 0);
-    server.store().clear();
+    try (store) {
+      jvms.close();
+      Waits.await(
+          "the sessions to end", () -> number(server.figures(), "zk_ephemerals_count") == 0);
+      store.clear();
+    }
   }
 }

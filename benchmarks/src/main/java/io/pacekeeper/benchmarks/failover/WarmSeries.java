@@ -52,9 +52,9 @@ final class WarmSeries {
       for (int resources : options.resources()) {
         for (Contender contender : options.contenders()) {
           machine.sample();
-          rows.add(
-              new WarmSeries(options, new Store(ensemble.connectString()), contender, resources)
-                  .row());
+          try (Store store = contender.openStore(ensemble.connectString())) {
+            rows.add(new WarmSeries(options, store, contender, resources).row());
+          }
         }
       }
     }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 
 /** Three JVMs with the same jobs. */
 final class Fleet implements AutoCloseable {
@@ -18,13 +19,13 @@ final class Fleet implements AutoCloseable {
   final Journal journal;
   private final Setup setup;
   private final Path folder;
-  private final String zooKeeper;
+  private final UnaryOperator<String> storeOfNode;
   private final Map<String, DrivenJvm> jvms = new HashMap<>();
 
-  Fleet(Setup setup, Path folder, String zooKeeper) throws IOException {
+  Fleet(Setup setup, Path folder, UnaryOperator<String> storeOfNode) throws IOException {
     this.setup = setup;
     this.folder = folder;
-    this.zooKeeper = zooKeeper;
+    this.storeOfNode = storeOfNode;
     journal = new Journal(Files.createFile(folder.resolve(setup + ".journal")));
   }
 
@@ -39,7 +40,7 @@ final class Fleet implements AutoCloseable {
               name,
               folder.resolve(setup + "-" + name + ".log"),
               JobNode.class,
-              List.of(setup.name(), name, journal.file().toString(), zooKeeper)));
+              List.of(setup.name(), name, journal.file().toString(), storeOfNode.apply(name))));
     }
     for (String name : missing) {
       jvm(name).hear("ready");

@@ -1,10 +1,15 @@
 package io.pacekeeper.benchmarks.jobs;
 
+import io.pacekeeper.api.Companion;
 import io.pacekeeper.jobs.Job;
+import io.pacekeeper.postgresql.PostgresNode;
+import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.util.function.Consumer;
 
 /** One JVM with jobs. It ends in order when it gets a line, or when its input ends. */
@@ -12,42 +17,79 @@ public final class JobNode {
   /** How long each library waits for a silent node. */
   static final Duration PATIENCE = Duration.ofSeconds(10);
 
+  static final int FEW = 3;
   static final int MANY = 1000;
   private static final int WORK_MILLIS = 300;
 
-  /** What the JVM runs: one job every second, or many once a minute. */
+  /** What the JVM runs: one job every second, many once a minute, or some that are not due. */
   enum Setup {
     PACEKEEPER,
+    POSTGRESQL,
     SHEDLOCK,
     DB_SCHEDULER,
     SPREAD,
-    AT_ONCE
+    AT_ONCE,
+    POSTGRESQL_SPREAD,
+    POSTGRESQL_AT_ONCE,
+    POSTGRESQL_IDLE_FEW,
+    POSTGRESQL_IDLE_MANY;
+
+    /** Returns whether it is Pacekeeper with its cluster in PostgreSQL. */
+    boolean isOnPostgres() {
+      return name().startsWith(POSTGRESQL.name());
+    }
+
+    boolean isIdle() {
+      return this == POSTGRESQL_IDLE_FEW || this == POSTGRESQL_IDLE_MANY;
+    }
+
+    int jobs() {
+      return switch (this) {
+        case PACEKEEPER, POSTGRESQL, SHEDLOCK, DB_SCHEDULER -> 1;
+        case POSTGRESQL_IDLE_FEW -> FEW;
+        default -> MANY;
+      };
+    }
   }
 
   private JobNode() {}
 
-  /** Takes the setup, the node's name, the journal and the ZooKeeper servers. */
+  /** Takes the setup, the node's name, the journal and the store's address. */
   public static void main(String[] args) throws Exception {
     Setup setup = Setup.valueOf(args[0]);
     String name = args[1];
     Journal journal = new Journal(Path.of(args[2]));
-    ZooKeeperNode.Builder node =
-        ZooKeeperNode.builder(args[3]).cluster(setup.name()).node(name).lease(PATIENCE);
+    NodeBuilder<?> node =
+        setup.isOnPostgres() ? PostgresNode.builder(args[3]) : ZooKeeperNode.builder(args[3]);
+    node.cluster(setup.name()).node(name);
+    if (!setup.isIdle()) {
+      node.lease(PATIENCE);
+    }
     Consumer<Instant> tick = due -> journal.work(name, "tick", due, WORK_MILLIS);
     AutoCloseable running =
         switch (setup) {
           case SHEDLOCK -> Peers.shedLock(tick);
           case DB_SCHEDULER -> Peers.dbScheduler(tick);
-          case PACEKEEPER ->
+          case PACEKEEPER, POSTGRESQL ->
               node.resource(
                       Job.cron("tick", "* * * * * *", run -> tick.accept(run.dueTime()))
                           .catchUp(1000)
                           .build())
                   .join();
-          case SPREAD, AT_ONCE -> {
+          case POSTGRESQL_IDLE_FEW, POSTGRESQL_IDLE_MANY -> {
+            String inHalfAYear =
+                "0 0 0 1 %s *"
+                    .formatted(YearMonth.now(ZoneOffset.UTC).plusMonths(6).getMonthValue());
+            for (int i = 0; i < setup.jobs(); i++) {
+              node.resource(Job.cron("job" + i, inHalfAYear, run -> {}).build());
+            }
+            yield node.companion(Companion.REQUIRED).clusterProperty("min-members", "3").join();
+          }
+          case SPREAD, AT_ONCE, POSTGRESQL_SPREAD, POSTGRESQL_AT_ONCE -> {
+            boolean spread = setup == Setup.SPREAD || setup == Setup.POSTGRESQL_SPREAD;
             for (int i = 0; i < MANY; i++) {
               String id = "job" + i;
-              String cron = (setup == Setup.SPREAD ? i % 60 : 0) + " * * * * *";
+              String cron = (spread ? i % 60 : 0) + " * * * * *";
               node.resource(
                   Job.cron(id, cron, run -> journal.work(name, id, run.dueTime(), 0)).build());
             }

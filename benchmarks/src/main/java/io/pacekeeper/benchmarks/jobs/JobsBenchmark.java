@@ -3,6 +3,7 @@ package io.pacekeeper.benchmarks.jobs;
 import io.pacekeeper.benchmarks.failover.EnsembleServer;
 import io.pacekeeper.benchmarks.failover.FailoverBenchmark;
 import io.pacekeeper.benchmarks.failover.Machine;
+import io.pacekeeper.benchmarks.failover.PostgresStore;
 import io.pacekeeper.benchmarks.failover.Summary;
 import io.pacekeeper.benchmarks.jobs.JobNode.Setup;
 import io.pacekeeper.benchmarks.jobs.Journal.Run;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Runs the setups that its arguments name, or all of them, and prints two tables. */
+/** Runs the setups that its arguments name, or all of them, and prints three tables. */
 public final class JobsBenchmark {
   private static final long WINDOW_MILLIS = 60_000;
 
@@ -28,26 +29,61 @@ public final class JobsBenchmark {
       System.exit(2);
     }
     Path folder = Files.createTempDirectory(Path.of("benchmarks", "target"), "jobs");
+    List<Setup> setups =
+        (args.length == 0 ? known : List.of(args)).stream().map(Setup::valueOf).toList();
+    if (setups.stream().anyMatch(Setup::isOnPostgres)) {
+      try {
+        PostgresStore.requireComparable(folder);
+      } catch (IllegalArgumentException e) {
+        System.err.println(e.getMessage());
+        System.exit(2);
+      }
+    }
     List<String> faults = new ArrayList<>(List.of(Faults.HEADER));
     List<String> load = new ArrayList<>(List.of("| | runs | median | 99th percentile | latest |"));
+    List<String> idle = new ArrayList<>(List.of(IdleStatements.HEADER));
     Machine machine = new Machine();
     Peers.createTables();
     try (Ensemble ensemble = EnsembleServer.start(1, folder)) {
-      for (String name : args.length == 0 ? known : List.of(args)) {
-        Setup setup = Setup.valueOf(name);
-        boolean many = setup == Setup.SPREAD || setup == Setup.AT_ONCE;
+      for (Setup setup : setups) {
         machine.sample();
-        try (Fleet fleet = new Fleet(setup, folder, ensemble.connectString())) {
-          String row =
-              "| %s | %s |".formatted(setup, many ? lateness(fleet) : new Faults(fleet).measure());
-          System.err.println(row);
-          (many ? load : faults).add(row);
-        }
+        String cells =
+            setup.isOnPostgres() ? onPostgres(setup, folder) : onZooKeeper(setup, folder, ensemble);
+        String row = "| %s | %s |".formatted(setup, cells);
+        System.err.println(row);
+        (setup.isIdle() ? idle : setup.jobs() > 1 ? load : faults).add(row);
       }
     }
     machine.sample();
-    Stream.of(machine.describe("jobs", args), faults, load)
+    Stream.of(machine.describe("jobs", args), faults, load, idle)
         .forEach(lines -> System.out.println(String.join("\n", lines) + "\n"));
+  }
+
+  private static String onZooKeeper(Setup setup, Path folder, Ensemble ensemble) throws Exception {
+    try (Fleet fleet = new Fleet(setup, folder, node -> ensemble.connectString())) {
+      return measure(setup, fleet);
+    }
+  }
+
+  private static String onPostgres(Setup setup, Path folder) throws Exception {
+    try (PostgresStore store = PostgresStore.start()) {
+      for (String node : Fleet.NAMES) {
+        store.server().query("create role " + node + " login superuser");
+      }
+      String cells;
+      try (Fleet fleet = new Fleet(setup, folder, node -> store.server().url("postgres", node))) {
+        cells =
+            setup.isIdle()
+                ? new IdleStatements(store, fleet).measure(setup.jobs())
+                : measure(setup, fleet);
+      }
+      store.clear();
+      return cells;
+    }
+  }
+
+  private static String measure(Setup setup, Fleet fleet) throws Exception {
+    return setup.jobs() > 1 ? lateness(fleet) : new Faults(fleet).measure();
   }
 
   /** Measures only the kills, and returns their row for the headline figures. */
@@ -56,7 +92,7 @@ public final class JobsBenchmark {
     Peers.createTables();
     try (Ensemble ensemble = EnsembleServer.start(1, folder)) {
       for (Setup setup : List.of(Setup.PACEKEEPER, Setup.SHEDLOCK, Setup.DB_SCHEDULER)) {
-        try (Fleet fleet = new Fleet(setup, folder, ensemble.connectString())) {
+        try (Fleet fleet = new Fleet(setup, folder, node -> ensemble.connectString())) {
           times.add(new Faults(fleet).kills());
         }
       }
