@@ -172,6 +172,11 @@ final class RunActivation implements JobRun, Activation {
   }
 
   @Override
+  public Optional<Duration> stopTimeLeft() {
+    return job.stopTimeLeft();
+  }
+
+  @Override
   public ServiceTimer timer() {
     return job.timer();
   }

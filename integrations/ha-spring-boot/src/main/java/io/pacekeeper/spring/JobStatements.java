@@ -1,5 +1,6 @@
 package io.pacekeeper.spring;
 
+import io.pacekeeper.api.Activation;
 import io.pacekeeper.jobs.CurrentRun;
 import io.pacekeeper.jobs.JobRun;
 import java.sql.Connection;
@@ -8,6 +9,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.slf4j.Logger;
@@ -30,6 +32,8 @@ final class JobStatements implements TransactionExecutionListener, BeanPostProce
 
   /** A request that arrives between two statements has no effect. */
   private static final Duration AGAIN = Duration.ofSeconds(1);
+
+  private static final Duration LOOK_AT_LEASE = Duration.ofMillis(100);
 
   @Override
   public Object postProcessBeforeInitialization(Object bean, String name) {
@@ -68,11 +72,15 @@ final class JobStatements implements TransactionExecutionListener, BeanPostProce
     }
   }
 
-  /** Its lock keeps a late request from the commit, and from the next user of the connection. */
+  /** It keeps a late request from the commit, and from the next user of the connection. */
   private static final class Watched implements TransactionSynchronization {
     private final JobRun run;
     private final Connection connection;
     private final JobRun.Registration registration;
+
+    // Guarded by this.
+    private boolean cancelling;
+    private boolean completing;
     private boolean over;
 
     Watched(JobRun run, Connection connection) {
@@ -80,23 +88,83 @@ final class JobStatements implements TransactionExecutionListener, BeanPostProce
       this.connection = connection;
       // A transaction that begins after the interrupt gets a moment to clean up.
       Duration delay = run.activation().isValid() ? Duration.ZERO : AGAIN;
-      this.registration = run.onCancel(() -> cancelAfter(delay));
+      this.registration =
+          run.onCancel(
+              () -> {
+                cancelAfter(delay);
+                watchLease();
+              });
     }
 
     private void cancelAfter(Duration delay) {
       var unused = run.activation().timer().schedule(delay, this::cancel);
     }
 
-    private synchronized void cancel() {
-      if (!over) {
-        try {
-          if (isOpenToPostgres()) {
-            connection.unwrap(PGConnection.class).cancelQuery();
-          }
-          cancelAfter(AGAIN);
-        } catch (SQLException e) {
-          LOG.warn("job={} could not cancel its statement", run.activation().resource(), e);
+    private void cancel() {
+      synchronized (this) {
+        if (completing || over) {
+          return;
         }
+        cancelling = true;
+      }
+      try {
+        if (isOpenToPostgres()) {
+          connection.unwrap(PGConnection.class).cancelQuery();
+        }
+        cancelAfter(AGAIN);
+      } catch (SQLException e) {
+        LOG.warn("job={} could not cancel its statement", run.activation().resource(), e);
+      } finally {
+        synchronized (this) {
+          cancelling = false;
+          notifyAll();
+        }
+      }
+    }
+
+    /**
+     * Waits for a request that is under way, which the driver's {@code cancelSignalTimeout} ends.
+     */
+    private synchronized void awaitCancel() {
+      boolean interrupted = false;
+      while (cancelling && !over) {
+        try {
+          wait();
+        } catch (InterruptedException e) {
+          interrupted = true;
+        }
+      }
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+
+    /**
+     * A silent database ends the lease of a cluster in it, and answers no cancel. That must not
+     * halt the JVM.
+     */
+    private synchronized void watchLease() {
+      if (over) {
+        return;
+      }
+      Activation own = run.activation();
+      Optional<Duration> budget =
+          own.untilForcedStop().isZero() ? own.stopTimeLeft() : Optional.empty();
+      var unused =
+          budget.isPresent()
+              ? own.timer().schedule(budget.get().dividedBy(2), this::abort)
+              : own.timer().schedule(LOOK_AT_LEASE, this::watchLease);
+    }
+
+    private synchronized void abort() {
+      try {
+        if (!over && isOpenToPostgres()) {
+          connection.abort(Runnable::run);
+          over = true;
+          notifyAll();
+        }
+      } catch (SQLException e) {
+        LOG.warn("job={} could not close its connection", run.activation().resource(), e);
       }
     }
 
@@ -108,7 +176,8 @@ final class JobStatements implements TransactionExecutionListener, BeanPostProce
 
     /** After a cancelled statement PostgreSQL answers a commit with a rollback, and no error. */
     @Override
-    public synchronized void beforeCommit(boolean readOnly) {
+    public void beforeCommit(boolean readOnly) {
+      awaitCancel();
       try {
         if (!readOnly && !run.activation().isValid() && isOpenToPostgres()) {
           try (Statement probe = connection.createStatement()) {
@@ -124,6 +193,12 @@ final class JobStatements implements TransactionExecutionListener, BeanPostProce
 
     @Override
     public synchronized void beforeCompletion() {
+      completing = true;
+      awaitCancel();
+    }
+
+    @Override
+    public synchronized void afterCompletion(int status) {
       over = true;
       registration.close();
     }

@@ -9,9 +9,12 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.jobs.JobRun;
+import io.pacekeeper.programs.ChildJvm;
 import io.pacekeeper.programs.PostgresServer;
+import io.pacekeeper.programs.TcpProxy;
 import io.pacekeeper.spring.NodeCustomizer;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +24,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -155,6 +161,40 @@ class DataSourceStoreTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"insert into charge", "COMMIT"})
+  @Tag("thorough")
+  void aDatabaseThatHangsForAWholeLeaseHaltsNoJvm(String during, @TempDir Path folder)
+      throws Exception {
+    sql(
+        "drop table charge; create table charge (customer bigint, due timestamptz); create table customer as select 1 as id");
+    try (TcpProxy network = new TcpProxy(server.address())) {
+      network.loseRequestsFrom(during);
+      try (ChildJvm jvm =
+          ChildJvm.start(
+              folder.resolve("log"),
+              CommitFaults.class,
+              "--spring.config.name=billing",
+              "--spring.main.web-application-type=none",
+              "--spring.datasource.url="
+                  + server.url(name, name).replace(server.address(), network.connectString()),
+              "--billing.cron=* * * * * *",
+              "--pacekeeper.store=datasource",
+              "--pacekeeper.cluster=billing",
+              "--pacekeeper.lease=8s",
+              "--pacekeeper.warmup=false")) {
+        await().atMost(WAIT).until(network::isBroken);
+        await().during(Duration.ofSeconds(10)).atMost(WAIT).until(jvm.process()::isAlive);
+
+        network.heal();
+
+        await().atMost(WAIT).until(() -> sql("table charge").size() > 10);
+        assertThat(sql("select extract(epoch from max(due) - min(due)) + 1 = count(*) from charge"))
+            .containsExactly("t");
+      }
+    }
+  }
+
   @Test
   void whatCannotWorkIsRefusedAtTheStart() {
     assertRefused(
@@ -182,7 +222,7 @@ class DataSourceStoreTest {
     }
 
     @Transactional
-    @HaJob(value = "billing", fixedRate = "24h", exactlyOnce = true)
+    @HaJob(value = "billing", fixedRate = "24h", exactlyOnce = true, retryDelay = "0s")
     public void bill(JobRun run) {
       db.update("insert into charge values (?)", run.attempt());
       if (run.attempt() == 1) {
@@ -201,7 +241,7 @@ class DataSourceStoreTest {
               .ignoreExceptions()
               .until(
                   () -> node.admin().checkpoints("billing").get(0).values(),
-                  values -> values.get("job.result").matches("FAILED|SUCCEEDED"));
+                  values -> values.get("job.result").equals("SUCCEEDED"));
       assertThat(sql("table charge")).as("%s", saved).containsExactly("2");
     }
   }
